@@ -17,9 +17,12 @@
 #   owners         replica sets and endpoint slices, a quarter of the pods' changes, 3 kB, assumed
 #   elections      10 controllers write every 2 s, and API servers renew their records
 #   reads          a read for each change, assumed; each API server looks at each of some 100 types
-#                  once a minute; after a restart 3 of them list all keys in pages of 10,000
+#                  once a minute; in the 20 s of a restart each of 3 lists all keys, in pages of 10,000
+#   watches        each of 3 API servers is told of every change, with the value before, and
+#                  connects anew when it restarts
 #
-# Left out: watches (add watchers), leases of events (one a minute), and compaction.
+# Left out: leases of events (one a minute), watches of types that nobody changes, and compaction,
+# which comes every 5 minutes: with longer phases add -p etcd.args=--auto-compaction-retention=5m.
 # Every key: docs/profiles.md.
 
 nodes: 100
@@ -32,6 +35,9 @@ scenarios:
     conns: 30
     arrival: poisson
     key-size: 48         # /registry/<type>/<namespace>/<name>
+    watchers: 3
+    prev-kv: true
+    rewatch: restart
 
     phases:
       - { name: steady, time: 60s }
@@ -55,5 +61,8 @@ scenarios:
       - { operation: txn,    keys: elections, rate: 6, key-space: 13, value-size: 500 }
       - { operation: range,  keys: elections, rate: 5 }
 
-      - { operation: list,   keys: pods,   rate: 0.1 + 0.0004/node, limit: 10_000, phase: restart }
-      - { operation: list,   keys: events, rate: 0.1 + 0.001/node, limit: 10_000, phase: restart }
+      - { operation: list-all, keys: leases, rate: 0.15, limit: 10_000, phase: restart }
+      - { operation: list-all, keys: nodes,  rate: 0.15, limit: 10_000, phase: restart }
+      - { operation: list-all, keys: pods,   rate: 0.15, limit: 10_000, phase: restart }
+      - { operation: list-all, keys: events, rate: 0.15, limit: 10_000, phase: restart }
+      - { operation: list-all, keys: owners, rate: 0.15, limit: 10_000, phase: restart }

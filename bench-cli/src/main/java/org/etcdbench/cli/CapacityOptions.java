@@ -113,7 +113,10 @@ final class CapacityOptions {
     List<Criterion> criteria =
         Options.read(SloOption.NAME, () -> targets.stream().map(Criterion::of).toList());
     List<Operation> operations =
-        profile.scenarios().stream().map(Scenario::operation).distinct().toList();
+        profile.scenarios().stream()
+            .flatMap(scenario -> test(scenario, 1).operations().stream())
+            .distinct()
+            .toList();
     for (Slo target : targets) {
       checkOperation(target, operations);
     }
@@ -122,7 +125,13 @@ final class CapacityOptions {
     Map<List<Object>, Scenario> tests = new LinkedHashMap<>();
     for (Scenario scenario : profile.scenarios()) {
       if (targets.stream()
-          .anyMatch(slo -> slo.only().stream().allMatch(scenario.operation()::equals))) {
+          .anyMatch(
+              slo -> slo.only().stream().allMatch(test(scenario, 1).operations()::contains))) {
+        if (scenario.operation().waitsForLeases()) {
+          throw new UsageException(
+              scenario.operation().label()
+                  + " takes as long as leases last, at whatever rate: measure it with run");
+        }
         List<Object> key = withoutLoad(scenario);
         conns.merge(key, scenario.load().conns(), Math::max);
         tests.putIfAbsent(key, scenario);
@@ -176,6 +185,8 @@ final class CapacityOptions {
         scenario.readConsistency(),
         scenario.listed(),
         scenario.mixed(),
+        scenario.leases(),
+        scenario.watched(),
         scenario.target(),
         scenario.data());
   }

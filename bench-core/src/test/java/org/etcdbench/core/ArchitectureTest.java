@@ -84,6 +84,7 @@ class ArchitectureTest {
             "scenario.."),
         knows("driver.coordination"),
         knows("driver.http2"),
+        knows("watch..", "driver", "scenario..", "time..", "workload.."),
         knows("coordination..", "driver..", "scenario..", "time..", "workload.."));
   }
 
@@ -146,6 +147,8 @@ class ArchitectureTest {
         knows(
             "load..",
             "schedule..",
+            "coordination..",
+            "watch..",
             "workload..",
             "driver..",
             "cluster",
@@ -171,6 +174,8 @@ class ArchitectureTest {
             "capacity..",
             "disturb..",
             "load..",
+            "coordination..",
+            "watch..",
             "quota..",
             "verdict..",
             "steady..",
@@ -338,6 +343,7 @@ class ArchitectureTest {
             ".capacity",
             ".capture",
             ".disturb",
+            ".watch",
             ".workload",
             ".result",
             ".result.member",

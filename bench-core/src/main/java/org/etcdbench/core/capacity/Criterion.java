@@ -3,6 +3,7 @@ package org.etcdbench.core.capacity;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,18 @@ public record Criterion(Slo slo, @Nullable Duration latest, double allowedShare)
   /** Fewer requests than this cannot show that it is met, though all of them are good. */
   public long leastRequests() {
     return (long) Math.ceil(RULE_OF_THREE / allowedShare - 1e-6);
+  }
+
+  /** Whether requests of this kind count: of a target for events, the writes that make them. */
+  boolean concerns(Operation sent) {
+    return ofEvents()
+        ? sent.makesEvent()
+        : slo.only().filter(only -> only != Operation.MIX && only != sent).isEmpty();
+  }
+
+  /** Whether a write is in time only when all watchers have been told of it. */
+  boolean ofEvents() {
+    return slo.operation() == Operation.WATCH;
   }
 
   /** Whether a request that has ended is a good one. */

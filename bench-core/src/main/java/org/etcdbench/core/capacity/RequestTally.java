@@ -3,6 +3,8 @@ package org.etcdbench.core.capacity;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Predicate;
+import org.etcdbench.core.scenario.Operation;
 
 /**
  * Counts, in short slots of the time in which they were due, how many requests there were and how
@@ -21,6 +23,10 @@ public final class RequestTally {
 
   private final List<Criterion> criteria;
   private final AtomicIntegerArray due;
+
+  /** By criterion: of what is due, what it does not concern. That shows only when it is sent. */
+  private final List<AtomicIntegerArray> others;
+
   private final List<AtomicIntegerArray> good;
   private final List<AtomicIntegerArray> bad;
 
@@ -33,6 +39,7 @@ public final class RequestTally {
     int slots = Math.toIntExact(longest.toNanos() / SLOT_NS + 1);
     this.criteria = List.copyOf(criteria);
     this.due = new AtomicIntegerArray(slots);
+    this.others = criteria.stream().map(criterion -> new AtomicIntegerArray(slots)).toList();
     this.good = criteria.stream().map(criterion -> new AtomicIntegerArray(slots)).toList();
     this.bad = criteria.stream().map(criterion -> new AtomicIntegerArray(slots)).toList();
   }
@@ -56,13 +63,47 @@ public final class RequestTally {
    * @param responseNs from when it was due
    */
   public void ended(long dueNs, boolean succeeded, long responseNs) {
+    count(criterion -> true, dueNs, succeeded, responseNs);
+  }
+
+  /** The same of one kind among others, of which {@link #made} was told. */
+  public void ended(Operation kind, long dueNs, boolean succeeded, long responseNs) {
+    count(
+        criterion -> criterion.concerns(kind) && !(succeeded && criterion.ofEvents()),
+        dueNs,
+        succeeded,
+        responseNs);
+  }
+
+  /** It has shown of which kind a request is that was due. */
+  public void made(Operation kind, long dueNs) {
+    int slot = slot(dueNs);
+    for (int i = 0; i < criteria.size() && slot < due.length(); i++) {
+      if (!criteria.get(i).concerns(kind)) {
+        others.get(i).getAndIncrement(slot);
+      }
+    }
+  }
+
+  /** All watchers have been told of a write, so long after it was due. */
+  public void watched(long dueNs, long latencyNs) {
+    count(Criterion::ofEvents, dueNs, true, latencyNs);
+  }
+
+  private int concerned(int index, int slot) {
+    return due.get(slot) - others.get(index).get(slot);
+  }
+
+  private void count(Predicate<Criterion> decided, long dueNs, boolean succeeded, long responseNs) {
     int slot = slot(dueNs);
     if (slot >= due.length()) {
       return;
     }
     for (int i = 0; i < criteria.size(); i++) {
-      boolean met = criteria.get(i).isMetBy(succeeded, responseNs);
-      (met ? good : bad).get(i).getAndIncrement(slot);
+      if (decided.test(criteria.get(i))) {
+        boolean met = criteria.get(i).isMetBy(succeeded, responseNs);
+        (met ? good : bad).get(i).getAndIncrement(slot);
+      }
     }
   }
 
@@ -81,7 +122,7 @@ public final class RequestTally {
     int end = settled(criterion, nowNs);
     long all = 0;
     for (int slot = 0; slot < end; slot++) {
-      all += due.get(slot);
+      all += concerned(index, slot);
     }
     if (all == 0) {
       return Lateness.NONE;
@@ -104,7 +145,7 @@ public final class RequestTally {
   /** A request fails only when it has ended; it is late without that. */
   private int late(Criterion criterion, int index, int slot) {
     return criterion.limit().isPresent()
-        ? Math.max(0, due.get(slot) - good.get(index).get(slot))
+        ? Math.max(0, concerned(index, slot) - good.get(index).get(slot))
         : bad.get(index).get(slot);
   }
 
@@ -128,7 +169,7 @@ public final class RequestTally {
       long all = 0;
       long late = 0;
       for (int slot = from - SLOTS_BETWEEN; slot < from; slot++) {
-        all += due.get(slot);
+        all += concerned(index, slot);
         late += late(criterion, index, slot);
       }
       if (late * 2 <= all) {

@@ -7,6 +7,7 @@ import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Mix;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Whether most bytes that a load reads come in answers of megabytes. */
@@ -29,7 +30,8 @@ final class LargeRanges {
   static Optional<String> of(Scenario scenario) {
     List<Answers> answers =
         scenario.mixed().isEmpty() || scenario.partOfMix()
-            ? List.of(new Answers(bytes(scenario.listed(), scenario.data()), 1))
+            ? List.of(
+                new Answers(bytes(scenario.operation(), scenario.listed(), scenario.data()), 1))
             : scenario.mixed().stream()
                 .flatMap(mix -> mix.calls().stream().map(call -> answers(mix, call)))
                 .toList();
@@ -43,11 +45,13 @@ final class LargeRanges {
   }
 
   private static Answers answers(Mix mix, Call call) {
-    return new Answers(bytes(Optional.ofNullable(call.limit()), call.data()), mix.share(call));
+    return new Answers(
+        bytes(call.operation(), Optional.ofNullable(call.limit()), call.data()), mix.share(call));
   }
 
-  private static double bytes(Optional<Integer> limit, Data data) {
+  private static double bytes(Operation operation, Optional<Integer> limit, Data data) {
     long keys = Math.min(limit.orElse(1), data.keySpace());
-    return (double) keys * (data.keySizeBytes() + data.valueSizeBytes());
+    return (double) keys
+        * (data.keySizeBytes() + (operation.readsValues() ? data.meanValueBytes() : 0));
   }
 }

@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import org.etcdbench.core.result.MemberStatus;
 
@@ -29,4 +30,18 @@ public interface ControlPlane {
    * that come and go.
    */
   default void clear(String prefix) throws ClusterException {}
+
+  /** The same as {@link #prefill}, with a revision for each pair, as clients leave them. */
+  default void writeHistory(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
+      throws ClusterException {
+    prefill(count, keys, values);
+  }
+
+  /** The newest revision that a member knows; 0 where nothing is stored. */
+  default long revision() {
+    return statuses().stream()
+        .mapToLong(status -> Objects.requireNonNullElse(status.revision(), 0L))
+        .max()
+        .orElse(0);
+  }
 }

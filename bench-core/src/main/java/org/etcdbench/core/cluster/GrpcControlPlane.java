@@ -250,6 +250,13 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   }
 
   @Override
+  public void writeHistory(
+      long count, LongFunction<byte[]> keysByIndex, LongFunction<byte[]> values)
+      throws ClusterException {
+    keys.writeSingly(count, keysByIndex, values);
+  }
+
+  @Override
   public void clear(String prefix) throws ClusterException {
     keys.delete(prefix);
   }

@@ -1,6 +1,8 @@
 package org.etcdbench.core.cluster;
 
 import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutRequest;
@@ -33,6 +35,9 @@ final class LoopbackServer implements AutoCloseable {
           .setRevision(1)
           .setRaftTerm(1)
           .build();
+
+  /** Many answers are under way at a time, in the generator's own memory. */
+  private static final int LARGEST_PAGE_BYTES = 256 << 10;
 
   private final Server server;
   private volatile ByteString value = ByteString.EMPTY;
@@ -88,6 +93,13 @@ final class LoopbackServer implements AutoCloseable {
     }
 
     @Override
+    public void deleteRange(
+        DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> answer) {
+      answer.onNext(DeleteRangeResponse.newBuilder().setHeader(HEADER).setDeleted(1).build());
+      answer.onCompleted();
+    }
+
+    @Override
     public void range(RangeRequest request, StreamObserver<RangeResponse> answer) {
       RangeResponse.Builder response = RangeResponse.newBuilder().setHeader(HEADER);
       KeyValue found =
@@ -98,7 +110,10 @@ final class LoopbackServer implements AutoCloseable {
               .setModRevision(1)
               .setVersion(1)
               .build();
-      int keys = (int) Math.max(1, request.getLimit());
+      int keys =
+          (int)
+              Math.max(
+                  1, Math.min(request.getLimit(), LARGEST_PAGE_BYTES / found.getSerializedSize()));
       answer.onNext(response.setCount(keys).addAllKvs(Collections.nCopies(keys, found)).build());
       answer.onCompleted();
     }

@@ -1,14 +1,19 @@
 package org.etcdbench.core.cluster;
 
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.UncheckedExecutionException;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
@@ -16,12 +21,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.etcdbench.core.driver.GrpcFailures;
 
 /** Keys that are ours: writes them before a load, and counts and deletes those under a prefix. */
 public final class PrefixKeys {
   /** Prefixes that are listed at the most: each costs members a walk through those behind it. */
   public static final int MOST_PARTS = 100;
+
+  /** Single puts under way at a time: enough to share a sync of the log. */
+  private static final int AT_ONCE = 32;
 
   private static final Duration READ = Duration.ofMillis(1_500);
   private static final ByteString SLASH = ByteString.copyFromUtf8("/");
@@ -53,6 +62,28 @@ public final class PrefixKeys {
   void write(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
       throws ClusterException {
     new PairWriter(this::commit).write(count, keys, values);
+  }
+
+  /** The same with a request, and so a revision, for each pair. */
+  void writeSingly(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
+      throws ClusterException {
+    for (long from = 0; from < count; from += AT_ONCE) {
+      List<PutRequest> puts =
+          LongStream.range(from, Math.min(count, from + AT_ONCE))
+              .mapToObj(i -> PairWriter.put(keys.apply(i), values.apply(i)).getRequestPut())
+              .toList();
+      calls.any("write the history that watchers need", channel -> putAll(channel, puts));
+    }
+  }
+
+  private List<PutResponse> putAll(ManagedChannel channel, List<PutRequest> puts) {
+    KVGrpc.KVFutureStub kv = Calls.within(Calls.LARGE, KVGrpc.newFutureStub(channel));
+    try {
+      return Futures.getUnchecked(Futures.allAsList(puts.stream().map(kv::put).toList()));
+    } catch (UncheckedExecutionException e) {
+      lateWrites.expect();
+      throw Status.fromThrowable(e).asRuntimeException();
+    }
   }
 
   private boolean commit(List<RequestOp> puts) throws ClusterException {

@@ -3,6 +3,7 @@ package org.etcdbench.core.driver;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
+import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
@@ -114,7 +115,12 @@ final class JetcdConnection implements Connection {
     try {
       switch (request.operation()) {
         case PUT -> put(request, completion);
-        case RANGE -> range(request, completion);
+        case RANGE, HISTORY -> range(request, completion);
+        case LIST_ALL ->
+            follow(
+                pages(request, ByteSequence.from(request.key()), 0),
+                last -> !last.getKvs().isEmpty(),
+                completion);
         case TXN -> txn(request, completion);
         case LIST, KEYS, COUNT -> list(request, completion);
         case DELETE -> delete(request, completion);
@@ -138,19 +144,46 @@ final class JetcdConnection implements Connection {
 
   private void range(Request request, Completion completion) {
     GetOption option = request.serializable() ? SERIALIZABLE : GetOption.DEFAULT;
+    if (request.revision() > 0) {
+      option =
+          GetOption.builder()
+              .withSerializable(request.serializable())
+              .withRevision(request.revision())
+              .build();
+    }
     follow(
         kv.get(ByteSequence.from(request.key()), option),
         response -> !response.getKvs().isEmpty(),
         completion);
   }
 
-  private void list(Request request, Completion completion) {
+  private static GetOption.Builder page(Request request) {
     Request.Page page = Objects.requireNonNull(request.page(), "a list without a page");
+    return GetOption.builder()
+        .withRange(ByteSequence.from(page.end()))
+        .withLimit(page.limit())
+        .withSerializable(request.serializable());
+  }
+
+  /** The last page of all from this key on. */
+  private CompletableFuture<GetResponse> pages(Request request, ByteSequence from, long revision) {
+    return kv.get(from, page(request).withRevision(revision).build())
+        .thenCompose(
+            page -> {
+              if (!page.isMore()) {
+                return CompletableFuture.completedFuture(page);
+              }
+              ByteSequence last = page.getKvs().get(page.getKvs().size() - 1).getKey();
+              return pages(
+                  request,
+                  last.concat(ByteSequence.from(new byte[1])),
+                  revision == 0 ? page.getHeader().getRevision() : revision);
+            });
+  }
+
+  private void list(Request request, Completion completion) {
     GetOption option =
-        GetOption.builder()
-            .withRange(ByteSequence.from(page.end()))
-            .withLimit(page.limit())
-            .withSerializable(request.serializable())
+        page(request)
             .withKeysOnly(request.operation() == Operation.KEYS)
             .withCountOnly(request.operation() == Operation.COUNT)
             .build();

@@ -7,8 +7,10 @@ import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.etcd.jetcd.watch.WatchResponse;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.core.workload.WriteMark;
 
@@ -42,11 +44,22 @@ final class JetcdWatch implements WatchConnection {
         WatchOption.builder()
             .withRange(ByteSequence.from(keys.end()))
             .withRevision(keys.revision())
+            .withPrevKV(keys.prevKv())
             .withCreateNotify(true)
             .build();
     for (int i = 0; i < watchers; i++) {
       watch.watch(ByteSequence.from(keys.from()), option, new Watcher(i));
     }
+    CompletableFuture.delayedExecutor(settings.timeout().toNanos(), TimeUnit.NANOSECONDS)
+        .execute(notConfirmed(ready, endpoint, settings.timeout()));
+  }
+
+  /** Knows nothing of the client, which may be gone long before its time. */
+  private static Runnable notConfirmed(
+      CompletableFuture<Void> ready, Endpoint endpoint, Duration timeout) {
+    return () ->
+        ready.completeExceptionally(
+            ConnectFailedException.ofWatch(endpoint, LeanWatch.notConfirmed(true, timeout)));
   }
 
   private final class Watcher implements Watch.Listener {

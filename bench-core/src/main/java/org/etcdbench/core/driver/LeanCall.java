@@ -51,10 +51,7 @@ final class LeanCall extends UnaryCall {
 
   @Override
   protected void failed(Status status) {
-    String token = sentToken();
-    if (token != null && AccessFailures.tokenRefused(status)) {
-      loop.tokens().refused(token);
-    }
+    loop.failed(sentToken(), status);
     Completion told = release();
     if (told != null) {
       told.failed(GrpcFailures.outcome(status), GrpcFailures.message(status));

@@ -14,6 +14,7 @@ import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.driver.http2.PinnedChannel;
 import org.etcdbench.core.driver.http2.RequestShape;
 import org.etcdbench.core.driver.http2.UnaryCall;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.workload.Request;
 
 /** A channel of our own client, on one event loop for its whole life. */
@@ -123,6 +124,10 @@ final class LeanConnection implements Connection {
 
   @Override
   public void submit(Request request, Completion completion) {
+    if (request.operation() == Operation.LIST_ALL) {
+      new LeanPages(channel, loop, request, completion).read(request.key());
+      return;
+    }
     LeanCall call = loop.take();
     call.ask(request, completion);
     channel.submit(call);

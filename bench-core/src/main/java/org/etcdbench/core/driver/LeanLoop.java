@@ -1,5 +1,6 @@
 package org.etcdbench.core.driver;
 
+import io.grpc.Status;
 import io.netty.channel.EventLoop;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +27,7 @@ final class LeanLoop {
   private final @Nullable Shape[] shapes = new Shape[KEPT_SHAPES];
   private final Map<Endpoint, Outage> outages = new ConcurrentHashMap<>();
   private int nextShape;
-  private Shape last = new Shape(Operation.RANGE, false, 0, 0, null);
+  private Shape last = new Shape(Operation.RANGE, false, 0, 0, null, 0);
   private @Nullable LeanCall spare;
 
   /** A shape, and what a request must be like to have it. */
@@ -36,6 +37,7 @@ final class LeanLoop {
       int keyBytes,
       int valueBytes,
       Request.@Nullable Page page,
+      long revision,
       RequestShape ofRequest) {
 
     Shape(
@@ -43,16 +45,19 @@ final class LeanLoop {
         boolean serializable,
         int keyBytes,
         int valueBytes,
-        Request.@Nullable Page page) {
+        Request.@Nullable Page page,
+        long revision) {
       this(
           operation,
           serializable,
           keyBytes,
           valueBytes,
           page,
+          revision,
           switch (operation) {
             case PUT -> RequestShape.put(keyBytes, valueBytes);
             case RANGE -> RequestShape.range(keyBytes, serializable);
+            case HISTORY -> RequestShape.past(keyBytes, new byte[0], 0, serializable, revision);
             case TXN -> RequestShape.update(keyBytes, valueBytes);
             case LIST -> {
               Request.Page asked = Objects.requireNonNull(page, "a list without a page");
@@ -78,7 +83,8 @@ final class LeanLoop {
           && request.serializable() == serializable
           && request.key().length == keyBytes
           && request.value().length == valueBytes
-          && request.page() == page;
+          && request.page() == page
+          && request.revision() == revision;
     }
   }
 
@@ -92,8 +98,11 @@ final class LeanLoop {
     return eventLoop;
   }
 
-  Tokens tokens() {
-    return tokens;
+  /** A call with this token has failed: another is asked for if that was why. */
+  void failed(@Nullable String token, Status status) {
+    if (token != null && AccessFailures.tokenRefused(status)) {
+      tokens.refused(token);
+    }
   }
 
   Ticks ticks() {
@@ -129,7 +138,8 @@ final class LeanLoop {
             request.serializable(),
             request.key().length,
             request.value().length,
-            request.page());
+            request.page(),
+            request.revision());
     shapes[nextShape] = made;
     nextShape = (nextShape + 1) % KEPT_SHAPES;
     return made;

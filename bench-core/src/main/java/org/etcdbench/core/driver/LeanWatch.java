@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.driver.http2.Dialer;
 import org.etcdbench.core.driver.http2.Peer;
+import org.etcdbench.core.driver.http2.RequestShape;
 import org.etcdbench.core.driver.http2.WatchCall;
 import org.etcdbench.core.driver.http2.WatchChannel;
 import org.etcdbench.core.workload.WriteMark;
@@ -69,7 +70,10 @@ final class LeanWatch implements WatchConnection {
 
   private final class Call extends WatchCall {
     Call(WatchedKeys keys) {
-      super(watchers, keys.from(), keys.end(), keys.revision(), WriteMark.BYTES);
+      super(
+          watchers,
+          RequestShape.watch(watchers, keys.from(), keys.end(), keys.revision(), keys.prevKv()),
+          WriteMark.BYTES);
     }
 
     @Override

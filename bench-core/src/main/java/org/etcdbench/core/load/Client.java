@@ -1,7 +1,6 @@
 package org.etcdbench.core.load;
 
 import java.lang.invoke.VarHandle;
-import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
@@ -12,7 +11,7 @@ import org.etcdbench.core.workload.Requests;
  * request is the intended start of the next, so no time of the client falls between two requests.
  * Used by one thread at a time; the driver carries it from one to the next.
  */
-final class Client implements Completion {
+final class Client implements Sender {
   private static final VarHandle UNDER_WAY = Handles.field(Client.class, "underWay", boolean.class);
 
   private final ClosedLoop loop;
@@ -71,6 +70,16 @@ final class Client implements Completion {
   /** Requests that have ended; by any thread, and so nearly. */
   long endedCount() {
     return endedCount;
+  }
+
+  @Override
+  public long intendedNs() {
+    return intendedNs;
+  }
+
+  @Override
+  public long sentNs() {
+    return sentNs;
   }
 
   @Override

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Drives a closed load for one iteration. The clients run on the driver's threads; the thread that
  * calls {@link #run} only waits, and wakes clients that pause after a failure.
  */
-final class ClosedLoop implements LoadLoop {
+final class ClosedLoop implements WindowedLoop {
   /** Also how long a client pauses after a failure. */
   private static final Duration TICK = Duration.ofMillis(20);
 
@@ -113,7 +113,7 @@ final class ClosedLoop implements LoadLoop {
             generator,
             waited ? active.get() : 0,
             reason,
-            kinds.size() == 1 ? List.of() : parts(kinds, generator)));
+            workload.mixed() ? parts(kinds, generator) : List.of()));
   }
 
   private static List<LoopResult.Part> parts(
@@ -196,6 +196,26 @@ final class ClosedLoop implements LoadLoop {
     for (int left = paused.size(); left > 0; left--) {
       paused.remove().start();
     }
+  }
+
+  @Override
+  public List<OpenWindow.Span> spans() {
+    return List.of(new OpenWindow.Span(0, limits.iteration().plus(Limits.GRACE).toNanos()));
+  }
+
+  @Override
+  public boolean counts(long intendedNs) {
+    return window.holds(intendedNs);
+  }
+
+  @Override
+  public int windowOf(long intendedNs) {
+    return 0;
+  }
+
+  @Override
+  public long sinceBeganNs(long intendedNs) {
+    return window.sinceOpenedNs(intendedNs);
   }
 
   long nanoTime() {

@@ -1,8 +1,6 @@
 package org.etcdbench.core.load;
 
 import java.time.Duration;
-import java.util.List;
-import org.etcdbench.core.record.IterationRecorder;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -11,19 +9,19 @@ import org.etcdbench.core.time.Time;
 final class Collector {
   private final Time time;
   private final Duration period;
-  private final List<IterationRecorder> recorders;
+  private final Runnable collect;
   private final Thread thread = new Thread(this::run, "collector");
 
-  private Collector(Time time, Duration period, List<IterationRecorder> recorders) {
+  private Collector(Time time, Duration period, Runnable collect) {
     this.time = time;
     this.period = period;
-    this.recorders = recorders;
+    this.collect = collect;
     thread.setDaemon(true);
   }
 
   /** Begins to collect now and then. */
-  static Collector start(Time time, Duration period, List<IterationRecorder> recorders) {
-    Collector collector = new Collector(time, period, recorders);
+  static Collector start(Time time, Duration period, Runnable collect) {
+    Collector collector = new Collector(time, period, collect);
     collector.thread.start();
     return collector;
   }
@@ -32,7 +30,7 @@ final class Collector {
     try {
       while (!Thread.currentThread().isInterrupted()) {
         time.sleep(period);
-        recorders.forEach(IterationRecorder::collect);
+        collect.run();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -100,7 +100,7 @@ final class Lane implements Runnable {
       boolean waited = due.taken() < starvedUpTo;
       slot.intendedNs = due.take();
       int window = loop.windowOf(slot.intendedNs);
-      Request request = loop.next(slot.requests(), window);
+      Request request = loop.next(slot, window);
       slot.sentNs = loop.nanoTime();
       tally.sent(window, slot.requests().kind(), waited, loop.isWithin(window, slot.sentNs));
       connection.submit(request, slot);

@@ -1,6 +1,7 @@
 package org.etcdbench.core.load;
 
 import java.util.Optional;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
 
@@ -17,6 +18,16 @@ public interface LoadWatch {
 
   /** A request is due. */
   default void due(long dueNs) {}
+
+  /** A request is about to be sent, and so it is known what it is. */
+  default void made(Operation operation, long dueNs) {}
+
+  /**
+   * All watchers have been told of a write.
+   *
+   * @param latencyNs from when it was due
+   */
+  default void watched(long dueNs, long latencyNs) {}
 
   /**
    * A request has ended.

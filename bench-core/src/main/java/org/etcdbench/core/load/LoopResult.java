@@ -3,6 +3,7 @@ package org.etcdbench.core.load;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.result.GeneratorResult;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param generator what the load generator did meanwhile
  * @param unanswered requests that nobody answered, not even by their deadline
  * @param stopReason why it ended early; null if it did not
- * @param parts the same of each kind of request, in the order of the mix; empty if all are alike
+ * @param parts the same of each of the scenario's parts, in their order
  */
 public record LoopResult(
     Instant startedAt,
@@ -38,6 +39,18 @@ public record LoopResult(
   /** Copies the list. */
   public LoopResult {
     parts = List.copyOf(parts);
+  }
+
+  /** The same with further parts, and another reason why it ended early; null for none. */
+  LoopResult with(List<Part> more, @Nullable StopReason reason) {
+    return new LoopResult(
+        startedAt,
+        windowNs,
+        recording,
+        generator,
+        unanswered,
+        reason,
+        Stream.concat(parts.stream(), more.stream()).toList());
   }
 
   public Optional<StopReason> stopped() {

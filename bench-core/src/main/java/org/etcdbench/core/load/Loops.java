@@ -10,11 +10,15 @@ import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.schedule.Schedule;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.watch.Watchers;
 import org.etcdbench.core.workload.Workload;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the loops of a run, which share its requests: none of them sends one again. */
 public final class Loops {
@@ -27,6 +31,7 @@ public final class Loops {
   private final LoadWatch watch;
   private final BrokenPromises broken = new BrokenPromises();
   private final AtomicLong nextIndex = new AtomicLong();
+  private @Nullable Watchers watchers;
 
   /**
    * The loops of a run.
@@ -53,6 +58,11 @@ public final class Loops {
   /** Goes on where others have ended, so that no request of theirs is sent again. */
   public void goOnFrom(long index) {
     nextIndex.set(index);
+  }
+
+  /** The loops that are made from now on have these watchers, and rows of their events. */
+  public void watchedBy(Watchers connected) {
+    watchers = connected;
   }
 
   /** How many requests were sent so far, in whatever load. */
@@ -131,7 +141,35 @@ public final class Loops {
 
   private LoadLoop closed(
       List<Connection> connections, int clients, IterationLength length, Limits limits) {
-    return new ClosedLoop(time, workload, nextIndex, connections, clients, length, limits);
+    return watched(
+        new ClosedLoop(time, workload, nextIndex, marking(connections), clients, length, limits),
+        limits,
+        LoadWatch.NONE,
+        Optional.empty());
+  }
+
+  private List<Connection> marking(List<Connection> connections) {
+    Watchers all = watchers;
+    return all == null
+        ? connections
+        : connections.stream().<Connection>map(one -> new MarkingConnection(one, all)).toList();
+  }
+
+  private LoadLoop watched(
+      WindowedLoop load, Limits limits, LoadWatch followed, Optional<Duration> rewatchAt) {
+    return watchers == null
+        ? load
+        : new WatchedLoop(time, load, watchers, limits, followed, rewatchAt);
+  }
+
+  private Optional<Duration> rewatchAt(OpenLoad load) {
+    Optional<String> name = scenario.watched().map(Watching::rewatch);
+    return name.isPresent() && load.rate() instanceof Rate.Phases phased
+        ? phased.phases().stream()
+            .filter(phase -> phase.named().equals(name))
+            .map(Phase::at)
+            .findFirst()
+        : Optional.empty();
   }
 
   private LoadLoop open(
@@ -142,15 +180,17 @@ public final class Loops {
       Limits limits,
       LoadWatch watched) {
     Schedule schedule = Schedule.of(load, mixed(seed, index));
-    return new OpenLoop(
-        time,
-        workload,
-        nextIndex,
-        connections,
-        schedule,
-        spans,
-        load.maxInFlight(),
-        limits,
-        watched);
+    OpenLoop loop =
+        new OpenLoop(
+            time,
+            workload,
+            nextIndex,
+            marking(connections),
+            schedule,
+            spans,
+            load.maxInFlight(),
+            limits,
+            watched);
+    return watched(loop, limits, watched, rewatchAt(load));
   }
 }

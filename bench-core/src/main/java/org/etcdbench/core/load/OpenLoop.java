@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The thread that calls {@link #run} paces: it hands over what is due, looks around now and
  * then, and sleeps in between.
  */
-final class OpenLoop implements LoadLoop {
+final class OpenLoop implements WindowedLoop {
   private static final long LOOK_NS = Duration.ofMillis(20).toNanos();
   private static final Duration COLLECT = Duration.ofMillis(200);
 
@@ -52,8 +52,8 @@ final class OpenLoop implements LoadLoop {
   /** Who gets the next request. */
   private int nextLane;
 
-  /** Reading of the clock when the load begins; the lanes see it with their first request. */
-  private long startedNs;
+  /** Reading of the clock when the load begins. */
+  private volatile long startedNs = Long.MAX_VALUE;
 
   private volatile long stopNs = Long.MAX_VALUE;
   private volatile boolean abandoned;
@@ -129,7 +129,7 @@ final class OpenLoop implements LoadLoop {
   @Override
   public List<LoopResult> run() {
     Collector collector =
-        Collector.start(time, COLLECT, recordings.stream().map(OpenRecording::recorder).toList());
+        Collector.start(time, COLLECT, () -> recordings.forEach(kind -> kind.recorder().collect()));
     StopReason reason;
     boolean waited;
     Instant began = time.now();
@@ -289,6 +289,7 @@ final class OpenLoop implements LoadLoop {
               began,
               stopNs,
               ofKinds,
+              workload.mixed(),
               lanes,
               waited ? unanswered(window, ofKinds) : 0,
               last ? reason : null));
@@ -312,12 +313,29 @@ final class OpenLoop implements LoadLoop {
   }
 
   /** Makes the next request; a window is a phase of the load. */
-  Request next(Requests requests, int window) {
-    return requests.next(nextIndex.getAndIncrement(), window);
+  Request next(Slot slot, int window) {
+    Request request = slot.requests().next(nextIndex.getAndIncrement(), window);
+    watch.made(request.operation(), sinceBeganNs(slot.intendedNs));
+    return request;
   }
 
-  /** Which window a request is due in. */
-  int windowOf(long intendedNs) {
+  @Override
+  public List<OpenWindow.Span> spans() {
+    return windows.all().stream().map(OpenWindow::span).toList();
+  }
+
+  @Override
+  public boolean counts(long intendedNs) {
+    return intendedNs >= startedNs;
+  }
+
+  @Override
+  public long sinceBeganNs(long intendedNs) {
+    return intendedNs - startedNs;
+  }
+
+  @Override
+  public int windowOf(long intendedNs) {
     return windows.indexOf(intendedNs - startedNs);
   }
 

@@ -40,16 +40,21 @@ final class OpenRecording {
 
   /** Records a request that was due so long after the beginning of the load. */
   void record(int window, long dueNs, Outcome outcome, Slot slot, @Nullable String message) {
+    record(window, dueNs, outcome, slot.intendedNs, slot.sentNs, slot.doneNs);
+    if (message != null) {
+      recorder.errorText(window + TEXT_OF_WINDOW, message);
+    }
+  }
+
+  /** The same of whatever has these readings of the clock. */
+  void record(int window, long dueNs, Outcome outcome, long intendedNs, long sentNs, long doneNs) {
     long inWindowNs = dueNs - spans.get(window).fromNs();
     recorder.record(
         outcome,
         firstSecond[window] * NS_PER_S + inWindowNs,
-        Math.max(0, slot.doneNs - slot.intendedNs),
-        Math.max(0, slot.doneNs - slot.sentNs),
-        Math.max(0, slot.sentNs - slot.intendedNs));
-    if (message != null) {
-      recorder.errorText(window + TEXT_OF_WINDOW, message);
-    }
+        Math.max(0, doneNs - intendedNs),
+        Math.max(0, doneNs - sentNs),
+        Math.max(0, sentNs - intendedNs));
   }
 
   /** What each window recorded; no thread may record any more. */

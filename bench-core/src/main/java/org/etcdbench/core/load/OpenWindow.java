@@ -91,6 +91,7 @@ final class OpenWindow {
    * @param loadBegan date of the beginning of the load
    * @param stopNs when the load was stopped
    * @param kinds what was recorded of each kind of request
+   * @param mixed whether each kind has a row of its own
    * @param unanswered requests that have no outcome
    * @param stop why the load ended early; null if it did not
    */
@@ -98,6 +99,7 @@ final class OpenWindow {
       Instant loadBegan,
       long stopNs,
       List<IterationRecording> kinds,
+      boolean mixed,
       List<Lane> lanes,
       int unanswered,
       @Nullable StopReason stop) {
@@ -111,7 +113,7 @@ final class OpenWindow {
         generator,
         unanswered,
         stop,
-        kinds.size() == 1 ? List.of() : parts(kinds, lanes, generator));
+        mixed ? parts(kinds, lanes, generator) : List.of());
   }
 
   private List<LoopResult.Part> parts(

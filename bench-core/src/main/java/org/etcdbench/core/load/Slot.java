@@ -1,6 +1,5 @@
 package org.etcdbench.core.load;
 
-import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Requests;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * One request under way of an open load, used again and again. Its lane fills it and takes it back;
  * in between it belongs to the driver.
  */
-final class Slot implements Completion {
+final class Slot implements Sender {
   private final Lane lane;
   private final Requests requests;
   long intendedNs;
@@ -32,6 +31,16 @@ final class Slot implements Completion {
   /** Who is asked. */
   String member() {
     return lane.member();
+  }
+
+  @Override
+  public long intendedNs() {
+    return intendedNs;
+  }
+
+  @Override
+  public long sentNs() {
+    return sentNs;
   }
 
   @Override

@@ -77,6 +77,11 @@ final class Window {
     return true;
   }
 
+  /** Whether it was open at this moment, which has passed. */
+  boolean holds(long atNs) {
+    return opened() && atNs - openedNs >= 0 && (!closed() || atNs - closedNs < 0);
+  }
+
   boolean opened() {
     return openedNs != UNSET;
   }

@@ -115,7 +115,8 @@ final class Bounds {
             null,
             null,
             null,
-            ttl);
+            ttl,
+            null);
   }
 
   private static Plan plan(int runs, double maxErrorPct, Duration warmup, Duration limit) {

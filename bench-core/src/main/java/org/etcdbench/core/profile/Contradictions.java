@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.ClosedLoad;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
@@ -46,6 +46,8 @@ final class Contradictions {
     self.keys();
     self.lists();
     self.leases(own, entry);
+    self.watchers(own.watch());
+    self.phasesExist();
   }
 
   private void operation(Layer own, Place entry) {
@@ -57,9 +59,7 @@ final class Contradictions {
       problems.add(
           entry,
           "operation is missing, here and at the top level: "
-              + Operation.ofRequests().stream()
-                  .map(Operation::label)
-                  .collect(Collectors.joining(", "))
+              + Operation.alone().stream().map(Operation::label).collect(Collectors.joining(", "))
               + ", or a mix");
     }
     belongsTo(
@@ -69,7 +69,7 @@ final class Contradictions {
     belongsTo(
         Operation::hasLimit,
         own.limit(),
-        "limit belongs to list and keys; this scenario has neither");
+        "limit belongs to list, list-all and keys; this scenario has none of them");
   }
 
   /** What only a whole mix shows. */
@@ -78,7 +78,6 @@ final class Contradictions {
       return;
     }
     Place place = layer.mix().calls().values().get(0).place().orLater(entry);
-    phasesExist();
     for (int nodes : layer.nodes().orDefault(1).plain()) {
       try {
         var unused = layer.mix().mix(layer, Defaults.DATA, nodes);
@@ -98,17 +97,37 @@ final class Contradictions {
             .flatMap(rate -> ((Rate.Phases) rate).phases().stream())
             .flatMap(phase -> phase.named().stream())
             .toList();
-    for (CallLayer call : layer.mix().calls().plain()) {
-      for (Located<String> phase : call.phase().values()) {
-        if (!names.contains(phase.value())) {
-          problems.add(
-              phase.place(),
-              "mix.phase: the load has no phase '"
-                  + phase.value()
-                  + "'"
-                  + (names.isEmpty() ? "" : "; there are " + String.join(", ", names)));
-        }
+    layer.mix().calls().plain().forEach(call -> phaseExists("mix.phase", call.phase(), names));
+    phaseExists("rewatch", layer.watch().rewatch(), names);
+  }
+
+  private void phaseExists(String key, Axis<String> named, List<String> phases) {
+    for (Located<String> phase : named.values()) {
+      if (!phases.contains(phase.value())) {
+        problems.add(
+            phase.place(),
+            key
+                + ": the load has no phase '"
+                + phase.value()
+                + "'"
+                + (phases.isEmpty() ? "" : "; there are " + String.join(", ", phases)));
       }
+    }
+  }
+
+  private void watchers(WatchLayer own) {
+    belongsTo(
+        operation ->
+            operation == Operation.WATCH || operation.makesEvent() || operation.usesUpKeys(),
+        own.watchers(),
+        "watchers are told of values that are written; this scenario writes none");
+    if (!layer.watch().watchers().given() && !layer.operation().plain().contains(Operation.WATCH)) {
+      Stream.concat(own.prevKv().values().stream(), own.rewatch().values().stream())
+          .forEach(
+              one ->
+                  problems.add(
+                      one.place(),
+                      "this scenario has no watchers; say how many, like watchers: 3"));
     }
   }
 
@@ -268,9 +287,13 @@ final class Contradictions {
 
   private void keys() {
     for (Located<Integer> size : layer.keySize().orDefault(Defaults.KEY_SIZE).values()) {
-      for (Located<Long> space : layer.keySpace().orDefault(Defaults.KEY_SPACE).values()) {
+      for (Located<KeySpace> space : layer.keySpace().orDefault(Defaults.KEY_SPACE).values()) {
         try {
-          var unused = new Data(size.value(), 0, space.value(), KeyOrder.SEQUENTIAL, 1);
+          for (ValueSize values : layer.valueSize().orDefault(Defaults.VALUE_SIZE).plain()) {
+            var unused =
+                values.data(
+                    size.value(), space.value().keys(size.value(), values), KeyOrder.SEQUENTIAL, 1);
+          }
         } catch (IllegalArgumentException e) {
           problems.add(size.place().orLater(space.place()), String.valueOf(e.getMessage()));
         }
@@ -312,7 +335,7 @@ final class Contradictions {
 
   /** A list must fit into an answer. */
   private void lists() {
-    if (layer.operation().plain().stream().noneMatch(Operation::hasLimit)) {
+    if (layer.operation().plain().stream().noneMatch(one -> one.hasLimit() && one.readsValues())) {
       return;
     }
     for (Located<Integer> limit : layer.limit().orDefault(Scenario.DEFAULT_LIMIT).values()) {

@@ -27,10 +27,11 @@ final class Defaults {
   static final Duration TIMEOUT = Duration.ofSeconds(10);
   static final int KEY_SIZE = 8;
   static final ValueSize VALUE_SIZE = new ValueSize(null, 256);
-  static final long KEY_SPACE = 10_000;
+  static final KeySpace.Count KEY_SPACE = new KeySpace.Count(10_000);
+  static final int WATCHERS = 10;
   static final Consistency CONSISTENCY = Consistency.LINEARIZABLE;
 
-  static final Data DATA = VALUE_SIZE.data(KEY_SIZE, KEY_SPACE, KeyOrder.SEQUENTIAL, SEED);
+  static final Data DATA = VALUE_SIZE.data(KEY_SIZE, KEY_SPACE.count(), KeyOrder.SEQUENTIAL, SEED);
 
   private static final int MAX_IN_FLIGHT = 10_000;
 
@@ -56,8 +57,8 @@ final class Defaults {
   }
 
   /** Clients are to meet at a lock, unless somebody wants several. */
-  static long keySpace(Operation operation) {
-    return operation.takesTurns() ? 1 : KEY_SPACE;
+  static KeySpace keySpace(Operation operation) {
+    return operation.takesTurns() ? new KeySpace.Count(1) : KEY_SPACE;
   }
 
   static KeyOrder keyOrder(Operation operation) {

@@ -20,12 +20,13 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Watching;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Multiplies the lists of a merged layer without problems into scenarios, in a fixed order:
- * operation, consistency, limit, target, load, key size, value size, key space, ttl, driver,
- * members; the last varies fastest, so that the sizes of one row stand side by side.
+ * operation, consistency, limit, target, load, key size, value size, key space, ttl, watchers,
+ * driver, members; the last varies fastest, so that the sizes of one row stand side by side.
  */
 final class Expansion {
   private final Layer layer;
@@ -51,6 +52,7 @@ final class Expansion {
     return Stream.of(
             layer.operation().orDefault(Operation.MIX),
             layer.nodes().orDefault(1),
+            layer.watch().watchers().orDefault(0),
             layer.consistency().orDefault(Defaults.CONSISTENCY),
             layer.limit().orDefault(Scenario.DEFAULT_LIMIT),
             layer.ttl().orDefault(Scenario.DEFAULT_TTL),
@@ -151,6 +153,17 @@ final class Expansion {
       @Nullable Mix mix,
       @Nullable Duration ttl) {
 
+    /** To measure watches is to put, with watchers. */
+    Operation sent() {
+      return operation == Operation.WATCH ? Operation.PUT : operation;
+    }
+
+    boolean makesEvents() {
+      return mix == null
+          ? sent().makesEvent()
+          : mix.calls().stream().anyMatch(call -> call.operation().makesEvent());
+    }
+
     /** Those that must end before it is over; empty if none must. */
     Optional<AwaitedLeases> leases() {
       return ttl != null && operation.waitsForLeases()
@@ -160,9 +173,17 @@ final class Expansion {
   }
 
   private void sizes(Row row) {
+    List<Watching> each = row.makesEvents() ? layer.watch().each(row.operation()) : List.of();
+    if (each.isEmpty()) {
+      sizes(row, null);
+    }
+    each.forEach(watching -> sizes(row, watching));
+  }
+
+  private void sizes(Row row, @Nullable Watching watching) {
     for (DriverKind driver : layer.driver().orDefault(Defaults.DRIVER).plain()) {
       for (int members : layer.members().orDefault(Defaults.MEMBERS).plain()) {
-        scenarios.add(scenario(members, driver, row));
+        scenarios.add(scenario(members, driver, row, watching));
       }
     }
   }
@@ -187,19 +208,19 @@ final class Expansion {
             : Axis.of(ValueSize.NONE);
     for (int keySize : layer.keySize().orDefault(Defaults.KEY_SIZE).plain()) {
       for (ValueSize valueSize : valueSizes.plain()) {
-        for (long keySpace : layer.keySpace().orDefault(Defaults.keySpace(operation)).plain()) {
-          all.add(valueSize.data(keySize, keySpace, keyOrder, seed));
+        for (KeySpace keySpace : layer.keySpace().orDefault(Defaults.keySpace(operation)).plain()) {
+          all.add(valueSize.data(keySize, keySpace.keys(keySize, valueSize), keyOrder, seed));
         }
       }
     }
     return all;
   }
 
-  private Scenario scenario(int members, DriverKind driver, Row row) {
+  private Scenario scenario(int members, DriverKind driver, Row row, @Nullable Watching watching) {
     return new Scenario(
         members,
         driver,
-        row.operation(),
+        row.sent(),
         row.consistency(),
         row.target(),
         row.load(),
@@ -212,7 +233,8 @@ final class Expansion {
         row.limit(),
         row.mix(),
         null,
-        row.ttl());
+        row.ttl(),
+        watching);
   }
 
   private Iterations warmup() {

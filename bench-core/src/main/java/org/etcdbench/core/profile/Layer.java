@@ -19,7 +19,7 @@ record Layer(
     Axis<Boolean> idleConns,
     Axis<Integer> keySize,
     Axis<ValueSize> valueSize,
-    Axis<Long> keySpace,
+    Axis<KeySpace> keySpace,
     Axis<KeyOrder> keyOrder,
     Axis<Integer> members,
     LengthLayer warmup,
@@ -29,7 +29,8 @@ record Layer(
     Axis<Integer> limit,
     MixLayer mix,
     Axis<Integer> nodes,
-    Axis<Duration> ttl) {
+    Axis<Duration> ttl,
+    WatchLayer watch) {
 
   /** More than any Kubernetes cluster has. */
   private static final int MAX_NODES = 1_000_000;
@@ -44,7 +45,7 @@ record Layer(
         section.single("idle-conns", Values::flag),
         section.axis("key-size", Bounds.KEY_SIZE),
         section.axis("value-size", ValueSize::parse),
-        section.axis("key-space", Bounds.KEY_SPACE),
+        section.axis("key-space", KeySpace::parse),
         section.single("key-order", Values.oneOf(KeyOrder.class, KeyOrder::label)),
         section.axis("members", Bounds.MEMBERS),
         LengthLayer.readWarmup(section.inner("warmup", Keys.WARMUP), Bounds.WARMUPS),
@@ -54,7 +55,8 @@ record Layer(
         section.axis("limit", Bounds.LIMIT),
         mix,
         section.axis("nodes", Layer::nodes),
-        section.axis("ttl", Bounds.TTL));
+        section.axis("ttl", Bounds.TTL),
+        WatchLayer.read(section));
   }
 
   private static int nodes(String name, String text) {
@@ -85,6 +87,7 @@ record Layer(
         limit.over(below.limit),
         operation.given() ? mix : mix.over(below.mix),
         nodes.over(below.nodes),
-        ttl.over(below.ttl));
+        ttl.over(below.ttl),
+        watch.over(below.watch));
   }
 }

@@ -90,7 +90,7 @@ final class Rows {
   List<Scenario> scenarios(long seed) {
     Map<String, Scenario> byId = new LinkedHashMap<>();
     for (Entry entry : entries) {
-      for (Scenario scenario : Expansion.of(entry.layer(), seed)) {
+      for (Scenario scenario : expand(entry, seed)) {
         Scenario earlier = byId.putIfAbsent(scenario.id(), scenario);
         if (earlier != null && !earlier.equals(scenario)) {
           problems.add(entry.place(), indistinct(scenario));
@@ -98,6 +98,21 @@ final class Rows {
       }
     }
     return List.copyOf(byId.values());
+  }
+
+  /** Some problems show only in whole scenarios. */
+  private List<Scenario> expand(Entry entry, long seed) {
+    try {
+      List<Scenario> scenarios = Expansion.of(entry.layer(), seed);
+      scenarios.stream()
+          .flatMap(scenario -> WatchLayer.objection(scenario).stream())
+          .findFirst()
+          .ifPresent(objection -> problems.add(entry.place(), objection));
+      return scenarios;
+    } catch (IllegalArgumentException e) {
+      problems.add(entry.place(), String.valueOf(e.getMessage()));
+      return List.of();
+    }
   }
 
   /** Names leases that would last longer than is said. */
@@ -127,7 +142,7 @@ final class Rows {
 
   private static String indistinct(Scenario scenario) {
     return scenario.id()
-        + " occurs twice and differs only in key-order, warmup, measurement, timeout, max-in-flight or"
+        + " occurs twice and differs only in key-order, warmup, measurement, timeout, max-in-flight, prev-kv or"
         + " the shape of its phases,"
         + " which results cannot tell apart; make two profiles of it";
   }

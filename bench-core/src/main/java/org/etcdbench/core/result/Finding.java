@@ -66,8 +66,8 @@ public record Finding(Code code, String message) {
     /** Some requests failed, fewer than the profile allows. */
     SOME_ERRORS(Severity.NOTE),
     /**
-     * Members did not keep what they promise: two clients held a lock at a time, or a lease ended
-     * before its time.
+     * Members did not keep what they promise: two clients held a lock at a time, a lease ended
+     * before its time, or watchers missed events, or got them twice or out of order.
      */
     PROMISE_BROKEN(Severity.INVALID),
     /** Throughput times mean latency is not the number of clients, or of requests under way. */

@@ -22,6 +22,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Watching;
 
 /**
  * What must be equal for two results, or two rows, to be comparable, besides what they are compared
@@ -149,6 +150,8 @@ public record Fingerprint(Map<String, String> items) {
           scenario.phases().stream().map(Fingerprint::text).collect(Collectors.joining(", ")));
     }
     scenario.mixed().ifPresent(mix -> items.put("mix_shares", mix.shares()));
+    scenario.watched().filter(Watching::prevKv).ifPresent(by -> items.put("prev_kv", "true"));
+    scenario.watched().map(Watching::rewatch).ifPresent(phase -> items.put("rewatch", phase));
     return items;
   }
 

@@ -347,7 +347,7 @@ public final class Benchmark {
     Cluster cluster = lent.cluster();
     ClusterEdges edges = new ClusterEdges(cluster, time, lent.left(), goesOn);
     MeasuredRun run =
-        session.carryOut(plan, scenario, entry.run(), position, cluster, edges, LoadWatch.NONE);
+        session.carryOut(plan, scenario, entry.run(), position, lent.held(), edges, LoadWatch.NONE);
     SharedCluster place = lent.place();
     return place == null ? run : run.on(place);
   }

@@ -35,7 +35,6 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.verdict.Judge;
-import org.etcdbench.core.workload.Workload;
 
 /**
  * Searches the capacity of each test of a plan, on one cluster each. The trials are runs like any
@@ -127,7 +126,7 @@ public final class CapacityBenchmark {
         new HeldCluster(clusters.open(test.members(), test.id() + ".s" + search), runs);
     CapacityResult result;
     try {
-      result = search(test, search, held.cluster(), startedAt);
+      result = search(test, search, held, startedAt);
     } catch (ClusterException | InterruptedException | RuntimeException e) {
       held.closeAfter(e);
       throw e;
@@ -136,12 +135,12 @@ public final class CapacityBenchmark {
     return result;
   }
 
-  private CapacityResult search(Scenario test, int search, Cluster cluster, Instant startedAt)
+  private CapacityResult search(Scenario test, int search, HeldCluster held, Instant startedAt)
       throws ClusterException, InterruptedException {
+    Cluster cluster = held.cluster();
     warmUp(cluster, test.members());
-    Prefill.run(cluster, new Workload(test, cluster.keyPrefix()));
-    Trickle trickle = new Trickle(time, cluster, test, plan.iterationLimit());
-    List<Criterion> criteria = CapacityPlan.criteria(capacity.targets(test.operation()));
+    Trickle trickle = new Trickle(time, held, test, plan.iterationLimit());
+    List<Criterion> criteria = CapacityPlan.criteria(capacity.targets(test));
     double mostPerSec = ((OpenLoad) test.load()).warmupPerSec();
     double usualMost = cluster.managed() ? trickle.closedPerSec(CLOSED) : mostPerSec;
     Search rates =
@@ -157,7 +156,7 @@ public final class CapacityBenchmark {
     RateTrials onCluster =
         new RateTrials(
             time,
-            new OnCluster(test, cluster, found.size() + 1),
+            new OnCluster(test, held, found.size() + 1),
             plan.stopRules(),
             criteria,
             trickle,
@@ -211,7 +210,7 @@ public final class CapacityBenchmark {
     return new CapacityResult(
         atRate(test, shown),
         search,
-        capacity.targets(test.operation()),
+        capacity.targets(test),
         capacity.asked().orElse(null),
         holds.orElse(null),
         fails.orElse(null),
@@ -255,13 +254,13 @@ public final class CapacityBenchmark {
   /** Runs of a test at different rates on one cluster. */
   private final class OnCluster implements RateTrials.Runner {
     private final Scenario test;
-    private final Cluster cluster;
+    private final HeldCluster held;
     private final int number;
     private int place;
 
-    OnCluster(Scenario test, Cluster cluster, int number) {
+    OnCluster(Scenario test, HeldCluster held, int number) {
       this.test = test;
-      this.cluster = cluster;
+      this.held = held;
       this.number = number;
     }
 
@@ -278,8 +277,9 @@ public final class CapacityBenchmark {
       int run = rows.count(row) + 1;
       position++;
       runs.runStarted(row, run, position, position);
+      Cluster cluster = held.cluster();
       ClusterEdges edges = new ClusterEdges(cluster, time, cluster.snapshot(false), true);
-      MeasuredRun measured = session.carryOut(plan, scenario, run, position, cluster, edges, watch);
+      MeasuredRun measured = session.carryOut(plan, scenario, run, position, held, edges, watch);
       place++;
       MeasuredRun result =
           cluster.managed() ? measured.on(new SharedCluster(number, place)) : measured;

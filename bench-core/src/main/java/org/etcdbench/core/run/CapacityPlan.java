@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.capacity.Criterion;
 import org.etcdbench.core.capacity.Effort;
-import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +31,11 @@ public record CapacityPlan(
     return Optional.ofNullable(atLeastPerSec);
   }
 
-  /** The targets that a test of this operation has. */
-  List<Slo> targets(Operation operation) {
-    return targets.stream().filter(slo -> slo.only().stream().allMatch(operation::equals)).toList();
+  /** The targets that a test has. */
+  List<Slo> targets(Scenario test) {
+    return targets.stream()
+        .filter(slo -> slo.only().stream().allMatch(test.operations()::contains))
+        .toList();
   }
 
   /** What these ask of single requests. */

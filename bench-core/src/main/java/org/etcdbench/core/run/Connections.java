@@ -46,14 +46,20 @@ final class Connections implements AutoCloseable {
         all.stream()
             .map(connection -> connection.ready().toCompletableFuture())
             .toArray(CompletableFuture<?>[]::new);
+    await(CompletableFuture.allOf(ready), all.size() + " connections");
+  }
+
+  /** Waits until something is established, and says why if it is not. */
+  static void await(CompletableFuture<?> ready, String what)
+      throws ClusterException, InterruptedException {
     try {
-      CompletableFuture.allOf(ready).get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      ready.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new ClusterException(String.valueOf(cause.getMessage()), e);
     } catch (TimeoutException e) {
       throw new ClusterException(
-          all.size() + " connections were not established within " + LIMIT.toSeconds() + " s", e);
+          what + " were not established within " + LIMIT.toSeconds() + " s", e);
     }
   }
 

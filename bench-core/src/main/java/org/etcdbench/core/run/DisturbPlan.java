@@ -9,6 +9,7 @@ import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.disturb.When;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
@@ -52,6 +53,11 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
                 + ": clients that wait for their answers send nothing while nobody answers; give a"
                 + " rate instead of clients, like rate: 300");
       }
+      if (scenario.operations().stream().anyMatch(DisturbPlan::needsCalm)) {
+        throw new IllegalArgumentException(
+            scenario.id()
+                + ": watchers, history, expiry and keys that come and go cannot go on where members are lost and writes have no answer; measure them with run");
+      }
       if ("leader".equals(scenario.target().label())) {
         throw new IllegalArgumentException(
             scenario.id()
@@ -71,6 +77,13 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
               + " in all");
     }
     return plan;
+  }
+
+  private static boolean needsCalm(Operation operation) {
+    return operation.watches()
+        || operation.needsRevision()
+        || operation.endsLeasesAtOnce()
+        || operation.usesUpKeys();
   }
 
   /** About how long the load will run. */

@@ -55,8 +55,9 @@ final class DisturbedLoads implements AutoCloseable {
 
   /** Writes the keys that reads must find. */
   static void prefill(Plan plan, Cluster cluster) throws ClusterException {
+    Prefill prefill = new Prefill(cluster);
     for (Scenario scenario : plan.scenarios()) {
-      Prefill.run(cluster, new Workload(scenario, cluster.keyPrefix()));
+      prefill.prepare(new Workload(scenario, cluster.keyPrefix()));
     }
   }
 

@@ -83,7 +83,7 @@ public final class Forks {
 
   private static List<RunResult> runs(BenchResult repetition) {
     return repetition.scenarios().stream()
-        .filter(row -> !row.scenario().isPart())
+        .filter(row -> !row.scenario().partOfAnother())
         .flatMap(row -> row.runs().stream())
         .toList();
   }

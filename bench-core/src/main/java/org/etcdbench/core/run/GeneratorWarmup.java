@@ -10,9 +10,7 @@ import java.util.function.Supplier;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.LoopbackCluster;
-import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.observe.ClusterWatch;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
@@ -25,7 +23,6 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.steady.FallingCost;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.workload.Workload;
 
 /**
  * Lets the Java runtime compile the generator before anything is measured, so that the first runs
@@ -53,6 +50,7 @@ final class GeneratorWarmup {
 
   private final Time time;
   private final Cluster cluster;
+  private final Prefill prefill;
 
   /**
    * A warm-up.
@@ -62,6 +60,7 @@ final class GeneratorWarmup {
   GeneratorWarmup(Time time, Cluster cluster) {
     this.time = time;
     this.cluster = cluster;
+    this.prefill = new Prefill(cluster);
   }
 
   /**
@@ -184,23 +183,6 @@ final class GeneratorWarmup {
 
   private WarmLane lane(Plan plan, Scenario scenario, Supplier<Optional<String>> clusterStop)
       throws ClusterException, InterruptedException {
-    Workload workload = new Workload(scenario, cluster.keyPrefix());
-    Prefill.run(cluster, workload);
-    String leader = Elections.await(cluster.control(), time, () -> false).leader();
-    List<Endpoint> pinned =
-        Pinning.assign(scenario.target(), cluster.endpoints(), leader, scenario.load().conns());
-    Driver driver = ScenarioDrivers.open(scenario, cluster, !cluster.managed(), time);
-    Limits limits =
-        new Limits(scenario.timeout(), plan.iterationLimit(), clusterStop, cluster.lateWrites());
-    boolean open = false;
-    try {
-      Connections connections = Connections.open(driver, pinned);
-      open = true;
-      return new WarmLane(time, scenario, workload, driver, connections, limits);
-    } finally {
-      if (!open) {
-        driver.close();
-      }
-    }
+    return WarmLane.open(time, cluster, prefill, scenario, plan.iterationLimit(), clusterStop);
   }
 }

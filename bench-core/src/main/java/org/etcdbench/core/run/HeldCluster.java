@@ -6,7 +6,12 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.LeftBehindException;
 
 /** A cluster that is closed for good even if the thread is interrupted: members end, keys go. */
-record HeldCluster(Cluster cluster, RunListener listener) implements AutoCloseable {
+record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
+    implements AutoCloseable {
+  HeldCluster(Cluster cluster, RunListener listener) {
+    this(cluster, listener, new Prefill(cluster));
+  }
+
   @Override
   public void close() throws ClusterException {
     close(false);

@@ -93,7 +93,7 @@ final class MeasuredRows {
     List<ScenarioResult> rows = new ArrayList<>();
     runs.forEach(
         (scenario, row) -> {
-          if (!row.isEmpty() && !scenario.isPart()) {
+          if (!row.isEmpty() && !scenario.partOfAnother()) {
             ScenarioResult whole = judged.computeIfAbsent(scenario, key -> judge.judge(key, row));
             rows.add(whole);
             for (Scenario part : scenario.parts()) {

@@ -8,6 +8,7 @@ import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.watch.CatchUpDriver;
 
 /** Makes what sends the requests of a scenario. */
 final class ScenarioDrivers {
@@ -25,6 +26,9 @@ final class ScenarioDrivers {
             scenario.driver(),
             new DriverSettings(scenario.deadline(), cluster.access(), cluster.tokens()));
     Operation operation = scenario.operation();
+    if (operation.catchesUp()) {
+      return new CatchUpDriver(driver, scenario.timeout());
+    }
     return operation.hasLeases() && !operation.endsLeasesAtOnce()
         ? new CoordinatedDriver(driver, scenario.leases().orElseThrow(), membersGoOn, time)
         : driver;

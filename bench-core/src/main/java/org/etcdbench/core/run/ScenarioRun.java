@@ -33,12 +33,14 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.Steps.Step;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.verdict.ClusterFindings;
 import org.etcdbench.core.verdict.LearnerChecks;
 import org.etcdbench.core.verdict.SpaceFindings;
 import org.etcdbench.core.verdict.StreamLimitChecks;
+import org.etcdbench.core.watch.Watchers;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +59,7 @@ final class ScenarioRun {
   private final Scenario scenario;
   private final int run;
   private final Workload workload;
-  private final LoadWatch load;
+
   private final Loops loops;
   private final ClusterFindings clusterFindings;
   private final Observing observing;
@@ -95,7 +97,7 @@ final class ScenarioRun {
   }
 
   /**
-   * A run that somebody follows, one of several on the same keys: whoever does has written them.
+   * A run that somebody follows.
    *
    * @param load sees the requests of a measured open load, and may end it
    */
@@ -121,7 +123,7 @@ final class ScenarioRun {
     this.parts = scenario.parts();
     parts.forEach(part -> ofParts.add(new ArrayList<>()));
     this.workload = new Workload(scenario, cluster.keyPrefix());
-    this.load = load;
+
     this.loops = new Loops(time, scenario, workload, run, load);
     this.clusterFindings = new ClusterFindings(cluster);
     this.observing = new Observing(time, cluster, scenario, observe);
@@ -131,7 +133,7 @@ final class ScenarioRun {
   /** On a cluster that no other run shares. */
   MeasuredRun carryOut(int position, List<Finding> caveats)
       throws ClusterException, InterruptedException {
-    return carryOut(position, caveats, new ClusterEdges(cluster, time));
+    return carryOut(position, caveats, new ClusterEdges(cluster, time), new Prefill(cluster));
   }
 
   /**
@@ -140,8 +142,9 @@ final class ScenarioRun {
    * @param position place in the order in which all runs are carried out, from 1
    * @param caveats what limits the use of its numbers, whatever it measures
    * @param edges looks at the cluster before and after
+   * @param prefill knows which keys the cluster has
    */
-  MeasuredRun carryOut(int position, List<Finding> caveats, ClusterEdges edges)
+  MeasuredRun carryOut(int position, List<Finding> caveats, ClusterEdges edges, Prefill prefill)
       throws ClusterException, InterruptedException {
     Instant startedAt = time.now();
     findings.addAll(caveats);
@@ -153,11 +156,7 @@ final class ScenarioRun {
     if (free.isPresent()) {
       WriteRoom.require(scenario, free.getAsLong());
     }
-    if (load == LoadWatch.NONE) {
-      Prefill.run(cluster, workload);
-    } else {
-      Prefill.renew(cluster, workload);
-    }
+    prefill.prepare(workload);
     measure();
     SpaceFindings.of(iterations).ifPresent(findings::add);
     findings.addAll(observing.findings(findings));
@@ -215,9 +214,12 @@ final class ScenarioRun {
     Leadership leadership = first;
     Connections connections = opened;
     Steps steps = new Steps(scenario);
-    try {
+    Watchers watchers =
+        new Watchers(time, driver, scenario.watched().orElse(Watching.by(0)), workload.keys());
+    try (watchers) {
       Limits limits = limits(watch, others);
       warmConnections(connections, limits);
+      startWatching(watchers, connections);
       for (Optional<Step> step = steps.next(); step.isPresent(); step = steps.next()) {
         Leadership now =
             Elections.await(cluster.control(), time, () -> watch.trouble().isPresent());
@@ -232,7 +234,7 @@ final class ScenarioRun {
         }
         LoopResult result = iterate(step.get(), connections, now, watch, limits);
         steps.done(step.get(), result);
-        if (!goesOn(step.get(), result, watch)) {
+        if (!goesOn(step.get(), result, watch) || watchers.lost().isPresent()) {
           break;
         }
       }
@@ -247,7 +249,8 @@ final class ScenarioRun {
     } finally {
       findings.addAll(steps.findings());
       StreamLimitChecks.of(connections.all()).ifPresent(findings::add);
-      Stream.of(driver.brokenPromises(), loops.brokenPromises())
+      watchers.lost().ifPresent(why -> findings.add(new Finding(Code.RUN_FAILED, why)));
+      Stream.of(driver.brokenPromises(), loops.brokenPromises(), watchers.brokenPromises())
           .flatMap(Optional::stream)
           .forEach(promise -> findings.add(new Finding(Code.PROMISE_BROKEN, promise)));
       connections.close();
@@ -270,6 +273,16 @@ final class ScenarioRun {
         loops.busy(connections.all(), FEW_CLIENTS, CONNECTION_WARMUP, limits).run();
     if (results.get(0).interrupted()) {
       throw new InterruptedException();
+    }
+  }
+
+  private void startWatching(Watchers watchers, Connections connections)
+      throws ClusterException, InterruptedException {
+    if (scenario.watchers() > 0) {
+      Connections.await(
+          watchers.connect(connections.pinned(), cluster.control().revision()),
+          scenario.watchers() + " watches");
+      loops.watchedBy(watchers);
     }
   }
 

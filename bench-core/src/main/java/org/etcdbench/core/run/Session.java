@@ -40,10 +40,11 @@ public record Session(
       Scenario scenario,
       int run,
       int position,
-      Cluster cluster,
+      HeldCluster held,
       ClusterEdges edges,
       LoadWatch load)
       throws ClusterException, InterruptedException {
+    Cluster cluster = held.cluster();
     boolean goesOn = !cluster.managed() || plan.freshMembers() == FreshMembers.REPETITION;
     try (Driver driver = ScenarioDrivers.open(scenario, cluster, goesOn, time)) {
       MeasuredRun result =
@@ -58,7 +59,7 @@ public record Session(
                   plan.observe(),
                   plan.stopRules(),
                   load)
-              .carryOut(position, Caveats.of(clusters, cluster, scenario), edges);
+              .carryOut(position, Caveats.of(clusters, cluster, scenario), edges, held.prefill());
       if (result.run().findings().stream().anyMatch(Finding::invalidates)) {
         listener.runWentWrong(scenario, run, cluster);
       }

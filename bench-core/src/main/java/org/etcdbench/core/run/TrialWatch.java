@@ -10,7 +10,9 @@ import org.etcdbench.core.capacity.TrialRule;
 import org.etcdbench.core.capacity.TrialRule.Decision;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.StopReason;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.workload.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Ends the load of a trial as soon as it has shown what it was to show. */
@@ -33,8 +35,18 @@ final class TrialWatch implements LoadWatch {
   }
 
   @Override
-  public void ended(long dueNs, Outcome outcome, long responseNs) {
-    tally.ended(dueNs, outcome == Outcome.OK, responseNs);
+  public void made(Operation operation, long dueNs) {
+    tally.made(operation, dueNs);
+  }
+
+  @Override
+  public void ended(String member, Request request, long dueNs, Outcome outcome, long responseNs) {
+    tally.ended(request.operation(), dueNs, outcome == Outcome.OK, responseNs);
+  }
+
+  @Override
+  public void watched(long dueNs, long latencyNs) {
+    tally.watched(dueNs, latencyNs);
   }
 
   @Override

@@ -8,11 +8,6 @@ import java.util.Optional;
 import org.etcdbench.core.capacity.Recovery;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.driver.DriverSettings;
-import org.etcdbench.core.driver.Drivers;
-import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.observe.ClusterWatch;
@@ -26,7 +21,6 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.workload.Workload;
 
 /** Asks a cluster between two trials, by a few requests a second, how fast it is. */
 final class Trickle {
@@ -39,6 +33,7 @@ final class Trickle {
 
   private final Time time;
   private final Cluster cluster;
+  private final Prefill prefill;
   private final Scenario scenario;
   private final Duration iterationLimit;
   private int second;
@@ -48,9 +43,10 @@ final class Trickle {
    *
    * @param test whose requests are sent, never more of them than it says
    */
-  Trickle(Time time, Cluster cluster, Scenario test, Duration iterationLimit) {
+  Trickle(Time time, HeldCluster held, Scenario test, Duration iterationLimit) {
     this.time = time;
-    this.cluster = cluster;
+    this.cluster = held.cluster();
+    this.prefill = held.prefill();
     this.scenario = few(test);
     this.iterationLimit = iterationLimit;
   }
@@ -75,30 +71,13 @@ final class Trickle {
   }
 
   private WarmLane lane(ClusterWatch watch) throws ClusterException, InterruptedException {
-    String leader = Elections.await(cluster.control(), time, () -> false).leader();
-    List<Endpoint> pinned =
-        Pinning.assign(scenario.target(), cluster.endpoints(), leader, scenario.load().conns());
-    Driver driver =
-        Drivers.open(
-            scenario.driver(),
-            new DriverSettings(scenario.timeout(), cluster.access(), cluster.tokens()));
-    Limits limits =
-        new Limits(
-            scenario.timeout(),
-            iterationLimit,
-            () -> watch.trouble().map(Trouble::sentence),
-            cluster.lateWrites());
-    boolean open = false;
-    try {
-      Connections connections = Connections.open(driver, pinned);
-      open = true;
-      return new WarmLane(
-          time, scenario, new Workload(scenario, cluster.keyPrefix()), driver, connections, limits);
-    } finally {
-      if (!open) {
-        driver.close();
-      }
-    }
+    return WarmLane.open(
+        time,
+        cluster,
+        prefill,
+        scenario,
+        iterationLimit,
+        () -> watch.trouble().map(Trouble::sentence));
   }
 
   /** What 64 clients get that wait for their answers, in requests per second. */

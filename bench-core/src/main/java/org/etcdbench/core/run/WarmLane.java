@@ -1,9 +1,13 @@
 package org.etcdbench.core.run;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoadLoop;
 import org.etcdbench.core.load.LoopResult;
@@ -34,6 +38,31 @@ record WarmLane(
   static final int LEAST_CLIENTS = 64;
 
   private static final Duration OPEN_LOOP = Duration.ofSeconds(1);
+
+  /** Writes the keys that a scenario needs, and connects as it says. */
+  static WarmLane open(
+      Time time,
+      Cluster cluster,
+      Prefill prefill,
+      Scenario scenario,
+      Duration iterationLimit,
+      Supplier<Optional<String>> clusterStop)
+      throws ClusterException, InterruptedException {
+    Workload workload = prefill.workload(scenario);
+    String leader = Elections.await(cluster.control(), time, () -> false).leader();
+    List<Endpoint> pinned =
+        Pinning.assign(scenario.target(), cluster.endpoints(), leader, scenario.load().conns());
+    Driver driver = ScenarioDrivers.open(scenario, cluster, !cluster.managed(), time);
+    Limits limits =
+        new Limits(scenario.deadline(), iterationLimit, clusterStop, cluster.lateWrites());
+    try {
+      return new WarmLane(
+          time, scenario, workload, driver, Connections.open(driver, pinned), limits);
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      driver.close();
+      throw e;
+    }
+  }
 
   /** How many clients it has. */
   static int clients(Scenario scenario) {

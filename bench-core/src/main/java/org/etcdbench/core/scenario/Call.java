@@ -40,7 +40,7 @@ public record Call(
       throw new IllegalArgumentException(
           "keys must be a name of letters, digits, '-' and '_', got: '" + keys + "'");
     }
-    Scenario.checkLimit(operation, data, limit);
+    ScenarioRules.checkLimit(operation, data, limit);
     if (!(weight > 0 && weight < Double.POSITIVE_INFINITY)) {
       throw new IllegalArgumentException("a share or rate must be > 0, got: " + weight);
     }

@@ -68,4 +68,17 @@ public record Data(
       throw new IllegalArgumentException(name + " must be " + bound + ", got: " + value);
     }
   }
+
+  /** Bytes of the shortest value. */
+  public int shortestValueBytes() {
+    return leastValueBytes == null ? valueSizeBytes : leastValueBytes;
+  }
+
+  /** Bytes of a value on average; of sizes that are spread evenly over their logarithms, about. */
+  public double meanValueBytes() {
+    double least = shortestValueBytes();
+    return least == valueSizeBytes
+        ? least
+        : (valueSizeBytes - least) / Math.log(valueSizeBytes / least);
+  }
 }

@@ -2,6 +2,7 @@ package org.etcdbench.core.scenario;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -49,18 +50,23 @@ public record OpenLoad(int conns, Rate rate, Arrival arrival, int maxInFlight) i
     return arrival == Arrival.CONSTANT ? even : even + " " + arrival.label();
   }
 
-  /** What falls to one call of a mix. */
-  OpenLoad part(Mix mix, Call call) {
+  /** What falls to some calls of a mix. */
+  OpenLoad part(Mix mix, List<Call> calls) {
     Rate some =
         rate instanceof Rate.Phases phased
             ? new Rate.Phases(
-                phased.phases().stream().map(phase -> part(phase, mix, call)).toList())
-            : new Rate.Constant(rounded(((Rate.Constant) rate).perSec() * mix.share(call)));
+                phased.phases().stream().map(phase -> part(phase, mix, calls)).toList())
+            : new Rate.Constant(
+                rounded(
+                    ((Rate.Constant) rate).perSec()
+                        * calls.stream().mapToDouble(mix::share).sum()));
     return new OpenLoad(conns, some, arrival, maxInFlight);
   }
 
-  private static Phase part(Phase phase, Mix mix, Call call) {
-    double share = phase.weight(call) / mix.calls().stream().mapToDouble(phase::weight).sum();
+  private static Phase part(Phase phase, Mix mix, List<Call> calls) {
+    double share =
+        calls.stream().mapToDouble(phase::weight).sum()
+            / mix.calls().stream().mapToDouble(phase::weight).sum();
     return new Phase(
         phase.at(),
         phase.length(),

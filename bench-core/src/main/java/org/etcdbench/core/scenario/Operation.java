@@ -43,6 +43,17 @@ public enum Operation {
    * it reads the key instead.
    */
   CONFLICT("Txn", "conflicts", true, true),
+  /**
+   * Reads all keys, page by page, each at the revision of the first: this is how the Kubernetes API
+   * server fills its cache.
+   */
+  LIST_ALL("Range", "full lists", true, false),
+  /** Reads one key at a revision: as it was when the load began. */
+  HISTORY("Range", "reads of history", true, false),
+  /** Is told of a write: the rows of events that a load with {@link Watching} has. */
+  WATCH("Watch", "events", false, false),
+  /** Connects, watches from an old revision, and is told of all writes since. */
+  CATCH_UP("Watch", "catch-ups", true, false),
   /** Has a lease granted. */
   GRANT("LeaseGrant", "lease grants", false, true),
   /** Renews a lease that a client holds on to. */
@@ -80,7 +91,9 @@ public enum Operation {
 
   /** All that a single request can be, and so a part of a mix. */
   public static List<Operation> ofRequests() {
-    return alone().stream().filter(operation -> !operation.hasLeases()).toList();
+    return alone().stream()
+        .filter(operation -> !operation.hasLeases() && !operation.watches())
+        .toList();
   }
 
   /** The name used in profiles, tables and files. */
@@ -110,12 +123,47 @@ public enum Operation {
 
   /** Whether it reads several keys, as many as a scenario says. */
   public boolean hasLimit() {
-    return this == LIST || this == KEYS;
+    return this == LIST || this == KEYS || this == LIST_ALL;
+  }
+
+  /** Whether it begins with the first key, and ends with the last. */
+  public boolean coversAllKeys() {
+    return this == COUNT || this == LIST_ALL || this == CATCH_UP;
+  }
+
+  /** Whether answers have the values of the keys that it reads. */
+  public boolean readsValues() {
+    return hasConsistency() && this != KEYS && this != COUNT;
+  }
+
+  /** Whether it asks for a revision of the past. */
+  public boolean needsRevision() {
+    return this == HISTORY || this == CATCH_UP;
+  }
+
+  /** Whether it is told of writes by a watch. */
+  public boolean watches() {
+    return this == WATCH || this == CATCH_UP;
+  }
+
+  /** Whether it watches writes of the past, so that each key must have a revision of its own. */
+  public boolean catchesUp() {
+    return this == CATCH_UP;
+  }
+
+  /** Whether watchers are told a value when it succeeds. */
+  public boolean makesEvent() {
+    return carriesValue() && !mustMiss();
+  }
+
+  /** Whether members count it as one call of its {@link #method}. */
+  public boolean singleCall() {
+    return !hasLeases() && !watches() && this != LIST_ALL;
   }
 
   /** Whether it reads a range of keys rather than one. */
   public boolean hasRange() {
-    return hasLimit() || this == COUNT;
+    return hasLimit() || coversAllKeys();
   }
 
   /** Whether it carries a value to write. */
@@ -150,7 +198,7 @@ public enum Operation {
 
   /** Whether the member that is asked may answer alone, if a scenario says so. */
   public boolean hasConsistency() {
-    return needsKeys && !writes;
+    return needsKeys && !writes && !watches();
   }
 
   /** Whether its clients hold leases. */
@@ -185,6 +233,7 @@ public enum Operation {
       case LOCK -> "lock";
       case ELECTION -> "election";
       case EXPIRY -> "lease";
+      case CATCH_UP -> "event";
       default -> "key";
     };
   }

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys names the keys that one kind of a mix uses; null for all others
  * @param ttl how long leases last unless they are renewed, in whole seconds; of an operation
  *     without leases, of those that end meanwhile; null where there are none, see {@link #leases()}
+ * @param watching who is told of its writes; null if nobody is, see {@link #watchers()}
  */
 public record Scenario(
     int members,
@@ -45,8 +46,8 @@ public record Scenario(
     @Nullable Integer limit,
     @Nullable Mix mix,
     @Nullable String keys,
-    @Nullable Duration ttl) {
-
+    @Nullable Duration ttl,
+    @Nullable Watching watching) {
   /** How long a lease lasts unless one says so. */
   public static final Duration DEFAULT_TTL = Duration.ofSeconds(60);
 
@@ -55,12 +56,6 @@ public record Scenario(
 
   /** Keys of a list unless one says how many: a page of the Kubernetes API server. */
   public static final int DEFAULT_LIMIT = 500;
-
-  /** More than this, in bytes, is no answer to one request. */
-  private static final long LARGEST_ANSWER_BYTES = 128L << 20;
-
-  /** What etcd adds to a key and its value: revisions, and what tells fields apart. */
-  private static final long PAIR_BYTES = 40;
 
   /** The largest cluster that makes sense to ask for. */
   public static final int MAX_MEMBERS = 9;
@@ -90,9 +85,9 @@ public record Scenario(
     if (operation == Operation.MIX && mix == null) {
       throw new IllegalArgumentException("a mix must say what it is made of");
     }
-    checkLimit(operation, data, limit);
-    checkLeases(operation, load, ttl);
-    checkLengths(load, warmup, measurement);
+    ScenarioRules.checkLimit(operation, data, limit);
+    ScenarioRules.checkLeases(operation, load, ttl);
+    ScenarioRules.checkLengths(load, warmup, measurement);
     if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(Durations.LONGEST) > 0) {
       throw new IllegalArgumentException(
           "timeout must be > 0 and <= "
@@ -131,38 +126,6 @@ public record Scenario(
         operation.hasLimit() ? DEFAULT_LIMIT : null);
   }
 
-  /** With leases that last as long as they do unless one says so. */
-  public Scenario(
-      int members,
-      DriverKind driver,
-      Operation operation,
-      @Nullable Consistency consistency,
-      Target target,
-      Load load,
-      Data data,
-      Iterations warmup,
-      Iterations measurement,
-      Duration timeout,
-      @Nullable Integer limit,
-      @Nullable Mix mix,
-      @Nullable String keys) {
-    this(
-        members,
-        driver,
-        operation,
-        consistency,
-        target,
-        load,
-        data,
-        warmup,
-        measurement,
-        timeout,
-        limit,
-        mix,
-        keys,
-        operation.hasLeases() ? defaultTtl(operation) : null);
-  }
-
   /** How long the leases of an operation last unless one says so. */
   public static Duration defaultTtl(Operation operation) {
     return operation.waitsForLeases() ? DEFAULT_SHORT_TTL : DEFAULT_TTL;
@@ -194,6 +157,8 @@ public record Scenario(
         timeout,
         limit,
         null,
+        null,
+        operation.hasLeases() ? defaultTtl(operation) : null,
         null);
   }
 
@@ -213,64 +178,48 @@ public record Scenario(
         limit,
         mix == null || (!phases().isEmpty() && other.equals(load)) ? mix : mix.ofAllPhases(),
         keys,
-        ttl);
+        ttl,
+        watching);
   }
 
   /**
-   * The kinds of request that a run measures each in a row of its own, beside that of the scenario;
-   * empty if all requests are alike.
+   * What a run measures in rows of their own beside that of the scenario: each kind of request, and
+   * the events of watchers; empty if there is nothing.
    */
   public List<Scenario> parts() {
-    if (operation.endsLeasesAtOnce()) {
-      return List.of(writesMeanwhile());
-    }
-    return operation == Operation.MIX && mix != null
-        ? mix.calls().stream().map(call -> part(mix, call)).toList()
-        : List.of();
+    return Parts.of(this);
   }
 
-  private Scenario part(Mix whole, Call call) {
-    return new Scenario(
-        members,
-        driver,
-        call.operation(),
-        call.consistency(),
-        target,
-        load instanceof OpenLoad all ? all.part(whole, call) : load,
-        call.data(),
-        warmup,
-        measurement,
-        timeout,
-        call.limit(),
-        whole,
-        call.keys());
+  /** The kinds of request of a mix, in its order; the one that it sends if all are alike. */
+  public List<Scenario> kinds() {
+    return operation == Operation.MIX ? Parts.kinds(this) : List.of(sent());
+  }
+
+  /** The operations that it has rows of. */
+  public List<Operation> operations() {
+    return Stream.concat(Stream.of(this), parts().stream())
+        .map(Scenario::operation)
+        .distinct()
+        .toList();
+  }
+
+  /** Who is told of its writes; empty if a profile says nothing of it. */
+  public Optional<Watching> watched() {
+    return Optional.ofNullable(watching);
+  }
+
+  /** How many are told of its writes. */
+  public int watchers() {
+    return watching == null ? 0 : watching.watchers();
   }
 
   /** What its requests are: where leases end by themselves, those that are sent meanwhile. */
   public Scenario sent() {
-    return operation.endsLeasesAtOnce() ? writesMeanwhile() : this;
-  }
-
-  private Scenario writesMeanwhile() {
-    return new Scenario(
-        members,
-        driver,
-        Operation.PUT,
-        null,
-        target,
-        load,
-        data,
-        warmup,
-        measurement,
-        timeout,
-        null,
-        null,
-        null,
-        ttl);
+    return operation.endsLeasesAtOnce() ? Parts.writesMeanwhile(this) : this;
   }
 
   /** Whether it is one of the {@link #parts} of another one. */
-  public boolean isPart() {
+  public boolean partOfAnother() {
     return partOfMix() || whileLeasesEnd();
   }
 
@@ -291,91 +240,12 @@ public record Scenario(
 
   /** Whether any of its requests changes data. */
   public boolean writes() {
-    return kinds().anyMatch(Operation::writes);
+    return kinds().stream().anyMatch(kind -> kind.operation.writes());
   }
 
   /** The methods of etcd's KV service that it calls, as members name them in their metrics. */
   public Set<String> methods() {
-    return kinds().map(Operation::method).collect(Collectors.toSet());
-  }
-
-  private Stream<Operation> kinds() {
-    return parts().isEmpty() ? Stream.of(operation) : parts().stream().map(Scenario::operation);
-  }
-
-  static void checkLimit(Operation operation, Data data, @Nullable Integer limit) {
-    if (operation.hasLimit() != (limit != null)) {
-      throw new IllegalArgumentException(
-          "limit belongs to list and keys, and to nothing else, got: "
-              + operation.label()
-              + " with "
-              + (limit == null ? "none" : limit));
-    }
-    if (limit == null) {
-      return;
-    }
-    if (limit < 1) {
-      throw new IllegalArgumentException("limit must be >= 1, got: " + limit);
-    }
-    long bytes =
-        Math.min(limit, data.keySpace())
-            * (data.keySizeBytes() + data.valueSizeBytes() + PAIR_BYTES);
-    if (bytes > LARGEST_ANSWER_BYTES) {
-      throw new IllegalArgumentException(
-          "a list of "
-              + limit
-              + " keys with values of "
-              + ByteSizes.format(data.valueSizeBytes())
-              + " would be larger than "
-              + ByteSizes.format(LARGEST_ANSWER_BYTES)
-              + ": give a smaller limit, or smaller values");
-    }
-  }
-
-  private static void checkLeases(Operation operation, Load load, @Nullable Duration ttl) {
-    if (operation.hasLeases() && ttl == null) {
-      throw new IllegalArgumentException(operation.label() + " needs a ttl");
-    }
-    if (ttl != null && (ttl.toSeconds() < 1 || !ttl.equals(Duration.ofSeconds(ttl.toSeconds())))) {
-      throw new IllegalArgumentException(
-          "ttl must be whole seconds, got: " + Durations.format(ttl));
-    }
-    if (operation.endsLeasesAtOnce() && !(load instanceof OpenLoad)) {
-      throw new IllegalArgumentException(
-          operation.label() + " needs a rate: that of the writes while leases end");
-    }
-  }
-
-  private static void checkLengths(Load load, Iterations warmup, Iterations measurement) {
-    if (measurement.length() instanceof IterationLength.Steady) {
-      throw new IllegalArgumentException("measurement must have a time or requests, no gate");
-    }
-    boolean byTime = measurement.length() instanceof IterationLength.Time;
-    if (warmup.length() instanceof IterationLength.Steady && !byTime) {
-      throw new IllegalArgumentException(
-          "warmup.gate steady needs measurement.time: what is not steady is trimmed by time");
-    }
-    boolean phased = load instanceof OpenLoad open && open.rate() instanceof Rate.Phases;
-    if (warmup.length() instanceof IterationLength.Steady
-        && !phased
-        && measurement.length() instanceof IterationLength.Time time
-        && time.duration().compareTo(IterationLength.Steady.SHORTEST_WINDOW) < 0) {
-      throw new IllegalArgumentException(
-          "warmup.gate steady needs measurement.time >= "
-              + Durations.format(IterationLength.Steady.SHORTEST_WINDOW)
-              + ", got: "
-              + Durations.format(time.duration()));
-    }
-    if (load instanceof OpenLoad && !byTime) {
-      throw new IllegalArgumentException(
-          "an open load needs measurement.time: its requests follow from its rate");
-    }
-    if (load instanceof OpenLoad open && open.rate() instanceof Rate.Phases phases) {
-      Iterations all = new Iterations(1, new IterationLength.Time(phases.length()));
-      if (!measurement.equals(all)) {
-        throw new IllegalArgumentException("phases say themselves how long is measured");
-      }
-    }
+    return kinds().stream().map(kind -> kind.operation.method()).collect(Collectors.toSet());
   }
 
   /**
@@ -405,9 +275,12 @@ public record Scenario(
     return Optional.ofNullable(ttl);
   }
 
-  /** Whether its clients do hardly anything but wait for leases to end. */
+  /**
+   * Whether its clients do hardly anything but wait: for leases to end, or for a member to turn to
+   * watchers that are behind.
+   */
   public boolean mostlyWaits() {
-    return operation.takesTurns() && operation.waitsForLeases();
+    return (operation.takesTurns() && operation.waitsForLeases()) || operation.catchesUp();
   }
 
   /** After which a request has failed: its timeout, and the time of a lease that it waits for. */
@@ -439,6 +312,8 @@ public record Scenario(
     mixed().ifPresent(of -> id.append("-x").append(Integer.toHexString(of.label().hashCode())));
     listed().ifPresent(keys -> id.append("-l").append(keys));
     leases().ifPresent(lasting -> id.append("-t").append(lasting.toSeconds()));
+    watched().ifPresent(by -> id.append("-w").append(by.watchers()));
+    watched().map(Watching::watcher).ifPresent(one -> id.append('-').append(one.label()));
     id.append('-').append(driver.label());
     return id.toString();
   }

@@ -44,7 +44,11 @@ public enum ScenarioKey {
   /** What requests of several kinds are made of. */
   MIX,
   /** Seconds that leases last unless they are renewed. */
-  TTL;
+  TTL,
+  /** How many are told of each write. */
+  WATCHERS,
+  /** Whose events a row has: those of the first, median or last watcher. */
+  WATCHER;
 
   /** Whether it came with a later release, so that what was stored before does not name it. */
   public boolean later() {
@@ -65,10 +69,10 @@ public enum ScenarioKey {
    * differ.
    */
   public Optional<String> of(Scenario scenario) {
-    List<Scenario> parts = scenario.parts();
-    if (parts.isEmpty() || !OF_PARTS.contains(this)) {
+    if (!OF_PARTS.contains(this)) {
       return alone(scenario);
     }
+    List<Scenario> parts = scenario.kinds();
     Optional<String> first = alone(parts.get(0));
     return parts.stream().allMatch(part -> alone(part).equals(first)) ? first : Optional.empty();
   }
@@ -102,6 +106,8 @@ public enum ScenarioKey {
       case KEY_SET -> Optional.ofNullable(scenario.keys());
       case MIX -> scenario.mixed().map(Mix::label);
       case TTL -> scenario.leases().map(ttl -> Long.toString(ttl.toSeconds()));
+      case WATCHERS -> scenario.watched().map(by -> Integer.toString(by.watchers()));
+      case WATCHER -> scenario.watched().map(Watching::watcher).map(Watcher::label);
     };
   }
 

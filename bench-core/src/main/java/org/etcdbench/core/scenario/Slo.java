@@ -21,7 +21,7 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
   private static final double MS_PER_S = 1000;
   private static final Pattern FORM =
       Pattern.compile(
-          "(?:(?<operation>[a-z]+)\\.)?(?<figure>qps|errors|mean|max|p\\d\\d(?:\\.9)?)\\s*(?<sign>[<>])=?"
+          "(?:(?<operation>[a-z][a-z-]*)\\.)?(?<figure>qps|errors|mean|max|p\\d\\d(?:\\.9)?)\\s*(?<sign>[<>])=?"
               + "\\s*(?<number>\\d{1,12}(?:\\.\\d{1,3})?)\\s*(?<unit>us|ms|s|%)?");
 
   /** Checks the bounds. */

@@ -25,9 +25,11 @@ public final class ServerCounts {
    */
   public static @Nullable ServerCount of(
       Scenario scenario, long sent, List<MemberMetrics> members) {
-    // what clients do with leases takes more calls than one, and some of them are streams
+
     boolean countable =
-        scenario.driver() != DriverKind.LOOPBACK && !scenario.operation().hasLeases();
+        scenario.driver() != DriverKind.LOOPBACK
+            && scenario.operation().singleCall()
+            && scenario.kinds().stream().allMatch(kind -> kind.operation().singleCall());
     if (!countable
         || members.stream().noneMatch(ServerCounts::counts)
         || members.stream().anyMatch(MemberMetrics::restarted)) {

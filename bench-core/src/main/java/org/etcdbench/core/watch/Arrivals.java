@@ -11,22 +11,17 @@ final class Arrivals {
   private static final int FIRST_BLOCKS = 16;
 
   private final int watchers;
-  private final long first;
+
   private volatile AtomicReferenceArray<@Nullable ArrivalBlock> blocks =
       new AtomicReferenceArray<>(FIRST_BLOCKS);
 
-  /**
-   * Nothing has arrived yet.
-   *
-   * @param first number of the first write; all others follow it, without large gaps
-   */
-  Arrivals(int watchers, long first) {
+  /** Nothing has arrived yet; writes are numbered from 0. */
+  Arrivals(int watchers) {
     this.watchers = watchers;
-    this.first = first;
   }
 
   private ArrivalBlock block(long write) {
-    int index = Math.toIntExact((write - first) / ArrivalBlock.WRITES);
+    int index = Math.toIntExact(write / ArrivalBlock.WRITES);
     AtomicReferenceArray<@Nullable ArrivalBlock> known = blocks;
     ArrivalBlock block = index < known.length() ? known.get(index) : null;
     return block == null ? made(index) : block;
@@ -48,8 +43,8 @@ final class Arrivals {
     return block;
   }
 
-  private int place(long write) {
-    return (int) ((write - first) % ArrivalBlock.WRITES);
+  private static int place(long write) {
+    return (int) (write % ArrivalBlock.WRITES);
   }
 
   /** A watcher received a write; returns how many have it now, or 0 if this one had it before. */

@@ -1,6 +1,7 @@
 package org.etcdbench.core.workload;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
@@ -23,6 +24,7 @@ public final class Keys {
   private final byte[] prefix;
   private final Data data;
   private final int radix;
+  private final long numbers;
   private final @Nullable Zipf zipf;
 
   /**
@@ -39,6 +41,7 @@ public final class Keys {
   Keys(String prefix, Data data, long numbers) {
     this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
     this.data = data;
+    this.numbers = numbers;
     this.zipf =
         data.keyOrder() == KeyOrder.ZIPFIAN || data.keyOrder() == KeyOrder.LATEST
             ? new Zipf(data.keySpace())
@@ -93,6 +96,11 @@ public final class Keys {
     // a prefix ends with a sign of ASCII, so there is a byte behind it
     end[end.length - 1]++;
     return end;
+  }
+
+  /** The first key behind the last of these: others with the same prefix may follow. */
+  byte[] behindLast() {
+    return Arrays.copyOf(key(numbers - 1), lengthBytes() + 1);
   }
 
   /** A new buffer that {@link #write} can fill: it holds the prefix already. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Mix;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ final class Mixture {
     this.ofKinds =
         calls.stream().map(call -> turnovers.get(call.namedKeys())).toArray(Turnover[]::new);
     this.kinds =
-        scenario.parts().stream()
+        scenario.kinds().stream()
             .map(part -> new Workload(part, keyPrefix + directory(part), turns(part)))
             .toList();
   }
@@ -63,7 +64,8 @@ final class Mixture {
   Request next(Requests requests, long index, int phase) {
     int kind = shares.kindAt(index, phase);
     Turnover turnover = ofKinds[kind];
-    if (turnover == null) {
+    Operation operation = calls.get(kind).operation();
+    if (turnover == null || operation.coversAllKeys() || operation.needsRevision()) {
       return requests.fill(kind, index, kinds.get(kind).numberFor(index));
     }
     if (!turnover.isOf(kind)) {

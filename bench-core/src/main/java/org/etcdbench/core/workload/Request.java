@@ -13,6 +13,7 @@ public final class Request {
   private final @Nullable Consistency consistency;
   private final byte[] key;
   private byte[] value;
+  private long revision;
 
   /** By length, each made when it is first needed; null if all values are equally long. */
   private byte @Nullable [] @Nullable [] values;
@@ -84,6 +85,18 @@ public final class Request {
       all[length] = source.newBuffer(index);
     }
     value = all[length];
+  }
+
+  void at(long past) {
+    revision = past;
+  }
+
+  /**
+   * The revision that is read, or that a watch begins behind; 0 for the present one, as etcd has
+   * it.
+   */
+  public long revision() {
+    return revision;
   }
 
   /** What is asked. */

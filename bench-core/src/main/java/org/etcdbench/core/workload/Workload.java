@@ -1,6 +1,8 @@
 package org.etcdbench.core.workload;
 
 import java.util.List;
+import java.util.stream.IntStream;
+import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +17,17 @@ public final class Workload {
   private final Scenario scenario;
   private final @Nullable Mixture mixture;
 
-  /** What is sent while something else is measured; null if its own requests are. */
-  private final @Nullable Workload meanwhile;
-
   private final boolean turns;
   private final Keys keys;
   private final Values values;
 
   /** Behind it there would not be as many keys as a list is to read. */
   private final long lastNumber;
+
+  private final Request.@Nullable Page page;
+
+  /** Told before the first request is made. */
+  private volatile long pastRevision;
 
   /**
    * The workload of a scenario.
@@ -47,10 +51,7 @@ public final class Workload {
         scenario.mixed().isEmpty() || scenario.partOfMix()
             ? null
             : new Mixture(scenario, scenario.mixed().get(), keyPrefix);
-    this.meanwhile =
-        mixture == null && !scenario.parts().isEmpty()
-            ? new Workload(scenario.parts().get(0), keyPrefix)
-            : null;
+
     this.keys =
         new Keys(
             keyPrefix,
@@ -58,11 +59,46 @@ public final class Workload {
             turns ? Turnover.numbers(scenario.data().keySpace()) : scenario.data().keySpace());
     this.values = new Values(scenario.data());
     this.lastNumber = Math.max(0, scenario.data().keySpace() - scenario.listed().orElse(1));
+    this.page =
+        scenario.operation().hasRange()
+            ? new Request.Page(pageSize(scenario), keys.behindLast())
+            : null;
+  }
+
+  private static int pageSize(Scenario scenario) {
+    return scenario.operation().catchesUp()
+        ? Math.toIntExact(scenario.data().keySpace())
+        : scenario.listed().orElse(0);
+  }
+
+  /** The workloads of all kinds of request; this one if all are alike. */
+  public List<Workload> eachKind() {
+    return IntStream.range(0, kinds()).mapToObj(this::kind).toList();
+  }
+
+  /**
+   * Says which revision requests ask for that {@link Operation#needsRevision need one}; before any
+   * is made.
+   */
+  public void pastAt(long revision) {
+    eachKind().stream()
+        .filter(kind -> kind.operation().needsRevision())
+        .forEach(kind -> kind.pastRevision = revision);
+  }
+
+  /** Sizes and number of its keys and values. */
+  public Data data() {
+    return scenario.data();
   }
 
   /** The workload of one kind of request; this one if all are alike. */
   Workload kind(int kind) {
     return mixture == null ? this : mixture.kind(kind);
+  }
+
+  /** Whether each kind of request has a row of its own, be it the only one. */
+  public boolean mixed() {
+    return mixture != null;
   }
 
   /** How many kinds of request there are, at least 1. */
@@ -72,7 +108,7 @@ public final class Workload {
 
   /** For one client, which sends one request at a time. */
   public Requests newRequests() {
-    return new Requests(meanwhile == null ? this : meanwhile);
+    return new Requests(this);
   }
 
   Request next(Requests requests, long index, int phase) {
@@ -123,9 +159,9 @@ public final class Workload {
   public Request newRequest() {
     Operation operation = scenario.operation();
     byte[] value = operation.carriesValue() ? values.newBuffer(0) : NONE;
-    Request.Page page =
-        operation.hasRange() ? new Request.Page(scenario.listed().orElse(0), keys.end()) : null;
-    return new Request(operation, scenario.consistency(), keys.newBuffer(), value, page);
+    Request request = new Request(operation, scenario.consistency(), keys.newBuffer(), value, page);
+    request.at(pastRevision);
+    return request;
   }
 
   /** Makes the request the one with this index; allocates nothing. */
@@ -148,7 +184,6 @@ public final class Workload {
     if (!scenario.operation().hasRange()) {
       return keys.numberFor(index);
     }
-    // a count is one of all keys
-    return scenario.operation().hasLimit() ? Math.min(keys.numberFor(index), lastNumber) : 0;
+    return scenario.operation().coversAllKeys() ? 0 : Math.min(keys.numberFor(index), lastNumber);
   }
 }

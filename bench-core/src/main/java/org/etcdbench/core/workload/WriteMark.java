@@ -3,6 +3,7 @@ package org.etcdbench.core.workload;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import org.etcdbench.core.scenario.Watching;
 
 /**
  * What a value begins with that somebody watches: which request wrote it, and when that was due and
@@ -11,7 +12,7 @@ import java.nio.ByteOrder;
  */
 public final class WriteMark {
   /** Length of a mark, so the least size of values that are watched. */
-  public static final int BYTES = 3 * Long.BYTES;
+  public static final int BYTES = Watching.LEAST_VALUE_BYTES;
 
   private static final int DUE_AT = Long.BYTES;
   private static final int SENT_AT = 2 * Long.BYTES;

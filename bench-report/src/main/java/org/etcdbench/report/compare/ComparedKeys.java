@@ -54,7 +54,9 @@ final class ComparedKeys {
           LIMIT,
           KEY_SET,
           MIX,
-          TTL ->
+          TTL,
+          WATCHERS,
+          WATCHER ->
           alone;
     };
   }

@@ -24,7 +24,7 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
 
   /** What a reader most likely wants to know of a result, first things first. */
   private static final List<ScenarioKey> MOST_TELLING =
-      List.of(ScenarioKey.MEMBERS, ScenarioKey.DRIVER, ScenarioKey.RATE);
+      List.of(ScenarioKey.MEMBERS, ScenarioKey.DRIVER, ScenarioKey.WATCHERS, ScenarioKey.RATE);
 
   /** Copies the lists. */
   public Comparison {

@@ -39,7 +39,9 @@ public final class RowLabels {
           ScenarioKey.LIMIT,
           ScenarioKey.KEY_SET,
           ScenarioKey.MIX,
-          ScenarioKey.TTL);
+          ScenarioKey.TTL,
+          ScenarioKey.WATCHERS,
+          ScenarioKey.WATCHER);
 
   private final Set<ScenarioKey> named;
 

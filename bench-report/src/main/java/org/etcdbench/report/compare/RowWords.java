@@ -15,6 +15,7 @@ import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
@@ -32,7 +33,9 @@ public final class RowWords {
           ScenarioKey.VALUE_SIZE,
           ScenarioKey.KEY_SPACE,
           ScenarioKey.DRIVER,
-          ScenarioKey.MIX);
+          ScenarioKey.MIX,
+          ScenarioKey.TTL,
+          ScenarioKey.WATCHERS);
 
   private final Set<ScenarioKey> named;
   private final boolean namesLoad;
@@ -44,10 +47,11 @@ public final class RowWords {
             .noneMatch(leftOut::contains);
     this.namesArrival = !leftOut.contains(ScenarioKey.ARRIVAL);
     // the kinds of a mix differ in more than a name can tell
-    List<ScenarioResult> wholes = rows.stream().filter(row -> !row.scenario().partOfMix()).toList();
+    List<ScenarioResult> wholes =
+        rows.stream().filter(row -> !row.scenario().partOfAnother()).toList();
     this.named =
         IF_VARYING.stream()
-            .filter(key -> wholes.stream().map(row -> row.key(key)).distinct().count() > 1)
+            .filter(key -> varies(key, wholes))
             .collect(Collectors.toCollection(() -> EnumSet.noneOf(ScenarioKey.class)));
     List<Load> loads = rows.stream().map(row -> row.scenario().load()).distinct().toList();
     if (namesLoad ? connsTellApart(loads) : conns(loads) > 1) {
@@ -63,6 +67,25 @@ public final class RowWords {
    */
   public static RowWords of(List<ScenarioResult> rows, Set<ScenarioKey> leftOut) {
     return new RowWords(rows, leftOut);
+  }
+
+  /**
+   * Where operations differ, the name of each tells it from the others, and not what it has
+   * besides.
+   */
+  private static boolean varies(ScenarioKey key, List<ScenarioResult> rows) {
+    return rows.stream()
+        .collect(
+            Collectors.groupingBy(
+                row -> family(row.scenario().operation()),
+                Collectors.mapping(row -> row.key(key), Collectors.toSet())))
+        .values()
+        .stream()
+        .anyMatch(values -> values.size() > 1);
+  }
+
+  private static Operation family(Operation operation) {
+    return operation.hasLeases() || operation.watches() ? operation : Operation.MIX;
   }
 
   /** Whether two loads are the same but for their connections. */
@@ -131,9 +154,17 @@ public final class RowWords {
     if (names(ScenarioKey.KEY_SIZE, row)) {
       parts.add("keys of " + Decimals.count(scenario.data().keySizeBytes(), "byte"));
     }
-    if (names(ScenarioKey.KEY_SPACE, row) && !scenario.whileLeasesEnd()) {
+    if (names(ScenarioKey.KEY_SPACE, row)
+        && !scenario.whileLeasesEnd()
+        && !scenario.operation().catchesUp()) {
       String noun = scenario.operation().keyNoun();
       parts.add(Decimals.count(scenario.data().keySpace(), noun));
+    }
+    if (names(ScenarioKey.TTL, row)) {
+      parts.add("ttl " + row.key(ScenarioKey.TTL).orElseThrow() + " s");
+    }
+    if (named.contains(ScenarioKey.WATCHERS) && row.key(ScenarioKey.WATCHERS).isPresent()) {
+      parts.add(Decimals.count(scenario.watchers(), "watcher"));
     }
     if (names(ScenarioKey.DRIVER, row)) {
       parts.add("driver " + scenario.driver().label());
@@ -153,12 +184,23 @@ public final class RowWords {
   public static String operation(ScenarioResult row) {
     String noun =
         row.scenario().operation().noun()
-            + row.key(ScenarioKey.LIMIT).map(limit -> " of " + limit + " keys").orElse("")
+            + extent(row)
+            + row.key(ScenarioKey.WATCHER).map(one -> " at the " + one + " watcher").orElse("")
             + row.key(ScenarioKey.KEY_SET).map(keys -> " (" + keys + ")").orElse("")
             + (row.scenario().whileLeasesEnd() ? " while leases end" : "");
     return row.key(ScenarioKey.CONSISTENCY)
         .map(consistency -> consistency + " " + noun)
         .orElse(noun);
+  }
+
+  private static String extent(ScenarioResult row) {
+    Operation operation = row.scenario().operation();
+    if (operation.catchesUp()) {
+      return row.key(ScenarioKey.KEY_SPACE).map(count -> " of " + count + " events").orElse("");
+    }
+    return row.key(ScenarioKey.LIMIT)
+        .map(limit -> operation.coversAllKeys() ? " by " + limit : " of " + limit + " keys")
+        .orElse("");
   }
 
   /**
@@ -169,12 +211,15 @@ public final class RowWords {
     if (scenario.operation().endsLeasesAtOnce()) {
       return "came late by";
     }
+    if (scenario.operation().watches()) {
+      return scenario.operation().catchesUp() ? "took" : "came after";
+    }
     return scenario.operation().takesTurns() || scenario.whileLeasesEnd() ? "took" : "";
   }
 
   /** How many of them there are in a second: {@code linearizable lists/s of 500 keys}. */
   public static String perSecond(String requests) {
-    return requests.replaceFirst("( (?:of|while) | \\(|$)", "/s$1");
+    return requests.replaceFirst("( (?:of|by|at|while) | \\(|$)", "/s$1");
   }
 
   private String load(ScenarioResult row) {

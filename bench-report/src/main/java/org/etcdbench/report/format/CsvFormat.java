@@ -72,7 +72,9 @@ final class CsvFormat implements ReportFormat {
           key("limit", ScenarioKey.LIMIT),
           key("key_set", ScenarioKey.KEY_SET),
           key("mix", ScenarioKey.MIX),
-          key("ttl", ScenarioKey.TTL));
+          key("ttl", ScenarioKey.TTL),
+          key("watchers", ScenarioKey.WATCHERS),
+          key("watcher", ScenarioKey.WATCHER));
 
   private static final ObjectWriter WRITER =
       CsvMapper.builder()

@@ -31,6 +31,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
           ScenarioKey.KEY_SPACE,
           ScenarioKey.LIMIT,
           ScenarioKey.TTL,
+          ScenarioKey.WATCHERS,
           ScenarioKey.MEMBERS);
 
   /** Keys whose values tell what they are. */

@@ -22,6 +22,8 @@ final class Words {
       case DRIVER -> value;
       case LIMIT -> value + " keys";
       case KEY_SET -> value;
+      case WATCHERS -> value + (value.equals("1") ? " watcher" : " watchers");
+      case WATCHER -> value + " watcher";
       case TTL -> "leases of " + value + " s";
       default -> key.label().replace('_', ' ') + " " + value;
     };

@@ -56,6 +56,8 @@ final class Headings {
     key(ScenarioKey.KEY_SET, "key set");
     key(ScenarioKey.MIX, "mix");
     key(ScenarioKey.TTL, "ttl");
+    key(ScenarioKey.WATCHERS, "watchers");
+    key(ScenarioKey.WATCHER, "watcher");
     put(Column.Plain.REQUESTS, "requests", "number of keys", "keys", "key count", "operations");
     put(Column.Plain.REQUESTS, "request count", "request number", "number of operations");
     put(Column.Plain.REQUESTS, "请求数", "请求总数", "总请求数", "请求", "请求量", "key 数量", "key数量");

@@ -37,8 +37,9 @@ final class RowCells {
     } else if (column instanceof Column.Key key) {
       return switch (key.key()) {
         case MEMBERS -> Optional.of(Kind.MEMBERS);
-        case CONNS, CLIENTS, KEY_SPACE, KEY_SIZE, VALUE_SIZE, LIMIT, TTL -> Optional.of(Kind.COUNT);
-        case OPERATION, TARGET, CONSISTENCY, RATE, ARRIVAL, DRIVER, KEY_SET, MIX ->
+        case CONNS, CLIENTS, KEY_SPACE, KEY_SIZE, VALUE_SIZE, LIMIT, TTL, WATCHERS ->
+            Optional.of(Kind.COUNT);
+        case OPERATION, TARGET, CONSISTENCY, RATE, ARRIVAL, DRIVER, KEY_SET, MIX, WATCHER ->
             Optional.empty();
       };
     }
@@ -82,9 +83,9 @@ final class RowCells {
       case CONSISTENCY -> Words.consistency(text, scenario);
       case KEY_SIZE, VALUE_SIZE -> scenario.put(key, cells.bytes(text));
       case RATE -> scenario.put(key, cells.decimal(text));
-      case ARRIVAL, DRIVER, KEY_SET, MIX -> scenario.put(key, text);
+      case ARRIVAL, DRIVER, KEY_SET, MIX, WATCHER -> scenario.put(key, text);
       case MEMBERS -> scenario.put(key, Long.toString(cells.whole(text, Kind.MEMBERS)));
-      case CONNS, CLIENTS, KEY_SPACE, LIMIT, TTL ->
+      case CONNS, CLIENTS, KEY_SPACE, LIMIT, TTL, WATCHERS ->
           scenario.put(key, Long.toString(cells.whole(text, Kind.COUNT)));
     }
   }

@@ -28,6 +28,8 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Watcher;
+import org.etcdbench.core.scenario.Watching;
 import org.jspecify.annotations.Nullable;
 
 /** A scenario of which not all keys are known. One thread makes one scenario. */
@@ -96,7 +98,18 @@ final class ScenarioDraft {
             ? mix(get(ScenarioKey.MIX).orElse(""))
             : get(ScenarioKey.MIX).map(ScenarioDraft::mix).orElse(null),
         known.get(ScenarioKey.KEY_SET),
-        ttl(operation));
+        ttl(operation),
+        watching());
+  }
+
+  private @Nullable Watching watching() {
+    Watcher one =
+        known.containsKey(ScenarioKey.WATCHER)
+            ? constant(ScenarioKey.WATCHER, Watcher.values(), Watcher.LAST)
+            : null;
+    return one == null && !known.containsKey(ScenarioKey.WATCHERS)
+        ? null
+        : new Watching(number(ScenarioKey.WATCHERS, 1), false, null, one);
   }
 
   private @Nullable Duration ttl(Operation operation) {
@@ -215,6 +228,6 @@ final class ScenarioDraft {
   }
 
   private static String label(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

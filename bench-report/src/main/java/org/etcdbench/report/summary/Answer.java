@@ -55,7 +55,16 @@ final class Answer {
             .skip(Math.max(0, others.size() - MOST_STEPS))
             .flatMap(value -> step(value).stream())
             .toList();
-    return steps.isEmpty() ? alone() : String.join(" ", steps);
+    if (steps.isEmpty()) {
+      return alone();
+    }
+    // events have nothing to be compared with where the base has no watchers
+    String besides =
+        Times.sentence(
+            tests.stream()
+                .filter(test -> !test.times().isEmpty() && test.of(values.get(0)).isEmpty())
+                .toList());
+    return (String.join(" ", steps) + " " + besides).strip();
   }
 
   private boolean byRate() {
@@ -116,7 +125,7 @@ final class Answer {
 
   /** {@code linearizable read}. */
   private static String operation(TestRow test) {
-    return test.operation().toLowerCase(Locale.ROOT).replaceFirst("s$", "");
+    return test.operation().toLowerCase(Locale.ROOT).replaceFirst("s (?:of|by|at|while) .*|s$", "");
   }
 
   private boolean usablePair(TestRow test, Figures other) {
@@ -124,10 +133,7 @@ final class Answer {
   }
 
   private static String kind(TestRow test) {
-    String operation = test.operation().toLowerCase(Locale.ROOT);
-    return operation.startsWith("requests")
-        ? "request"
-        : operation.startsWith("writes") ? "write" : "read";
+    return operation(test).replaceFirst("^(?:linearizable|serializable) ", "");
   }
 
   private String with(String value) {
@@ -178,9 +184,9 @@ final class Answer {
   private String rates() {
     List<String> kept = new ArrayList<>();
     List<String> tooMuch = new ArrayList<>();
-    for (TestRow test : tests) {
-      rates(test, test.figures(), kept, tooMuch);
-    }
+    tests.stream()
+        .filter(test -> !test.part())
+        .forEach(test -> rates(test, test.figures(), kept, tooMuch));
     return keepsUp(kept, tooMuch);
   }
 

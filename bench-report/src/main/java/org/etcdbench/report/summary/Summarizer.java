@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
@@ -15,8 +16,11 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Phase;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.Watcher;
+import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
@@ -68,7 +72,12 @@ final class Summarizer {
   Summary summary() {
     List<TestRow> tests = comparison.groups().stream().map(this::test).toList();
     List<TestRow> wholes = tests.stream().filter(test -> !test.part()).toList();
-    Answer answer = new Answer(comparison.key(), comparison.values(), members(), latency, wholes);
+    List<TestRow> told =
+        IntStream.range(0, tests.size())
+            .filter(i -> isTold(comparison.groups().get(i).rows().get(0).result().scenario()))
+            .mapToObj(tests::get)
+            .toList();
+    Answer answer = new Answer(comparison.key(), comparison.values(), members(), latency, told);
     return new Summary(
         Title.of(results, comparison),
         Standings.of(results, wholes),
@@ -83,6 +92,12 @@ final class Summarizer {
         bottleneck(wholes),
         Caveats.of(results, comparison, wholes),
         notes());
+  }
+
+  /** Of a test's parts the answer speaks of one: when all watchers have an event. */
+  private static boolean isTold(Scenario scenario) {
+    return !scenario.partOfMix()
+        || scenario.watched().map(Watching::watcher).filter(Watcher.LAST::equals).isPresent();
   }
 
   /** Such as {@code 3 members}, where all tests have them. */
@@ -100,7 +115,7 @@ final class Summarizer {
         first.key(ScenarioKey.TARGET).orElse(""),
         words.loadAlone(first),
         words.details(first),
-        first.scenario().load() instanceof OpenLoad || first.scenario().operation().takesTurns(),
+        first.scenario().load() instanceof OpenLoad || !RowWords.times(first.scenario()).isEmpty(),
         first.scenario().partOfMix(),
         RowWords.times(first.scenario()),
         group.rows().stream().map(this::figures).toList());

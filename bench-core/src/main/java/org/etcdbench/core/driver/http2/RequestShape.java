@@ -20,6 +20,7 @@ public final class RequestShape {
   private static final int RANGE_KEY = 1;
   private static final int RANGE_END = 2;
   private static final int RANGE_LIMIT = 3;
+  private static final int RANGE_REVISION = 4;
   private static final int RANGE_SERIALIZABLE = 7;
   private static final int RANGE_KEYS_ONLY = 8;
   private static final int RANGE_COUNT_ONLY = 9;
@@ -42,6 +43,7 @@ public final class RequestShape {
   private static final int WATCH_KEY = 1;
   private static final int WATCH_END = 2;
   private static final int WATCH_REVISION = 3;
+  private static final int WATCH_PREV_KV = 6;
   private static final int WATCH_FRAGMENT = 8;
 
   private final KvMethod method;
@@ -106,7 +108,19 @@ public final class RequestShape {
     return range(keyLength, end, limit, serializable, NOTHING_LEFT_OUT);
   }
 
-  /** The same, answered without values. */
+  /**
+   * A {@code RangeRequest} for keys as they were at a revision.
+   *
+   * @param end the first key that is none of them; empty for one key
+   * @param limit 0 for none
+   * @param revision 0 for the present one
+   */
+  public static RequestShape past(
+      int keyLength, byte[] end, int limit, boolean serializable, long revision) {
+    return range(keyLength, end, limit, serializable, NOTHING_LEFT_OUT, revision);
+  }
+
+  /** A {@code RangeRequest} for so many keys at the most, answered without values. */
   public static RequestShape keys(int keyLength, byte[] end, int limit, boolean serializable) {
     return range(keyLength, end, limit, serializable, RANGE_KEYS_ONLY);
   }
@@ -118,12 +132,20 @@ public final class RequestShape {
 
   private static RequestShape range(
       int keyLength, byte[] end, int limit, boolean serializable, int leavingOut) {
+    return range(keyLength, end, limit, serializable, leavingOut, 0);
+  }
+
+  private static RequestShape range(
+      int keyLength, byte[] end, int limit, boolean serializable, int leavingOut, long revision) {
     ByteBuf fields = Unpooled.buffer();
     int keyAt = MessageWriter.emptyKey(fields, RANGE_KEY, keyLength);
     MessageWriter.field(fields, RANGE_END, end.length);
     fields.writeBytes(end);
     if (limit > 0) {
       MessageWriter.varint(fields.writeByte(RANGE_LIMIT << 3), limit);
+    }
+    if (revision > 0) {
+      MessageWriter.varint(fields.writeByte(RANGE_REVISION << 3), revision);
     }
     if (serializable) {
       fields.writeByte(RANGE_SERIALIZABLE << 3).writeByte(1);
@@ -197,8 +219,10 @@ public final class RequestShape {
    *
    * @param end the first key that is not watched; a byte of 0 for no end
    * @param revision of the first write to be told; 0 for the next one
+   * @param prevKv whether events carry the value before, too
    */
-  public static RequestShape watch(int watchers, byte[] from, byte[] end, long revision) {
+  public static RequestShape watch(
+      int watchers, byte[] from, byte[] end, long revision, boolean prevKv) {
     ByteBuf create = Unpooled.buffer();
     MessageWriter.field(create, WATCH_KEY, from.length);
     create.writeBytes(from);
@@ -206,6 +230,9 @@ public final class RequestShape {
     create.writeBytes(end);
     if (revision > 0) {
       MessageWriter.varint(create.writeByte(WATCH_REVISION << 3), revision);
+    }
+    if (prevKv) {
+      create.writeByte(WATCH_PREV_KV << 3).writeByte(1);
     }
     create.writeByte(WATCH_FRAGMENT << 3).writeByte(1);
     ByteBuf request = Unpooled.buffer();

@@ -46,6 +46,12 @@ final class ResponseScanner {
   private long skip;
   private boolean complete;
   private boolean found;
+  private @Nullable PageEnd page;
+
+  /** Has it tell of this response what a next page needs. */
+  void tell(PageEnd end) {
+    page = end;
+  }
 
   /** Ready for another response. */
   void restart() {
@@ -56,6 +62,7 @@ final class ResponseScanner {
     varintBits = 0;
     complete = false;
     found = false;
+    page = null;
   }
 
   /** Whether the whole message was read. */
@@ -80,6 +87,9 @@ final class ResponseScanner {
     while (at < end) {
       if (state == IN_CONTENT) {
         long step = Math.min(skip, end - at);
+        if (page != null) {
+          page.content(field, in, at, (int) step);
+        }
         at += (int) step;
         skip -= step;
         messageBytes -= step;
@@ -172,10 +182,16 @@ final class ResponseScanner {
       case IN_TAG -> tag(value);
       case IN_LENGTH -> {
         found |= field == KVS;
+        if (page != null) {
+          page.begins(field);
+        }
         yield content(value);
       }
       default -> {
         found |= (field == COUNT || field == SUCCEEDED) && value != 0;
+        if (page != null) {
+          page.number(field, value);
+        }
         fieldEnds();
         yield null;
       }

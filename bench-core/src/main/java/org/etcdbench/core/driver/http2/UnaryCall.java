@@ -55,6 +55,12 @@ public abstract class UnaryCall {
     receivedBytes = 0;
   }
 
+  /** Makes it the call for a page, of which it tells where it ends. */
+  protected final void askPage(RequestShape range, byte[] from, PageEnd end) {
+    ask(range, from, NONE);
+    scanner.tell(end);
+  }
+
   /**
    * It ended well; the object may be used again.
    *

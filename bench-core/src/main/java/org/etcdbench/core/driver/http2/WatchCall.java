@@ -44,15 +44,13 @@ public abstract class WatchCall extends UnaryCall {
   /**
    * A stream that is yet to be opened.
    *
-   * @param from the first key that is watched
-   * @param end the first behind them; a byte of 0 for no end
-   * @param revision of the first write to be told; 0 for the next one
+   * @param requests for so many watchers, see {@link RequestShape#watch}
    * @param beginningBytes how much of each value is told; writes of shorter ones are not
    */
-  protected WatchCall(int watchers, byte[] from, byte[] end, long revision, int beginningBytes) {
+  protected WatchCall(int watchers, RequestShape requests, int beginningBytes) {
     this.ids = new long[watchers];
     this.beginning = new byte[beginningBytes];
-    ask(RequestShape.watch(watchers, from, end, revision), NONE, NONE);
+    ask(requests, NONE, NONE);
   }
 
   private int watcher(long id) {

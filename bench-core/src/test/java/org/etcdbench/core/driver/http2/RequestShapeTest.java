@@ -188,7 +188,7 @@ class RequestShapeTest {
       expected.writeBytes(Responses.framed(message));
     }
 
-    RequestShape shape = RequestShape.watch(watchers, from, end, revision);
+    RequestShape shape = RequestShape.watch(watchers, from, end, revision, false);
 
     assertThat(written(shape, new byte[0], new byte[0])).isEqualTo(ByteBufUtil.getBytes(expected));
   }

@@ -38,7 +38,7 @@ class WatchCallTest implements Dialer {
 
   private final class Recorded extends WatchCall {
     Recorded() {
-      super(2, new byte[] {'a'}, new byte[] {'b'}, 0, 4);
+      super(2, RequestShape.watch(2, new byte[] {'a'}, new byte[] {'b'}, 0, false), 4);
     }
 
     @Override
@@ -114,7 +114,7 @@ class WatchCallTest implements Dialer {
   void asksForEachWatcherAndLeavesTheStreamOpen() {
     server.send((w, ctx, p) -> w.writeSettings(ctx, new Http2Settings(), p));
 
-    int bytes = RequestShape.watch(2, new byte[] {'a'}, new byte[] {'b'}, 0).messageBytes();
+    int bytes = RequestShape.watch(2, new byte[] {'a'}, new byte[] {'b'}, 0, false).messageBytes();
     assertThat(server.frames()).containsSequence("HEADERS 1", "DATA 1 " + bytes);
     assertThat(server.lastHeaders().path()).hasToString("/etcdserverpb.Watch/Watch");
     assertThat(told).isEmpty();

@@ -1,0 +1,52 @@
+package org.etcdbench.core.driver;
+
+import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.etcdbench.core.driver.coordination.Coordinator;
+import org.etcdbench.core.workload.Request;
+
+/** A connection that sends in a way of its own, and leaves all else to another one. */
+public abstract class ForwardingConnection implements Connection {
+  private final Connection connection;
+
+  /** In front of this one, which is closed with it. */
+  protected ForwardingConnection(Connection connection) {
+    this.connection = connection;
+  }
+
+  @Override
+  public Endpoint endpoint() {
+    return connection.endpoint();
+  }
+
+  @Override
+  public CompletionStage<Void> ready() {
+    return connection.ready();
+  }
+
+  @Override
+  public Executor loop() {
+    return connection.loop();
+  }
+
+  @Override
+  public void submit(Request request, Completion completion) {
+    connection.submit(request, completion);
+  }
+
+  @Override
+  public OptionalInt reachedStreamLimit() {
+    return connection.reachedStreamLimit();
+  }
+
+  @Override
+  public Coordinator coordinator() {
+    return connection.coordinator();
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

@@ -1,0 +1,111 @@
+package org.etcdbench.core.load;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.watch.Events;
+import org.etcdbench.core.watch.Watchers;
+
+/**
+ * A load with watchers. An event counts in the window in which its write was due, and is timed from
+ * that moment on, however late it comes: the load is over when the last one has.
+ */
+final class WatchedLoop implements LoadLoop {
+  private static final Duration COLLECT = Duration.ofMillis(200);
+
+  private final Time time;
+  private final WindowedLoop load;
+  private final Watchers watchers;
+  private final Limits limits;
+  private final LoadWatch watch;
+  private final List<OpenRecording> rows;
+  private Optional<Duration> rewatchAt;
+
+  /**
+   * A load, not yet started.
+   *
+   * @param load sends over {@link MarkingConnection}s
+   * @param rewatchAt when watchers connect anew, from its beginning; empty for never
+   */
+  WatchedLoop(
+      Time time,
+      WindowedLoop load,
+      Watchers watchers,
+      Limits limits,
+      LoadWatch watch,
+      Optional<Duration> rewatchAt) {
+    this.time = time;
+    this.load = load;
+    this.watchers = watchers;
+    this.limits = limits;
+    this.watch = watch;
+    this.rewatchAt = rewatchAt;
+    this.rows =
+        Stream.generate(() -> new OpenRecording(load.spans())).limit(watchers.rows()).toList();
+  }
+
+  @Override
+  public List<LoopResult> run() {
+    long startedNs = time.nanoTime();
+    watchers.tell(this::arrived);
+    Collector collector = Collector.start(time, COLLECT, () -> look(startedNs));
+    List<LoopResult> windows;
+    Optional<StopReason> stopped;
+    try {
+      windows = load.run();
+      stopped = awaitEvents(windows.get(windows.size() - 1), startedNs);
+    } finally {
+      collector.close();
+      watchers.tell(Events.NONE);
+    }
+    List<List<IterationRecording>> events = rows.stream().map(OpenRecording::finish).toList();
+    return IntStream.range(0, windows.size())
+        .mapToObj(
+            i ->
+                windows
+                    .get(i)
+                    .with(
+                        events.stream().map(row -> new LoopResult.Part(row.get(i), null)).toList(),
+                        i == windows.size() - 1 ? stopped.orElse(null) : null))
+        .toList();
+  }
+
+  private void look(long startedNs) {
+    rows.forEach(row -> row.recorder().collect());
+    if (rewatchAt.filter(at -> time.nanoTime() - startedNs >= at.toNanos()).isPresent()) {
+      rewatchAt = Optional.empty();
+      watchers.rewatch();
+    }
+  }
+
+  private void arrived(int row, long intendedNs, long sentNs, long receivedNs) {
+    if (load.counts(intendedNs)) {
+      long dueNs = load.sinceBeganNs(intendedNs);
+      rows.get(row)
+          .record(load.windowOf(intendedNs), dueNs, Outcome.OK, intendedNs, sentNs, receivedNs);
+      if (row == rows.size() - 1) {
+        watch.watched(dueNs, receivedNs - intendedNs);
+      }
+    }
+  }
+
+  /** Returns why the load or the wait ended early. */
+  private Optional<StopReason> awaitEvents(LoopResult last, long startedNs) {
+    if (last.interrupted()) {
+      return last.stopped();
+    }
+    Supplier<Optional<StopReason>> stop = () -> limits.reasonToStop(time.nanoTime() - startedNs);
+    try {
+      boolean waited = watchers.awaitEvents(limits.requestTimeout(), () -> stop.get().isPresent());
+      return waited ? last.stopped() : last.stopped().or(stop);
+    } catch (InterruptedException e) {
+      return Optional.of(StopReason.interrupted());
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package org.etcdbench.core.scenario;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rows that a run measures beside that of its scenario. */
+final class Parts {
+  private Parts() {}
+
+  /** Kinds of request first, then events. */
+  static List<Scenario> of(Scenario whole) {
+    if (whole.partOfAnother()) {
+      return List.of();
+    }
+    if (whole.operation().endsLeasesAtOnce()) {
+      return List.of(writesMeanwhile(whole));
+    }
+    return Stream.concat(kinds(whole).stream(), events(whole)).toList();
+  }
+
+  static List<Scenario> kinds(Scenario whole) {
+    Mix mix = whole.mix();
+    return mix == null || whole.partOfAnother()
+        ? List.of()
+        : mix.calls().stream()
+            .map(call -> part(whole, call, share(whole, mix, List.of(call)), mix, whole.watching()))
+            .toList();
+  }
+
+  static Scenario writesMeanwhile(Scenario whole) {
+    return part(whole, call(Operation.PUT, whole.data()), whole.load(), null, null);
+  }
+
+  /** Their mix tells the events of puts from those of transactions, also where a load has none. */
+  private static Stream<Scenario> events(Scenario whole) {
+    Watching watching = whole.watching();
+    if (watching == null || watching.watchers() == 0) {
+      return Stream.empty();
+    }
+    Mix mix =
+        whole
+            .mixed()
+            .orElseGet(() -> new Mix(List.of(call(whole.operation(), whole.data())), null));
+    Load load =
+        share(
+            whole,
+            mix,
+            mix.calls().stream().filter(call -> call.operation().makesEvent()).toList());
+    return Watcher.among(watching.watchers()).stream()
+        .map(one -> part(whole, call(Operation.WATCH, whole.data()), load, mix, watching.of(one)));
+  }
+
+  private static Call call(Operation operation, Data data) {
+    return new Call(operation, null, null, data, null, 1, null);
+  }
+
+  private static Load share(Scenario whole, Mix mix, List<Call> calls) {
+    return whole.load() instanceof OpenLoad all ? all.part(mix, calls) : whole.load();
+  }
+
+  private static Scenario part(
+      Scenario whole, Call call, Load load, @Nullable Mix mix, @Nullable Watching watching) {
+    return new Scenario(
+        whole.members(),
+        whole.driver(),
+        call.operation(),
+        call.consistency(),
+        whole.target(),
+        load,
+        call.data(),
+        whole.warmup(),
+        whole.measurement(),
+        whole.timeout(),
+        call.limit(),
+        mix,
+        call.keys(),
+        whole.ttl(),
+        watching);
+  }
+}

@@ -1,0 +1,92 @@
+package org.etcdbench.core.scenario;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** What the parts of a scenario must agree on; each check says what is wrong. */
+final class ScenarioRules {
+  /** More than this, in bytes, is no answer to one request. */
+  private static final long LARGEST_ANSWER_BYTES = 128L << 20;
+
+  /** What etcd adds to a key and its value: revisions, and what tells fields apart. */
+  private static final long PAIR_BYTES = 40;
+
+  private ScenarioRules() {}
+
+  static void checkLimit(Operation operation, Data data, @Nullable Integer limit) {
+    if (operation.hasLimit() != (limit != null)) {
+      throw new IllegalArgumentException(
+          "limit belongs to list, list-all and keys, and to nothing else, got: "
+              + operation.label()
+              + " with "
+              + (limit == null ? "none" : limit));
+    }
+    if (limit == null) {
+      return;
+    }
+    if (limit < 1) {
+      throw new IllegalArgumentException("limit must be >= 1, got: " + limit);
+    }
+    long bytes =
+        Math.min(limit, data.keySpace())
+            * (data.keySizeBytes()
+                + (operation.readsValues() ? data.valueSizeBytes() : 0)
+                + PAIR_BYTES);
+    if (bytes > LARGEST_ANSWER_BYTES) {
+      throw new IllegalArgumentException(
+          "a list of "
+              + limit
+              + " keys with values of "
+              + ByteSizes.format(data.valueSizeBytes())
+              + " would be larger than "
+              + ByteSizes.format(LARGEST_ANSWER_BYTES)
+              + ": give a smaller limit, or smaller values");
+    }
+  }
+
+  static void checkLeases(Operation operation, Load load, @Nullable Duration ttl) {
+    if (operation.hasLeases() && ttl == null) {
+      throw new IllegalArgumentException(operation.label() + " needs a ttl");
+    }
+    if (ttl != null && (ttl.toSeconds() < 1 || !ttl.equals(Duration.ofSeconds(ttl.toSeconds())))) {
+      throw new IllegalArgumentException(
+          "ttl must be whole seconds, got: " + Durations.format(ttl));
+    }
+    if (operation.endsLeasesAtOnce() && !(load instanceof OpenLoad)) {
+      throw new IllegalArgumentException(
+          operation.label() + " needs a rate: that of the writes while leases end");
+    }
+  }
+
+  static void checkLengths(Load load, Iterations warmup, Iterations measurement) {
+    if (measurement.length() instanceof IterationLength.Steady) {
+      throw new IllegalArgumentException("measurement must have a time or requests, no gate");
+    }
+    boolean byTime = measurement.length() instanceof IterationLength.Time;
+    if (warmup.length() instanceof IterationLength.Steady && !byTime) {
+      throw new IllegalArgumentException(
+          "warmup.gate steady needs measurement.time: what is not steady is trimmed by time");
+    }
+    boolean phased = load instanceof OpenLoad open && open.rate() instanceof Rate.Phases;
+    if (warmup.length() instanceof IterationLength.Steady
+        && !phased
+        && measurement.length() instanceof IterationLength.Time time
+        && time.duration().compareTo(IterationLength.Steady.SHORTEST_WINDOW) < 0) {
+      throw new IllegalArgumentException(
+          "warmup.gate steady needs measurement.time >= "
+              + Durations.format(IterationLength.Steady.SHORTEST_WINDOW)
+              + ", got: "
+              + Durations.format(time.duration()));
+    }
+    if (load instanceof OpenLoad && !byTime) {
+      throw new IllegalArgumentException(
+          "an open load needs measurement.time: its requests follow from its rate");
+    }
+    if (load instanceof OpenLoad open && open.rate() instanceof Rate.Phases phases) {
+      Iterations all = new Iterations(1, new IterationLength.Time(phases.length()));
+      if (!measurement.equals(all)) {
+        throw new IllegalArgumentException("phases say themselves how long is measured");
+      }
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package org.etcdbench.core.watch;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.LongAdder;
+import org.etcdbench.core.driver.Completion;
+import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.ForwardingConnection;
+import org.etcdbench.core.driver.WatchConnection;
+import org.etcdbench.core.driver.WatchListener;
+import org.etcdbench.core.driver.WatchedKeys;
+import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.workload.Request;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out each request as a client does that comes back: it connects, watches from the revision
+ * where it was, and is done when it has been told of all writes since.
+ */
+public final class CatchUpDriver implements Driver {
+  private final Driver driver;
+  private final Duration timeout;
+  private final LongAdder disordered = new LongAdder();
+
+  /**
+   * With the watches of this driver, which is closed with it.
+   *
+   * @param timeout of a whole catch-up
+   */
+  public CatchUpDriver(Driver driver, Duration timeout) {
+    this.driver = driver;
+    this.timeout = timeout;
+  }
+
+  @Override
+  public Connection connect(Endpoint endpoint) {
+    return new ForwardingConnection(driver.connect(endpoint)) {
+      @Override
+      public void submit(Request request, Completion completion) {
+        catchUp(this, request, completion);
+      }
+    };
+  }
+
+  // all ends are told to the completion
+  @SuppressWarnings("FutureReturnValueIgnored")
+  private void catchUp(Connection connection, Request request, Completion completion) {
+    Request.Page writes = Objects.requireNonNull(request.page(), "a catch-up without writes");
+    CatchUp catchUp = new CatchUp(writes.limit());
+    WatchConnection watch =
+        driver.watch(
+            connection.endpoint(),
+            new WatchedKeys(request.key(), writes.end(), request.revision() + 1),
+            1,
+            catchUp);
+    watch
+        .ready()
+        .whenComplete(
+            (ready, failure) -> {
+              if (failure != null) {
+                catchUp.done.completeExceptionally(failure);
+              }
+            });
+    // jetcd cannot close a client from within its own listener
+    catchUp
+        .done
+        .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+        .whenCompleteAsync(
+            (all, failure) -> {
+              connection.loop().execute(() -> tell(completion, failure));
+              watch.close();
+            });
+  }
+
+  private static void tell(Completion completion, @Nullable Throwable failure) {
+    if (failure == null) {
+      completion.succeeded();
+    } else if (failure instanceof TimeoutException) {
+      completion.failed(Outcome.TIMEOUT, "the watcher had not caught up by its deadline");
+    } else {
+      completion.failed(Outcome.FAILED, String.valueOf(failure.getMessage()));
+    }
+  }
+
+  private final class CatchUp implements WatchListener {
+    private final CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
+    private int left;
+    private long last;
+
+    CatchUp(int writes) {
+      this.left = writes;
+    }
+
+    @Override
+    public void received(int watcher, long revision, byte[] mark) {
+      if (revision <= last) {
+        disordered.increment();
+      }
+      last = revision;
+      if (--left == 0) {
+        done.complete(null);
+      }
+    }
+
+    @Override
+    public void ended(int watchers, String why) {
+      done.completeExceptionally(new IOException(why));
+    }
+  }
+
+  @Override
+  public Optional<String> brokenPromises() {
+    return disordered.sum() == 0
+        ? Optional.empty()
+        : Optional.of(
+            "watchers that caught up got " + disordered.sum() + " events twice or out of order");
+  }
+
+  @Override
+  public void close() {
+    driver.close();
+  }
+}

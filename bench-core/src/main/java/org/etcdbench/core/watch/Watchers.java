@@ -1,0 +1,200 @@
+package org.etcdbench.core.watch;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.WatchConnection;
+import org.etcdbench.core.driver.WatchedKeys;
+import org.etcdbench.core.scenario.Watcher;
+import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workload.Keys;
+import org.etcdbench.core.workload.WriteMark;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The watchers of a run, each of which must be told of every write once, and in order. Writes may
+ * be marked by several threads; all else is for one at a time.
+ */
+public final class Watchers implements AutoCloseable {
+  private static final Duration TICK = Duration.ofMillis(2);
+
+  private final Time time;
+  private final Driver driver;
+  private final WatchedKeys keys;
+  private final int count;
+  private final int[] ranks;
+  private final Arrivals arrivals;
+  private final List<WatcherGroup> groups = new ArrayList<>();
+  private final AtomicLong marked = new AtomicLong();
+  private final LongAdder doubled = new LongAdder();
+  private final LongAdder disordered = new LongAdder();
+  private final AtomicReference<@Nullable String> lost = new AtomicReference<>();
+  private List<WatchConnection> connections = List.of();
+  private long missing;
+
+  /** Watchers of all keys that have the prefix of these; not connected yet. */
+  public Watchers(Time time, Driver driver, Watching watching, Keys written) {
+    this.time = time;
+    this.driver = driver;
+    this.count = watching.watchers();
+    this.ranks = Watcher.among(count).stream().mapToInt(one -> one.rank(count)).toArray();
+    this.arrivals = new Arrivals(count);
+    byte[] from =
+        written.prefix().isEmpty()
+            ? new byte[1]
+            : written.prefix().getBytes(StandardCharsets.UTF_8);
+    this.keys = new WatchedKeys(from, written.end(), 0).withPrevKv(watching.prevKv());
+  }
+
+  /**
+   * Shares them out over connections to these members, at most one for each watcher.
+   *
+   * @param revision the cluster's present one
+   * @return done when members have confirmed all, or one has failed
+   */
+  public CompletableFuture<Void> connect(List<Endpoint> pinned, long revision) {
+    int conns = Math.min(count, pinned.size());
+    int first = 0;
+    for (int i = 0; i < conns; i++) {
+      int share = count / conns + (i < count % conns ? 1 : 0);
+      groups.add(new WatcherGroup(this, pinned.get(i), first, share, revision));
+      first += share;
+    }
+    return open();
+  }
+
+  private CompletableFuture<Void> open() {
+    connections = groups.stream().map(group -> group.connect(driver, keys)).toList();
+    return CompletableFuture.allOf(
+        connections.stream()
+            .map(one -> one.ready().toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /**
+   * Has all connect anew and go on from the revision where they were, as clients do after a
+   * restart.
+   */
+  public void rewatch() {
+    close();
+    var unused =
+        open()
+            .whenComplete(
+                (ready, failure) -> {
+                  if (failure != null) {
+                    lose(
+                        String.valueOf(
+                            Objects.requireNonNullElse(failure.getCause(), failure).getMessage()));
+                  }
+                });
+  }
+
+  /** How many rows of events there are. */
+  public int rows() {
+    return ranks.length;
+  }
+
+  /** From now on these are told; when it returns, those before are told nothing more. */
+  public void tell(Events events) {
+    groups.forEach(group -> group.tell(events));
+  }
+
+  /** Marks a value that is about to be written; returns the number of the write. */
+  public long mark(byte[] value, long dueNs, long sentNs) {
+    long write = marked.getAndIncrement();
+    WriteMark.write(value, write, dueNs, sentNs);
+    return write;
+  }
+
+  /** A member has acknowledged this write. */
+  public void written(long write) {
+    arrivals.expect(write);
+  }
+
+  void received(int watcher, byte[] mark, boolean inOrder, Events events) {
+    long write = WriteMark.index(mark);
+    if (write < 0 || write >= marked.get()) {
+      // somebody else's value
+      return;
+    }
+    int rank = arrivals.add(watcher, write);
+    if (rank == 0) {
+      doubled.increment();
+    } else if (!inOrder) {
+      disordered.increment();
+    }
+    for (int row = 0; row < ranks.length; row++) {
+      if (ranks[row] == rank) {
+        events.arrived(row, WriteMark.dueNs(mark), WriteMark.sentNs(mark), time.nanoTime());
+      }
+    }
+  }
+
+  void lose(String why) {
+    lost.compareAndSet(null, why);
+  }
+
+  /** Why some get no more events; empty if all do. */
+  public Optional<String> lost() {
+    return Optional.ofNullable(lost.get());
+  }
+
+  /**
+   * Waits until all have all events, for as long as they keep coming.
+   *
+   * @param silence after so long without an event, those that are left count as missing
+   * @param giveUp whether there is a reason not to wait any longer; nothing counts as missing then
+   * @return false if it gave up, or watchers were lost
+   */
+  public boolean awaitEvents(Duration silence, BooleanSupplier giveUp) throws InterruptedException {
+    long heardNs = time.nanoTime();
+    long left = arrivals.missing();
+    while (left > 0 && time.nanoTime() - heardNs < silence.toNanos()) {
+      if (lost().isPresent() || giveUp.getAsBoolean()) {
+        return false;
+      }
+      time.sleep(TICK);
+      long before = left;
+      left = arrivals.missing();
+      heardNs = left == before ? heardNs : time.nanoTime();
+    }
+    missing = Math.max(missing, left);
+    return true;
+  }
+
+  /**
+   * What etcd promises of watches and was seen not to keep, as a sentence; empty if it kept all.
+   */
+  public Optional<String> brokenPromises() {
+    if (missing + doubled.sum() + disordered.sum() == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "of the events for watchers "
+            + missing
+            + " were missing, "
+            + doubled.sum()
+            + " doubled and "
+            + disordered.sum()
+            + " out of order"
+            + (missing == 0
+                ? ""
+                : ": a proxy before the members may hold back what a stream carries"));
+  }
+
+  @Override
+  public void close() {
+    connections.forEach(WatchConnection::close);
+  }
+}
