@@ -75,6 +75,10 @@
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
       </resource>
+      <resource>
+        <directory>../profiles</directory>
+        <targetPath>org/etcdbench/core/profile/built-in</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

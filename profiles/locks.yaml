@@ -1,6 +1,6 @@
 # How fast do locks and leaderships change hands, and how late do leases end?
 #
-#   etcd-bench run locks                               # 2 minutes
+#   etcd-bench run locks                               # 90 seconds
 #   etcd-bench run locks -p members=3,5
 #
 # Two holders at a time, a waiter that is passed over, or a lease that ends early make a test
@@ -18,7 +18,7 @@ scenarios:
     load: 3/12
 
   - operation: takeover  # the holder dies, and renews its lease no more
-    load: 3/12
+    load: 3/30
     ttl: 5s
 
   - operation: expiry    # so many leases end at once, while others write

@@ -57,8 +57,7 @@ final class RunCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "PROFILE",
       description =
-          "A YAML file, or a built-in profile: quick, cluster-size, open-load,"
-              + " kubernetes, check-perf, zones.")
+          "A YAML file, or a built-in profile such as quick; the command profiles lists them.")
   private Path profile;
 
   @Option(names = SloOption.NAME, paramLabel = SloOption.LABEL, description = SloOption.DESCRIPTION)

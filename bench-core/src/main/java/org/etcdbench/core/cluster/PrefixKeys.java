@@ -17,6 +17,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -79,7 +80,8 @@ public final class PrefixKeys {
   private List<PutResponse> putAll(ManagedChannel channel, List<PutRequest> puts) {
     KVGrpc.KVFutureStub kv = Calls.within(Calls.LARGE, KVGrpc.newFutureStub(channel));
     try {
-      return Futures.getUnchecked(Futures.allAsList(puts.stream().map(kv::put).toList()));
+      return Objects.requireNonNull(
+          Futures.getUnchecked(Futures.allAsList(puts.stream().map(kv::put).toList())));
     } catch (UncheckedExecutionException e) {
       lateWrites.expect();
       throw Status.fromThrowable(e).asRuntimeException();

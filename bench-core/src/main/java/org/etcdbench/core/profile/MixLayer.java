@@ -131,7 +131,13 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
               rated() ? call.rate().values().get(0).value().of(nodes) : call.share().only(0.0),
               call.phase().given() ? call.phase().only("") : null));
     }
-    return new Mix(made, name.given() ? name.only("") : null);
+    String called = name.given() ? name.only("") : null;
+    if (layer.nodes().given()) {
+      // calls that do not grow with the nodes are told apart by nothing else
+      called =
+          (called == null ? "" : called + " with ") + nodes + (nodes == 1 ? " node" : " nodes");
+    }
+    return new Mix(made, called);
   }
 
   private static boolean sameKeys(Data one, Data other) {

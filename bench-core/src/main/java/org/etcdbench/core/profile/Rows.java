@@ -2,10 +2,12 @@ package org.etcdbench.core.profile;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Operation;
@@ -89,11 +91,23 @@ final class Rows {
   /** The scenarios, without duplicates, in the file's order; call only if there is no problem. */
   List<Scenario> scenarios(long seed) {
     Map<String, Scenario> byId = new LinkedHashMap<>();
+    Set<String> parts = new HashSet<>();
     for (Entry entry : entries) {
       for (Scenario scenario : expand(entry, seed)) {
         Scenario earlier = byId.putIfAbsent(scenario.id(), scenario);
         if (earlier != null && !earlier.equals(scenario)) {
           problems.add(entry.place(), indistinct(scenario));
+        } else if (earlier == null) {
+          scenario.parts().stream()
+              .filter(part -> !parts.add(part.id()))
+              .findFirst()
+              .ifPresent(
+                  part ->
+                      problems.add(
+                          entry.place(),
+                          part.id()
+                              + " would be a row twice, which results cannot tell apart; give each mix a mix-name of"
+                              + " its own, and each call other keys or another rate"));
         }
       }
     }

@@ -2,11 +2,14 @@ package org.etcdbench.core.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
 import org.junit.jupiter.api.Test;
 
@@ -83,5 +86,26 @@ class RequestTallyTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("p50, p90, p99, p99.9 and errors");
     assertThat(Criterion.of(Slo.parse("p99.9<20ms")).leastRequests()).isEqualTo(3000);
+  }
+
+  @Test
+  void aTargetOfOneKindCountsNoOtherAndThatOfEventsWaitsForWatchers() {
+    RequestTally kinds =
+        new RequestTally(
+            Stream.of("range.p99<10ms", "put.p99<10ms", "watch.p99<10ms")
+                .map(Slo::parse)
+                .map(Criterion::of)
+                .toList(),
+            Duration.ofSeconds(1));
+    for (Operation kind : List.of(Operation.RANGE, Operation.RANGE, Operation.PUT)) {
+      kinds.due(0);
+      kinds.made(kind, 0);
+      kinds.ended(kind, 0, true, 1_000_000);
+    }
+    kinds.watched(0, 20_000_000);
+
+    assertThat(kinds.lateness(500_000_000))
+        .extracting(Lateness::requests, Lateness::episodes)
+        .containsExactly(tuple(2L, 0), tuple(1L, 0), tuple(1L, 1));
   }
 }

@@ -95,7 +95,7 @@ class MixIT {
   }
 
   /** What members handled of the methods of the KV service, while it was measured. */
-  private static Map<String, Double> counted(RunResult run) {
+  static Map<String, Double> counted(RunResult run) {
     Map<String, Double> counts = new TreeMap<>();
     run.observations()
         .orElseThrow()

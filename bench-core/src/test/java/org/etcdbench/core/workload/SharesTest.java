@@ -45,6 +45,8 @@ class SharesTest {
         put.timeout(),
         null,
         mix,
+        null,
+        null,
         null);
   }
 

@@ -137,8 +137,8 @@ final class Answer {
   }
 
   private String with(String value) {
-    if (key.ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent()) {
-      return "With " + value + " members";
+    if (Title.counts(key)) {
+      return "With " + value + " " + key.label();
     }
     return key instanceof ComparedKey.OfResult
         ? "In " + value

@@ -2,8 +2,8 @@ package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
+import org.etcdbench.core.profile.BuiltInProfiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
 
@@ -25,9 +25,6 @@ final class NextRun {
   private static final String FIRST_LOOK = "quick";
 
   private static final String DECISION = "cluster-size";
-
-  private static final Set<String> SHIPPED =
-      Set.of(FIRST_LOOK, DECISION, "open-load", "kubernetes", "check-perf", "zones");
 
   private NextRun() {}
 
@@ -76,7 +73,7 @@ final class NextRun {
   /** Where its own file lies is not known, only what it is called. */
   private static String profile(BenchResult result) {
     String name = result.profile().name();
-    return SHIPPED.contains(name) ? name : name + ".yaml";
+    return BuiltInProfiles.names().contains(name) ? name : name + ".yaml";
   }
 
   private static String quoted(String word) {

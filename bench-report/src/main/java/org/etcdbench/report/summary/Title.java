@@ -2,7 +2,9 @@ package org.etcdbench.report.summary;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
@@ -25,13 +27,20 @@ final class Title {
       List<String> others = values.subList(1, values.size());
       return subject
           + ": "
-          + (key.filter(ScenarioKey.MEMBERS::equals).isPresent()
-              ? listed(others) + " members"
+          + (counts(comparison.key())
+              ? listed(others) + " " + comparison.key().label()
               : name(comparison.key()) + listed(others))
           + " compared with "
           + values.get(0);
     }
     return subject;
+  }
+
+  /** Whether values of this key are said before it: {@code 7 members}. */
+  static boolean counts(ComparedKey key) {
+    return key.ofScenario()
+        .filter(Set.of(ScenarioKey.MEMBERS, ScenarioKey.WATCHERS)::contains)
+        .isPresent();
   }
 
   /** What is the same on both sides. */
@@ -49,7 +58,25 @@ final class Title {
             .toList();
     String members =
         sizes.size() == 1 ? ", " + Decimals.count(Long.parseLong(sizes.get(0)), "member") : "";
-    return etcd + members + (imported ? ", imported figures" : "");
+    return etcd + members + mix(comparison) + (imported ? ", imported figures" : "");
+  }
+
+  /** The name of the mix, if all tests are of one that has a name. */
+  private static String mix(Comparison comparison) {
+    List<String> names =
+        comparison.groups().stream()
+            .flatMap(group -> group.rows().stream())
+            .map(
+                row ->
+                    row.result()
+                        .scenario()
+                        .mixed()
+                        .map(Mix::name)
+                        .map(name -> ", " + name)
+                        .orElse(""))
+            .distinct()
+            .toList();
+    return names.size() == 1 ? names.get(0) : "";
   }
 
   private static String name(ComparedKey key) {

@@ -1,0 +1,48 @@
+package org.etcdbench.core.profile;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The profiles that ship with etcd-bench, as its jar has them. */
+public final class BuiltInProfiles {
+  private static final List<String> NAMES =
+      List.of(
+          "quick",
+          "cluster-size",
+          "open-load",
+          "kubernetes",
+          "check-perf",
+          "watch",
+          "locks",
+          "zones",
+          "scale-out",
+          "failures",
+          "observe");
+
+  private BuiltInProfiles() {}
+
+  /** The names of all, those to begin with first. */
+  public static List<String> names() {
+    return NAMES;
+  }
+
+  /** The text of one, with its comments; empty if there is none of this name. */
+  public static Optional<String> text(String name) {
+    if (!NAMES.contains(name)) {
+      return Optional.empty();
+    }
+    try (InputStream in = BuiltInProfiles.class.getResourceAsStream("built-in/" + name + ".yaml")) {
+      return Optional.of(
+          new String(
+              Objects.requireNonNull(in, name + ".yaml is not in the jar").readAllBytes(),
+              StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
