@@ -77,7 +77,7 @@
       </resource>
       <resource>
         <directory>../profiles</directory>
-        <targetPath>org/etcdbench/core/profile/built-in</targetPath>
+        <targetPath>org/etcdbench/core/text/built-in</targetPath>
       </resource>
     </resources>
     <plugins>

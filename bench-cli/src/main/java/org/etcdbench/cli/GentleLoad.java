@@ -2,7 +2,9 @@ package org.etcdbench.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.etcdbench.core.run.Plan;
 
 /**
  * The load that a shipped profile offers to an existing cluster, instead of as much as the cluster
@@ -49,6 +51,14 @@ final class GentleLoad {
       gentle.add("measurement.time=" + TIME);
     }
     return gentle;
+  }
+
+  /** What keeps many leases from ending at once, which holds up everybody's writes at any rate. */
+  static Optional<String> fewerLeases(List<String> given, Plan plan) {
+    boolean needed =
+        plan.scenarios().stream().anyMatch(test -> test.operation().endsLeasesAtOnce())
+            && given.stream().map(GentleLoad::key).noneMatch(key -> key.matches("key[-_]space"));
+    return needed ? Optional.of("key-space=" + REQUESTS_PER_SEC) : Optional.empty();
   }
 
   private static String key(String override) {

@@ -212,6 +212,7 @@ final class RunCommand implements Callable<Integer> {
       existing = there;
       if (gentle()) {
         GentleLoad.overrides(overrides, there.size()).forEach(chosen::change);
+        GentleLoad.fewerLeases(overrides, chosen.plan()).ifPresent(chosen::change);
       }
     }
     return chosen.plan();

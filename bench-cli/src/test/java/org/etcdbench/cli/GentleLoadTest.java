@@ -82,4 +82,12 @@ class GentleLoadTest {
         .hasMessageContaining("-p measurement.time")
         .hasMessageContaining("--saturate");
   }
+
+  @Test
+  void letsNoMoreLeasesEndAtOnceThanItSendsRequestsInASecond() throws ProfileException {
+    Plan locks = read(Repo.root().resolve("profiles/locks.yaml"), List.of());
+
+    assertThat(GentleLoad.fewerLeases(List.of(), locks)).contains("key-space=50");
+    assertThat(GentleLoad.fewerLeases(List.of("key-space=900"), locks)).isEmpty();
+  }
 }

@@ -137,7 +137,7 @@ final class Expansion {
               .mapToInt(call -> call.data().valueSizeBytes())
               .max()
               .orElse(0);
-      Load asked = layer.mix().rated() ? ((OpenLoad) load).ofRates(mix) : load;
+      Load asked = layer.load().rated() ? ((OpenLoad) load).ofRates(mix) : load;
       sizes(new Row(Operation.MIX, null, null, target, fitting(asked, largest), data, mix, null));
     }
   }

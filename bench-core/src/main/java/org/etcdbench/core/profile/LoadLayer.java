@@ -2,6 +2,7 @@ package org.etcdbench.core.profile;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
@@ -31,7 +32,12 @@ record LoadLayer(
     Axis<Integer> maxInFlight,
     boolean rated) {
 
-  static LoadLayer read(Section section, boolean rated) {
+  static LoadLayer read(Section section, boolean callsHaveRates) {
+    boolean rated =
+        callsHaveRates
+            && Stream.of("load", "clients", "rate")
+                .flatMap(key -> section.node(key).stream())
+                .noneMatch(value -> value.place().overrides());
     if (rated) {
       List.of("load", "clients", "rate")
           .forEach(
@@ -61,6 +67,12 @@ record LoadLayer(
     return rate.given() || phases.given() || rated;
   }
 
+  /** Whether the command line says the load: rates of calls are then their shares in it. */
+  private boolean overrides() {
+    return Stream.of(pairs, clients, rate)
+        .anyMatch(axis -> axis.values().stream().anyMatch(value -> value.place().overrides()));
+  }
+
   private boolean closed() {
     return pairs.given() || clients.given();
   }
@@ -72,6 +84,10 @@ record LoadLayer(
   LoadLayer over(LoadLayer below) {
     if (pairs.given()) {
       return this;
+    }
+    if (rated && below.overrides()) {
+      return new LoadLayer(pairs, conns, clients, rate, phases, arrival, maxInFlight, false)
+          .over(below);
     }
     boolean decided = open() || closed();
     boolean mine = decided || conns.given();

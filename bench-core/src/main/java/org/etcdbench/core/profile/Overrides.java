@@ -48,6 +48,9 @@ final class Overrides {
     } else {
       known.add(new Placed(override, place));
       displaced.addAll(Keys.displacedBy(key));
+      if (displaced.contains("phases")) {
+        displaced.add("rewatch");
+      }
     }
   }
 
@@ -64,6 +67,16 @@ final class Overrides {
   private Node strippedValue(MapNode.Entry entry) {
     if (entry.value() instanceof MapNode map) {
       return stripped(map, entry.key() + ".");
+    }
+    if (entry.key().equals("mix")
+        && displaced.contains("phases")
+        && entry.value() instanceof ListNode calls) {
+      // calls of single phases go with these
+      return new ListNode(
+          calls.place(),
+          calls.items().stream()
+              .filter(call -> !(call instanceof MapNode map && map.find("phase").isPresent()))
+              .toList());
     }
     if (entry.key().equals("scenarios") && entry.value() instanceof ListNode list) {
       List<Node> items = new ArrayList<>();

@@ -65,6 +65,8 @@ public record Phase(
   /** A phase without a name, in which all calls of a mix come as often as otherwise. */
   public Phase(Duration at, Duration length, double fromPerSec, double toPerSec) {
     this(at, length, fromPerSec, toPerSec, null, null);
+    Rates.check(fromPerSec);
+    Rates.check(toPerSec);
   }
 
   /** How often a call of a mix comes in it, against other calls: 0 if it does not. */

@@ -29,7 +29,16 @@ final class Signatures {
 
   /** Rooms whose classes are public for the rooms beside them alone, as their package-info says. */
   private static final List<String> INTERNAL =
-      Stream.of("capture", "cluster/reading", "load", "quota", "verdict")
+      Stream.of(
+              "capture",
+              "cluster/reading",
+              "coordination",
+              "driver/coordination",
+              "load",
+              "quota",
+              "verdict",
+              "watch",
+              "workers")
           .map(room -> "org/etcdbench/core/" + room + "/")
           .toList();
 

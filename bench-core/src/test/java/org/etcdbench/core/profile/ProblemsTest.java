@@ -37,7 +37,7 @@ class ProblemsTest {
                 + " (did you mean 'conns'?)",
             "dir/p.yaml:3:7: seed must be a whole number, got: 'x'",
             "dir/p.yaml:4:14: members must be 1..9, got: 99",
-            "dir/p.yaml:6:16: operation must be put, range, txn, list, keys, count, delete, create, remove or conflict, got: 'putt'",
+            "dir/p.yaml:6:16: operation must be put, range, txn, list, keys, count, delete, create, remove, conflict, list-all, history, watch, catch-up, grant, keep-alive, lock, election, takeover or expiry, got: 'putt'",
             "dir/p.yaml:7:12: conns 5 > clients 1: 4 of the connections would idle;"
                 + " set idle-conns: true if that is meant",
             "dir/p.yaml:8:5: unknown key 'runs'; allowed here: "
@@ -107,7 +107,7 @@ class ProblemsTest {
           value-size: 2MiB              | 13 | value-size must be 0..1500000, got: 2097152
           key-space: 0                  | 12 | key-space must be >= 1, got: 0
           key-size: 2                   | 11 | key-space 10000 does not fit in key-size 2: at most 3844 keys
-          key-order: random             | 12 | key-order must be sequential, uniform or zipfian, got: 'random'
+          key-order: random             | 12 | key-order must be sequential, uniform, zipfian, latest or hot, got: 'random'
           consistency: strong           | 14 | consistency must be linearizable or serializable, got: 'strong'
           target: a b                   | 9  | target must be leader, followers, all or a member's name (letters, digits, '_', '.', '-'), got: 'a b'
           target: [all, m0]             | 15 | target m0 must be leader, followers, all or one of the 3 members: m1, m2, m3
@@ -160,8 +160,8 @@ class ProblemsTest {
       delimiter = '|',
       textBlock =
           """
-          {target: all}                                | 3  | operation is missing, here and at the top level: put, range, txn, list, keys, count, delete, create, remove, conflict, or a mix
-          {operation: range, limit: 5}                 | 29 | limit belongs to list and keys; this scenario has neither
+          {target: all}                                | 3  | operation is missing, here and at the top level: put, range, txn, list, keys, count, delete, create, remove, conflict, list-all, history, watch, catch-up, grant, keep-alive, lock, election, takeover, expiry, or a mix
+          {operation: range, limit: 5}                 | 29 | limit belongs to list, list-all and keys; this scenario has none of them
           {operation: list, limit: 9000, value-size: 20000}  | 46 | a list of 9000 keys with values of 19.5 KiB would be larger than 128.0 MiB: give a smaller limit, or smaller values
           {operation: put, consistency: linearizable}  | 33 | consistency belongs to reads; this scenario only writes
           {operation: put, load: 1/1, clients: 2}      | 31 | load and clients exclude each other; keep one
@@ -189,7 +189,7 @@ class ProblemsTest {
     assertThat(problems("scenarios:\n- operation: put\n- {operation: put, timeout: 1s}"))
         .containsExactly(
             "dir/p.yaml:3:3: m3-put-leader-c1x1-k8-v256-n10000-lean occurs twice and differs only in"
-                + " key-order, warmup, measurement, timeout, max-in-flight or the shape of its"
+                + " key-order, warmup, measurement, timeout, max-in-flight, prev-kv or the shape of its"
                 + " phases, which results cannot tell apart; make two profiles of it");
   }
 

@@ -101,7 +101,9 @@ class ScenarioTest {
             "limit=",
             "key_set=",
             "mix=",
-            "ttl=");
+            "ttl=",
+            "watchers=",
+            "watcher=");
     assertThat(ScenarioKey.CONSISTENCY.of(Scenarios.put(1, 1))).isEmpty();
   }
 

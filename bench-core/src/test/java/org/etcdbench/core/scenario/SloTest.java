@@ -44,7 +44,7 @@ class SloTest {
         "errors<5     | errors are limited from above, by a share like <0.1%",
         "p99<5%       | p99 is limited from above, by a time",
         "qps<1000     | qps is limited from below",
-        "delete.p99<1s | the operation of a target is one of put, range",
+        "erase.p99<1s | the operation of a target is one of put, range",
         "p99<0ms      | the limit of a target must be > 0"
       })
   void refusesWhatIsNoTarget(String text, String why) {

@@ -66,7 +66,7 @@ class WorkloadTest {
     Request.Page page = Objects.requireNonNull(request.page());
 
     assertThat(page.limit()).isEqualTo(300);
-    assertThat(new String(page.end(), StandardCharsets.US_ASCII)).isEqualTo("/p0");
+    assertThat(new String(page.end(), StandardCharsets.US_ASCII)).isEqualTo("/p/00000999\0");
     for (int i = 0; i < 1000; i++) {
       workload.fill(request, i);
       String first = new String(request.key(), StandardCharsets.US_ASCII);

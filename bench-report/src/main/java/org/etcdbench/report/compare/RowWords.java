@@ -219,7 +219,7 @@ public final class RowWords {
 
   /** How many of them there are in a second: {@code linearizable lists/s of 500 keys}. */
   public static String perSecond(String requests) {
-    return requests.replaceFirst("( (?:of|by|at|while) | \\(|$)", "/s$1");
+    return requests.replaceFirst("( (?:of|by|at|while|to|from|over) | \\(|$)", "/s$1");
   }
 
   private String load(ScenarioResult row) {

@@ -3,9 +3,9 @@ package org.etcdbench.report.summary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.etcdbench.core.profile.BuiltInProfiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
+import org.etcdbench.core.text.BuiltInProfiles;
 
 /** The command that gets better figures than a result has. */
 final class NextRun {

@@ -1,4 +1,4 @@
-package org.etcdbench.core.profile;
+package org.etcdbench.core.text;
 
 import java.io.IOException;
 import java.io.InputStream;
