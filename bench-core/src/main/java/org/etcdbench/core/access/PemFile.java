@@ -1,23 +1,21 @@
 package org.etcdbench.core.access;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.cert.X509CertificateHolder;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.openssl.PEMEncryptedKeyPair;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
-import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextFile;
 
@@ -26,28 +24,48 @@ final class PemFile {
   /** A system's whole list of authorities is a fifth of it. */
   private static final int MAX_BYTES = 1 << 20;
 
+  private static final Pattern BEGIN = Pattern.compile("(?m)^-----BEGIN ([A-Z0-9 ]+)-----");
+
   private PemFile() {}
+
+  /** What stands between two marks; there is no value if it is encrypted. */
+  private record Block(String label, Optional<Der> value) {
+    boolean isCertificate() {
+      return label.equals("CERTIFICATE") || label.equals("X509 CERTIFICATE");
+    }
+
+    boolean isKey() {
+      return label.endsWith("PRIVATE KEY");
+    }
+  }
 
   /** All certificates in the file, at least one, in their order. */
   static List<X509Certificate> certificates(String option, Path file) throws AccessException {
     List<X509Certificate> certificates = new ArrayList<>();
-    JcaX509CertificateConverter converter = new JcaX509CertificateConverter();
-    List<Object> all = objects(option, file);
-    for (Object object : all) {
-      if (object instanceof X509CertificateHolder holder) {
-        try {
-          certificates.add(converter.getCertificate(holder));
-        } catch (CertificateException e) {
-          throw new AccessException(
-              option, file, "a certificate in it cannot be read: " + e.getMessage(), e);
-        }
+    List<Block> all = blocks(option, file);
+    for (Der value :
+        all.stream()
+            .filter(Block::isCertificate)
+            .flatMap(block -> block.value().stream())
+            .toList()) {
+      try {
+        certificates.add(
+            (X509Certificate)
+                CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(value.encoded())));
+      } catch (CertificateException e) {
+        throw new AccessException(
+            option,
+            file,
+            "its PEM is broken: a certificate in it cannot be read: " + e.getMessage(),
+            e);
       }
     }
     if (certificates.isEmpty()) {
       throw new AccessException(
           option,
           file,
-          all.stream().anyMatch(PemFile::isKey)
+          all.stream().anyMatch(Block::isKey)
               ? "it holds a private key where a certificate is expected"
               : "it holds no certificate",
           null);
@@ -57,53 +75,59 @@ final class PemFile {
 
   /** The private key in the file: PKCS#8, PKCS#1 or SEC1. */
   static PrivateKey key(String option, Path file) throws AccessException {
-    List<Object> all = objects(option, file);
-    JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
+    List<Block> all = blocks(option, file);
+    Optional<Block> key = all.stream().filter(Block::isKey).findFirst();
+    if (key.isEmpty()) {
+      throw new AccessException(
+          option,
+          file,
+          all.stream().anyMatch(Block::isCertificate)
+              ? "it holds a certificate where a private key is expected"
+              : "it holds no private key",
+          null);
+    }
+    if (key.get().value().isEmpty()) {
+      throw new AccessException(
+          option,
+          file,
+          "it is encrypted; decrypt it first, as with: openssl pkey -in " + file,
+          null);
+    }
     try {
-      for (Object object : all) {
-        if (object instanceof PEMKeyPair pair) {
-          return converter.getPrivateKey(pair.getPrivateKeyInfo());
-        } else if (object instanceof PrivateKeyInfo info) {
-          return converter.getPrivateKey(info);
-        } else if (isKey(object)) {
-          throw new AccessException(
-              option,
-              file,
-              "it is encrypted; decrypt it first, as with: openssl pkey -in " + file,
-              null);
-        }
-      }
-    } catch (IOException e) {
+      return PrivateKeys.of(key.get().label(), key.get().value().orElseThrow());
+    } catch (IllegalArgumentException e) {
       throw new AccessException(option, file, "the key in it cannot be read: " + e.getMessage(), e);
     }
-    throw new AccessException(
-        option,
-        file,
-        all.stream().anyMatch(X509CertificateHolder.class::isInstance)
-            ? "it holds a certificate where a private key is expected"
-            : "it holds no private key",
-        null);
   }
 
-  private static boolean isKey(Object object) {
-    return object instanceof PEMKeyPair
-        || object instanceof PrivateKeyInfo
-        || object instanceof PEMEncryptedKeyPair
-        || object instanceof PKCS8EncryptedPrivateKeyInfo;
+  private static Block block(String text, MatchResult begin) {
+    String label = begin.group(1);
+    int end = text.indexOf("-----END " + label, begin.end());
+    if (end < 0) {
+      throw new IllegalArgumentException("-----END " + label + " not found");
+    }
+    String body = text.substring(begin.end(), end);
+    boolean encrypted = label.startsWith("ENCRYPTED") || body.contains(",ENCRYPTED");
+    String base64 =
+        body.lines()
+            .filter(line -> !line.contains(":"))
+            .collect(Collectors.joining())
+            .replaceAll("\\s", "");
+    return new Block(
+        label,
+        encrypted ? Optional.empty() : Optional.of(Der.parse(Base64.getDecoder().decode(base64))));
   }
 
-  private static List<Object> objects(String option, Path file) throws AccessException {
-    List<Object> objects = new ArrayList<>();
+  private static List<Block> blocks(String option, Path file) throws AccessException {
     String text = text(option, file);
-    try (PEMParser parser = new PEMParser(new StringReader(PemText.plain(text)))) {
-      for (Object next = parser.readObject(); next != null; next = parser.readObject()) {
-        objects.add(next);
-      }
-    } catch (IOException | RuntimeException e) {
-      // the parser lets the faults of its ASN.1 reader through
+    String plain = PemText.plain(text);
+    List<Block> blocks;
+    try {
+      blocks = BEGIN.matcher(plain).results().map(begin -> block(plain, begin)).toList();
+    } catch (IllegalArgumentException e) {
       throw new AccessException(option, file, "its PEM is broken: " + e.getMessage(), e);
     }
-    if (objects.isEmpty()) {
+    if (blocks.isEmpty()) {
       throw new AccessException(
           option,
           file,
@@ -113,7 +137,7 @@ final class PemFile {
               : "it is not a PEM file",
           null);
     }
-    return objects;
+    return blocks;
   }
 
   private static String text(String option, Path file) throws AccessException {

@@ -3,6 +3,8 @@
  * drivers, the control plane, metrics scraping and members that we start ourselves.
  *
  * <p>Must not know drivers, members or a network library.
+ *
+ * <p>For users, beside {@code org.etcdbench.api}.
  */
 @NullMarked
 package org.etcdbench.core.access;

@@ -4,6 +4,8 @@
  * are ready, wherever on this machine they run.
  *
  * <p>Must not know where the etcd binary came from, the load or the result.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.cluster.local;
