@@ -3,6 +3,8 @@
  * reports.
  *
  * <p>Must not measure or calculate anything itself.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.cli;

@@ -3,6 +3,8 @@
  * result.
  *
  * <p>Must not know the command line, reports or a terminal.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core;

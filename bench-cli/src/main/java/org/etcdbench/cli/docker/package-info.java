@@ -4,6 +4,8 @@
  * engine and speaks to it; containers are made and removed here, see {@code Engine}.
  *
  * <p>Must not know commands, options, the load or the result.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.cli.docker;

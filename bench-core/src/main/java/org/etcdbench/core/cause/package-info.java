@@ -3,6 +3,8 @@
  * pure functions over results.
  *
  * <p>Must not know how anything was measured, observed, kept or printed.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.cause;

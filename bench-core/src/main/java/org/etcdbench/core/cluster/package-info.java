@@ -3,6 +3,8 @@
  * questions and chores that a run has for them.
  *
  * <p>Must not know the load, a recorder or a result's file.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.cluster;

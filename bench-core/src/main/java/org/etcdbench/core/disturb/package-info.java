@@ -3,6 +3,8 @@
  * computation.
  *
  * <p>Must not know how anything is done to a member, nor how requests are sent.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.disturb;

@@ -3,6 +3,8 @@
  * says what it found, the limit that it was held to and who says so.
  *
  * <p>Must not know profiles, load, results on disk or how checks are printed.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.preflight;

@@ -4,6 +4,8 @@
  *
  * <p>Must not know what was asked, of whom, or what the numbers mean. A recorder serves one
  * iteration and is never reset.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.record;

@@ -3,6 +3,8 @@
  * together a {@link org.etcdbench.core.scenario.Scenario}, and how a request may end.
  *
  * <p>Values only. Must not know how a request is made, sent, timed or stored.
+ *
+ * <p>For users, beside {@code org.etcdbench.api}.
  */
 @NullMarked
 package org.etcdbench.core.scenario;

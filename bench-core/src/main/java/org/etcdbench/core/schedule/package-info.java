@@ -6,6 +6,8 @@
  * cumulated rate Λ(t) = ∫λ; intervals are never rounded, and never added up.
  *
  * <p>Must not know which request it is, how it is sent, or what time it is.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.schedule;

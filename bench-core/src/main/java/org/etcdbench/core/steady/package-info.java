@@ -4,6 +4,8 @@
  *
  * <p>Pure functions of series with one value a second. Must not know where they come from, how long
  * one waits, or what is done about the answer.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.steady;

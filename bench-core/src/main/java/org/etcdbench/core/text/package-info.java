@@ -3,6 +3,8 @@
  * knows how editors and spreadsheets save text.
  *
  * <p>Must not know what any of these files says.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.text;

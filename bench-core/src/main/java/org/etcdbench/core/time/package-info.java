@@ -3,6 +3,8 @@
  * passing.
  *
  * <p>Stands below all of core and must not know any of it.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.time;

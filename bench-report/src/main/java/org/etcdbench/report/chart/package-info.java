@@ -3,6 +3,8 @@
  * without a style sheet, without a script, in print and for a screen reader.
  *
  * <p>Must not know results, metrics, HTML pages or what a figure means.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.report.chart;

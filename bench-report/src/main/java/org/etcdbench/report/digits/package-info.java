@@ -3,6 +3,8 @@
  * locale.
  *
  * <p>Must not know what a number measures, or where its text goes.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.report.digits;

@@ -5,6 +5,8 @@
  *
  * <p>Text is the same in every locale, its lines end in {@code \n}. Must not know where the text
  * goes, and must not compute statistics of its own.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.report.format;

@@ -4,6 +4,8 @@
  * without scripts and styles.
  *
  * <p>Must not know how charts are drawn, how statistics are computed, or any other format.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.report.html;

@@ -3,6 +3,8 @@
  * them: the formats, what each of them leaves unknown, and what Little's law says of the figures.
  *
  * <p>Must not know files, a clock, or how a row is printed.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.report.imported;

@@ -3,6 +3,8 @@
  * extractor, that every table, file and comparison shares.
  *
  * <p>Must not know how a metric is printed or compared.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.report.metric;

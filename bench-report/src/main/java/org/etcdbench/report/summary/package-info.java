@@ -3,6 +3,8 @@
  * is, one row of figures for each test, and what the figures are good for.
  *
  * <p>Must not know where a line ends, nor any format.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.report.summary;

@@ -3,6 +3,8 @@
  * what was measured of them, and columns that say what they show and in which unit.
  *
  * <p>Must not know how a table is laid out, nor any format.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.report.table;

@@ -3,6 +3,8 @@
  *
  * <p>Text is the same in every locale, its lines end in {@code \n}. Must not know results: what
  * stands in a document is its caller's business.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.report.text;

@@ -3,6 +3,8 @@
  * for each row and metric, with what else changed beside it.
  *
  * <p>Must not know how a trend is printed, or where results are kept.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.report.trend;

@@ -3,6 +3,8 @@
  * and tells which one it is and where it came from.
  *
  * <p>Must not know how members are started, what is measured, or who reads the messages.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.cluster.binary;

@@ -3,6 +3,8 @@
  * ours wherever their members run.
  *
  * <p>Must not know whether a member is a process or a container, nor how one is started.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.cluster.connected;

@@ -4,6 +4,8 @@
  * defragmentation.
  *
  * <p>Must not know the load, nor how anything is shown.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.cluster.operate;

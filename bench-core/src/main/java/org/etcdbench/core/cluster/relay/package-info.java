@@ -4,6 +4,8 @@
  *
  * <p>Must not know what passes, who the members are or how they are started: it copies bytes from
  * port to port, so that TLS passes too.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.cluster.relay;

@@ -4,6 +4,8 @@
  *
  * <p>Must not know the driver SPI, the load or a clock: deadlines are in the event loop's own time,
  * which its timers go by too. Everything here belongs to one event loop and is called on it alone.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.driver.http2;

@@ -8,6 +8,8 @@
  * Here a page is read each second from each member, on a machine that may run them too.
  *
  * <p>Must not know the load, its driver, or what the figures mean for a result.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.observe.metrics;

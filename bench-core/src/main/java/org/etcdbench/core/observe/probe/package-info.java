@@ -3,6 +3,8 @@
  * they wait for their answers.
  *
  * <p>Must not know the load, or what is done about the answer.
+ *
+ * <p>Internal; what was released of it stays.
  */
 @NullMarked
 package org.etcdbench.core.observe.probe;

@@ -3,6 +3,8 @@
  * health, the member list, hashes of their data, alarms, and what a defragmentation did.
  *
  * <p>Must not know how they were asked, nor how it is shown.
+ *
+ * <p>For users, beside {@code org.etcdbench.api}.
  */
 @NullMarked
 package org.etcdbench.core.result.member;

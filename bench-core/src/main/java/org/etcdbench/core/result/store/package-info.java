@@ -5,6 +5,8 @@
  *
  * <p>The only package that knows the JSON of a result. Must not know how anything was measured or
  * how it is reported: no cluster, no driver, no clock, no threads, no tables.
+ *
+ * <p>For users, beside {@code org.etcdbench.api}.
  */
 @NullMarked
 package org.etcdbench.core.result.store;
