@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>org.etcdbench</groupId>
@@ -8,15 +8,37 @@
   <packaging>pom</packaging>
   <name>etcd-bench</name>
   <description>Measures etcd clusters honestly and compares cluster sizes</description>
+  <url>${repository.url}</url>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
+  <developers>
+    <developer>
+      <name>The etcd-bench authors</name>
+    </developer>
+  </developers>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${repository.url}.git</connection>
+    <url>${repository.url}</url>
+  </scm>
 
   <modules>
     <module>bench-core</module>
     <module>bench-report</module>
+    <module>bench-api</module>
+    <module>bench-junit</module>
+    <module>bench-bom</module>
     <module>bench-cli</module>
+    <module>bench-dist</module>
     <module>bench-jmh</module>
   </modules>
 
   <properties>
+    <!-- where the repository is published; to be set before the first release -->
+    <repository.url>https://example.org/etcd-bench</repository.url>
     <maven.compiler.release>17</maven.compiler.release>
     <skipTests>false</skipTests>
     <!-- short lives: what the second compiler costs never comes back -->
@@ -25,6 +47,7 @@
     <!-- a fixed stamp makes the jars reproducible -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
+    <prometheus.version>1.10.0</prometheus.version>
     <jetcd.version>0.8.7</jetcd.version>
     <grpc.version>1.84.0</grpc.version>
     <netty.version>4.2.17.Final</netty.version>
@@ -83,6 +106,16 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.etcdbench</groupId>
+        <artifactId>bench-cli</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <!-- what our dependencies disagree on -->
       <dependency>
@@ -517,6 +550,60 @@
                     <arg>-parameters</arg>
                   </compilerArgs>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- what Maven Central asks for beside the jars -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <doclint>reference</doclint>
+                  <quiet>true</quiet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>

@@ -8,6 +8,7 @@
 # their rate whether earlier ones are answered or not, so a stall shows in the latency of all that it
 # kept waiting. etcdctl passes a cluster that does 90% of the rate with no request beyond 0.5 s.
 # Every key: docs/profiles.md.
+# yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3
 runs: 1                  # as etcdctl does it; --runs 5 tells how much one minute differs from others

@@ -5,6 +5,7 @@
 #   etcd-bench run profiles/cluster-size.yaml -p runs=10           # narrower intervals
 #
 # Every key: docs/profiles.md.
+# yaml-language-server: $schema=../docs/profile.schema.json
 
 members: [3, 7]          # cluster sizes; every scenario is measured with each of them
 runs: 5                  # repetitions, each on fresh members: what the intervals are made of

@@ -5,6 +5,7 @@
 #   etcd-bench disturb failures --event pause-leader@20s --event resume@+30s
 #
 # Every key: docs/profiles.md. Events: docs/disturb.md.
+# yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3
 events:

@@ -9,6 +9,7 @@
 # is timed from the moment it was due. A stall so shows in the latencies of all requests that it
 # kept waiting, as it would with real users. Choose rates around the one that you expect, up to one
 # that is too much: the verdict of that row says OVERLOADED. Every key: docs/profiles.md.
+# yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3               # cluster size
 runs: 5                  # repetitions, each on fresh members: what the intervals are made of

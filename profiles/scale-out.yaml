@@ -5,6 +5,7 @@
 #
 # Each member joins as a learner and becomes a voter once it has all data, as kubeadm and etcd's
 # documents do it. Every key: docs/profiles.md. Events: docs/disturb.md.
+# yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3
 events:

@@ -8,6 +8,7 @@
 # under way. Every two of them are equally far apart, though with 5 some would share a zone: a write
 # is done when a majority has it, and no zone has one, so it waits for another zone all the same.
 # Every key: docs/profiles.md.
+# yaml-language-server: $schema=../docs/profile.schema.json
 
 members: [3, 5]          # cluster sizes; every scenario is measured with each of them
 runs: 5                  # repetitions, each on fresh members: what the intervals are made of

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options for TLS and authentication; to be mixed into every command that talks to members. */
+@Heading(Heading.Group.ACCESS)
 final class AccessOptions {
   /** The environment variable that may hold the password. */
   static final String PASSWORD = "ETCD_BENCH_PASSWORD";

@@ -64,6 +64,7 @@ final class CapacityCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "PROFILE",
+      completionCandidates = ShippedProfiles.Names.class,
       description = "A YAML file, or a built-in profile; of its loads only the connections count.")
   private Path profile;
 
@@ -75,15 +76,16 @@ final class CapacityCommand implements Callable<Integer> {
               + " May be repeated; all must hold.")
   private List<String> slo = new ArrayList<>();
 
-  @Option(names = "--json", description = "Print the answer as JSON.")
-  private boolean json;
+  @Mixin private JsonOption json;
 
+  @Heading(Heading.Group.OUTPUT)
   @Option(
       names = JUNIT,
       paramLabel = "FILE",
       description = "Write the answer as JUnit's XML: a test case for each test and size.")
   private @Nullable Path junit;
 
+  @Heading(Heading.Group.OUTPUT)
   @Option(
       names = MARKDOWN,
       paramLabel = "FILE",
@@ -133,7 +135,7 @@ final class CapacityCommand implements Callable<Integer> {
   private void notice(Plan plan, ExistingMembers there) {
     new LoadNotice(plan, there.size(), there.members(), false, cluster.keep())
         .lines()
-        .forEach(this::say);
+        .forEach(line -> Verbosity.always(spec.commandLine().getErr()).println("# " + line));
     say(
         "It begins at a tenth of "
             + Amounts.number(capacity.mostPerSec())
@@ -202,7 +204,7 @@ final class CapacityCommand implements Callable<Integer> {
 
   private void print(BenchResult result) throws IOException {
     PrintWriter to = spec.commandLine().getOut();
-    if (json) {
+    if (json.asked()) {
       CapacityJson.write(result, to);
     } else {
       new SummaryOutput(surroundings.screen(), to).print(result);

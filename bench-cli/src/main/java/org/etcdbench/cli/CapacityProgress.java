@@ -90,6 +90,6 @@ final class CapacityProgress implements CapacityListener, RunListener {
 
   @Override
   public void aftermath(String sentence) {
-    say(sentence);
+    Verbosity.always(err).println("# " + sentence);
   }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Examples:",
-      "  etcd-bench capture --endpoints 10.0.0.1:2379 --cluster-members -o mine.yaml",
+      "  etcd-bench capture --endpoints 10.0.0.1:2379 --cluster-members --out mine.yaml",
       "  etcd-bench run mine.yaml",
       "",
       "Exit codes: 0 done; 1 failed, or there was no load; 2 usage; 130 interrupted, with a profile"
@@ -51,6 +52,8 @@ final class CaptureCommand implements Callable<Integer> {
   private final Surroundings surroundings;
 
   @Spec private CommandSpec spec;
+
+  @Mixin private JsonOption json;
   @Mixin private MemberOptions members;
 
   @Option(
@@ -80,7 +83,7 @@ final class CaptureCommand implements Callable<Integer> {
   private List<String> metricsUrls = new ArrayList<>();
 
   @Option(
-      names = {"-o", OUT},
+      names = OUT,
       paramLabel = "FILE",
       description = "Write the profile there instead of printing it.")
   private @Nullable Path file;
@@ -105,6 +108,11 @@ final class CaptureCommand implements Callable<Integer> {
         new Capture(target.members(), target.access(), target.time(), this::tell).run(settings);
     if (file != null || captured.profile().isEmpty()) {
       captured.summary().forEach(this::tell);
+    }
+    if (json.asked()) {
+      JsonOption.print(
+          Map.of("profile", captured.profile().orElse(""), "summary", captured.summary()),
+          spec.commandLine().getOut());
     }
     int code = captured.profile().map(this::write).orElseGet(() -> noLoad(captured));
     return captured.interrupted() && code == ExitCode.OK ? ExitCode.INTERRUPTED : code;
@@ -159,6 +167,9 @@ final class CaptureCommand implements Callable<Integer> {
   }
 
   private void print(String text) {
+    if (json.asked()) {
+      return;
+    }
     spec.commandLine().getOut().print(text);
     spec.commandLine().getOut().flush();
   }

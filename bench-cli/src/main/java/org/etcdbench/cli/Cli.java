@@ -1,18 +1,21 @@
 package org.etcdbench.cli;
 
 import java.io.PrintWriter;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.scenario.ByteSizes;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command line as a function from arguments to an exit code; prints where it is told to. */
 final class Cli {
-  private final CommandLine commandLine;
+  private final Surroundings surroundings;
   private final PrintWriter out;
   private final PrintWriter help;
   private final PrintWriter err;
@@ -29,30 +32,22 @@ final class Cli {
     this.out = out;
     this.help = help;
     this.err = err;
-    this.commandLine =
-        new CommandLine(new RootCommand())
-            .addSubcommand(new RunCommand(surroundings))
-            .addSubcommand(new CapacityCommand(surroundings))
-            .addSubcommand(new DisturbCommand(surroundings))
-            .addSubcommand(new CaptureCommand(surroundings))
-            .addSubcommand(new ReportCommand(surroundings))
-            .addSubcommand(new CompareCommand(surroundings))
-            .addSubcommand(new GateCommand())
-            .addSubcommand(new TrendCommand())
-            .addSubcommand(new ImportCommand(surroundings))
-            .addSubcommand(ClusterCommand.of(surroundings))
-            .addSubcommand(new PreflightCommand(surroundings))
-            .setOut(out)
-            .setErr(err)
-            .setExecutionStrategy(this::execute)
-            .setParameterExceptionHandler(this::usage)
-            .setExecutionExceptionHandler(handler());
+    this.surroundings = surroundings;
+  }
+
+  private CommandLine printing(CommandLine commands) {
+    return commands
+        .setOut(out)
+        .setErr(err)
+        .setExecutionStrategy(this::execute)
+        .setParameterExceptionHandler(this::usage)
+        .setExecutionExceptionHandler(handler());
   }
 
   int run(String... args) {
     int code;
     try {
-      code = commandLine.execute(args);
+      code = printing(Commands.neededBy(surroundings, args)).execute(args);
     } catch (OutOfMemoryError e) {
       // by now what took it is free again
       err.println(
@@ -61,17 +56,25 @@ final class Cli {
               + " that Java may use; give it more, as with ETCD_BENCH_JAVA_OPTS=-Xmx2g");
       code = ExitCode.FAILED;
     }
-    commandLine.getOut().flush();
+    out.flush();
     err.flush();
     return code;
   }
 
   /** All commands and options, for those who describe them. */
   CommandLine commandLine() {
-    return commandLine;
+    return printing(Commands.all(surroundings));
   }
 
   private int execute(ParseResult parsed) {
+    CommandSpec root = parsed.commandSpec();
+    CommandLine commandLine = root.commandLine();
+    if (Verbosity.quiet(root)) {
+      if (Verbosity.verbose(root)) {
+        throw new ParameterException(commandLine, "-q and -v exclude each other");
+      }
+      commandLine.setErr(Verbosity.quieted(err));
+    }
     commandLine.setOut(help);
     Integer helped = CommandLine.executeHelpRequest(parsed);
     help.flush();
@@ -107,6 +110,10 @@ final class Cli {
       }
       if (e instanceof FailedException || e instanceof ClusterException) {
         err.println(e.getMessage());
+        if (Verbosity.verbose(command.getCommandSpec())) {
+          Stream.iterate(e.getCause(), Objects::nonNull, Throwable::getCause)
+              .forEach(cause -> err.println("  because of " + cause));
+        }
         return ExitCode.FAILED;
       }
       if (e instanceof InterruptedException || e instanceof PromptInterruptedException) {

@@ -12,7 +12,14 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description = "Start a local test cluster, or show the members of any cluster.",
-    footer = {"", "Exit codes: 0 all is well, 1 something is not or failed, 2 usage."})
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench cluster up --members 5",
+      "  etcd-bench cluster status --endpoints 10.0.0.1:2379 --cluster-members",
+      "",
+      "Exit codes: 0 all is well, 1 something is not or failed, 2 usage."
+    })
 final class ClusterCommand implements Runnable {
   @Spec private CommandSpec spec;
 

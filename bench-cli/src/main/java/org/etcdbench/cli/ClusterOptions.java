@@ -15,10 +15,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that say which members are measured. */
+@Heading(Heading.Group.MANAGED)
 final class ClusterOptions {
   private static final Pattern SIZES =
       Pattern.compile("(local|docker)(:\\s*\\d+(\\s*,\\s*\\d+)*)?");
 
+  @Heading(Heading.Group.COMMON)
   @Option(
       names = "--cluster",
       paramLabel = "KIND[:SIZE,...]",
@@ -27,6 +29,7 @@ final class ClusterOptions {
               + " the profile's.")
   private @Nullable String cluster;
 
+  @Heading(Heading.Group.COMMON)
   @Option(
       names = "--endpoints",
       paramLabel = "URL",
@@ -51,6 +54,7 @@ final class ClusterOptions {
       description = "Enable authentication on the members started for this run.")
   private boolean auth;
 
+  @Heading(Heading.Group.EXISTING)
   @Option(names = "--keep", description = "With --endpoints: do not delete the keys afterwards.")
   private boolean keep;
 

@@ -118,6 +118,12 @@ final class Clusters {
 
   private ClusterProvider docker(Plan plan, ResultStore store, EtcdOptions etcd)
       throws ClusterException, InterruptedException {
+    if (Clusters.class.getResource("/org/testcontainers/Testcontainers.class") == null) {
+      throw new UsageException(
+          "--cluster docker needs the module for containers: unpack etcd-bench-"
+              + Version.text()
+              + "-containers.tar.gz where you unpacked etcd-bench, or install the package etcd-bench-containers");
+    }
     Path cache = EtcdBinaries.defaultCacheDir(surroundings.environment());
     try {
       String version = etcd.etcdVersion().orElse(plan.etcdVersion());

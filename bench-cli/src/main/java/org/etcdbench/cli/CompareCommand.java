@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.format.ComparisonText;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
@@ -31,11 +33,19 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Compares the scenarios of one result, or of several, that differ in one key, base first.")
+        "Compares the scenarios of one result, or of several, that differ in one key, base first.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench compare results/latest --by clients",
+      "  etcd-bench compare results/BEFORE results/AFTER"
+    })
 final class CompareCommand implements Callable<Integer> {
   private final Surroundings surroundings;
 
   @Spec private CommandSpec spec;
+
+  @Mixin private JsonOption json;
   @Mixin private RowChoice rows;
   @Mixin private Detail detail;
 
@@ -92,12 +102,16 @@ final class CompareCommand implements Callable<Integer> {
     if (capacities) {
       return compareCapacities(results);
     }
-    if (!detail.full()) {
+    if (!detail.full() && !json.asked()) {
       summarize(comparison, results);
       return ExitCode.OK;
     }
     try {
-      new ComparisonText(results).write(comparison, spec.commandLine().getOut());
+      if (json.asked()) {
+        ComparisonJson.write(comparison, results, spec.commandLine().getOut());
+      } else {
+        new ComparisonText(results).write(comparison, spec.commandLine().getOut());
+      }
     } catch (IOException e) {
       throw new FailedException("cannot print: " + e.getMessage(), e);
     }
@@ -112,7 +126,13 @@ final class CompareCommand implements Callable<Integer> {
           .println("not comparable: no capacity of the same test, size and target");
       return ExitCode.NOT_COMPARABLE;
     }
-    new SummaryOutput(surroundings.screen(), spec.commandLine().getOut()).print(changes);
+    if (json.asked()) {
+      JsonOption.print(
+          Map.of("capacities", changes.stream().map(CapacityChange::sentence).toList()),
+          spec.commandLine().getOut());
+    } else {
+      new SummaryOutput(surroundings.screen(), spec.commandLine().getOut()).print(changes);
+    }
     return ExitCode.OK;
   }
 

@@ -3,6 +3,7 @@ package org.etcdbench.cli;
 import picocli.CommandLine.Option;
 
 /** How much a command prints: the answer, or all that it rests on. */
+@Heading(Heading.Group.OUTPUT)
 final class Detail {
   @Option(
       names = "--full",

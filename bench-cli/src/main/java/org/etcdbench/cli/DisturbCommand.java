@@ -80,6 +80,7 @@ final class DisturbCommand implements Callable<Integer>, DisturbListener {
 
   @Parameters(
       paramLabel = "PROFILE",
+      completionCandidates = ShippedProfiles.Names.class,
       description =
           "A YAML file, or a built-in profile; all its loads run at once, each with a rate.")
   private Path profile;
@@ -118,8 +119,7 @@ final class DisturbCommand implements Callable<Integer>, DisturbListener {
               + " repeated.")
   private List<String> slo = new ArrayList<>();
 
-  @Option(names = "--json", description = "Print the answer as JSON.")
-  private boolean json;
+  @Mixin private JsonOption json;
 
   private @Nullable ExistingMembers there;
 
@@ -203,7 +203,7 @@ final class DisturbCommand implements Callable<Integer>, DisturbListener {
     // the last says when a run stops
     notice.subList(0, notice.size() - 1).stream()
         .map(line -> line.startsWith("Load: ") ? load(plan, watched) : line)
-        .forEach(this::say);
+        .forEach(line -> Verbosity.always(spec.commandLine().getErr()).println("# " + line));
     String limits =
         plan.stopRules().latencies().stream()
             .map(LatencyLimit::toString)
@@ -320,7 +320,7 @@ final class DisturbCommand implements Callable<Integer>, DisturbListener {
     boolean written = KeptFormats.finish(result, store, err);
     Optional<DisturbAnswer> answer = DisturbAnswer.of(result);
     PrintWriter to = spec.commandLine().getOut();
-    if (json) {
+    if (json.asked()) {
       DisturbJson.write(result, to);
     } else {
       answer.ifPresent(known -> new SummaryOutput(surroundings.screen(), to).print(known));

@@ -1,10 +1,12 @@
 package org.etcdbench.cli;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.local.StandingCluster;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -19,6 +21,8 @@ final class DownCommand implements Callable<Integer> {
   private final Surroundings surroundings;
 
   @Spec private CommandSpec spec;
+
+  @Mixin private JsonOption json;
 
   @Option(
       names = "--name",
@@ -35,6 +39,11 @@ final class DownCommand implements Callable<Integer> {
   public Integer call() throws ClusterException, InterruptedException {
     try {
       Optional<StandingCluster> ended = Standing.of(surroundings).down(name);
+      if (json.asked()) {
+        JsonOption.print(
+            Map.of("name", name, "stopped", ended.isPresent()), spec.commandLine().getOut());
+        return ExitCode.OK;
+      }
       spec.commandLine()
           .getOut()
           .println(

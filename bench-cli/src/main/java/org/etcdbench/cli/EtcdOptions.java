@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say which etcd local members run, and where. */
+@Heading(Heading.Group.MANAGED)
 final class EtcdOptions {
   private static final String COMMA = ",";
 

@@ -33,6 +33,10 @@ import picocli.CommandLine.Spec;
     description = "Compare a result with a baseline; exits with 10 on a regression.",
     footer = {
       "",
+      "Examples:",
+      "  etcd-bench gate --baseline results results/latest",
+      "  etcd-bench gate --pin release results/latest",
+      "",
       "Exit codes: 0 nothing got worse, or it is inconclusive: see the first line, or use"
           + " --fail-on-inconclusive; 10 regression, or too many errors; 11 inconclusive: with"
           + " --fail-on-inconclusive, and always with too few runs for any difference to be"
@@ -78,8 +82,7 @@ final class GateCommand implements Callable<Integer> {
       description = "Compare although cluster, machine or workload differ.")
   private boolean ignoreFingerprint;
 
-  @Option(names = "--json", description = "Print the decision as JSON.")
-  private boolean json;
+  @Mixin private JsonOption json;
 
   @Override
   public Integer call() {
@@ -186,7 +189,7 @@ final class GateCommand implements Callable<Integer> {
 
   private void print(GateReport report) {
     try {
-      if (json) {
+      if (json.asked()) {
         GateJson.write(report, spec.commandLine().getOut());
       } else if (detail.full()) {
         GateText.write(report, spec.commandLine().getOut());

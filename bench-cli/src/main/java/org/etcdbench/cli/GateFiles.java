@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The files that other tools read a decision from, or why there is none. */
+@Heading(Heading.Group.OUTPUT)
 final class GateFiles {
   private static final String JUNIT = "--junit";
   private static final String MARKDOWN = "--markdown";

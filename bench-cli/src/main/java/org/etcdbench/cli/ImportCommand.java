@@ -11,6 +11,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextFile;
+import org.etcdbench.report.format.KeptResultJson;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.imported.GivenKeys;
 import org.etcdbench.report.imported.ImportException;
@@ -32,7 +33,8 @@ import picocli.CommandLine.Spec;
     name = "import",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Import results from another tool, or from a table.")
+    description = "Import results from another tool, or from a table.",
+    footer = {"", "Examples:", "  etcd-bench import table.md -p key_size=8,value_size=256"})
 final class ImportCommand implements Callable<Integer> {
   /** The text is kept in the result, and no table or output of one run comes near it. */
   private static final int MAX_BYTES = 16 << 20;
@@ -40,6 +42,8 @@ final class ImportCommand implements Callable<Integer> {
   private final Surroundings surroundings;
 
   @Spec private CommandSpec spec;
+
+  @Mixin private JsonOption json;
   @Mixin private Detail detail;
   @Mixin private ResultFolder folder;
 
@@ -155,14 +159,16 @@ final class ImportCommand implements Callable<Integer> {
   private int keep(BenchResult result, ResultStore store) throws IOException {
     Summary summary = Summary.of(result);
     SummaryOutput output = new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
-    if (detail.full()) {
+    if (json.asked()) {
+      KeptResultJson.write(result, store.directory().toString(), spec.commandLine().getOut());
+    } else if (detail.full()) {
       ReportFormats.byName("text").write(result, spec.commandLine().getOut());
     } else {
       output.print(summary);
     }
     PrintWriter err = spec.commandLine().getErr();
     boolean written = KeptFormats.finish(result, store, err);
-    if (!detail.full()) {
+    if (!detail.full() && !json.asked()) {
       output.printPlaces(summary, store.directory());
     }
     err.println("# Result: " + store.directory());

@@ -5,6 +5,7 @@ import org.etcdbench.core.cluster.existing.LeftoverCheck;
 import picocli.CommandLine.Option;
 
 /** What is done about keys that earlier runs left in members that we did not start. */
+@Heading(Heading.Group.EXISTING)
 final class LeftoverOptions {
   static final String REMOVE = "--remove-leftovers";
 

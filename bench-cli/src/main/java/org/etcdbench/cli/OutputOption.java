@@ -7,9 +7,10 @@ import org.etcdbench.report.operator.OperatorFormat;
 import picocli.CommandLine.Option;
 
 /** How an answer is shown. */
+@Heading(Heading.Group.OUTPUT)
 final class OutputOption {
   @Option(
-      names = {"-w", "--write-out"},
+      names = {"-o", "--output", "-w", "--write-out"},
       paramLabel = "FORMAT",
       defaultValue = "table",
       description = "table, json or simple. Default: ${DEFAULT-VALUE}.")

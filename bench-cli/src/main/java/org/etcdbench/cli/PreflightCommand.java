@@ -35,7 +35,12 @@ import picocli.CommandLine.Spec;
     description =
         "Check that cluster, disk, network and this machine are ready for a benchmark; exits with"
             + " 1 if not. Writes nothing to a cluster, and deletes nothing without"
-            + " --remove-leftovers.")
+            + " --remove-leftovers.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench preflight --endpoints 10.0.0.1:2379 --dir /var/lib/etcd"
+    })
 final class PreflightCommand implements Callable<Integer> {
   /** Longer than anybody would wait for a table. */
   private static final Duration LONGEST_WATCH = Duration.ofHours(1);

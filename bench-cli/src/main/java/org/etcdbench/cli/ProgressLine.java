@@ -89,12 +89,16 @@ final class ProgressLine implements RunListener {
 
   /** Prints a line that stays. */
   void say(String line) {
+    say(line, err);
+  }
+
+  private void say(String line, PrintWriter to) {
     eraseLine();
     if (interim != null) {
       interim.stays();
     }
-    err.println("# " + line);
-    err.flush();
+    to.println("# " + line);
+    to.flush();
   }
 
   /** Takes away what rewrites itself: the line, and the answer so far. */
@@ -163,7 +167,7 @@ final class ProgressLine implements RunListener {
 
   @Override
   public void aftermath(String sentence) {
-    say(sentence);
+    say(sentence, Verbosity.always(err));
   }
 
   @Override

@@ -28,7 +28,13 @@ import picocli.CommandLine.Spec;
     name = "report",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Prints what came of a run again, or writes it in other formats.")
+    description = "Prints what came of a run again, or writes it in other formats.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench report results/latest",
+      "  etcd-bench report results/latest -o md,junit --out reports"
+    })
 final class ReportCommand implements Callable<Integer> {
   private final Surroundings surroundings;
 
@@ -41,8 +47,9 @@ final class ReportCommand implements Callable<Integer> {
       description = "A result's directory, or its run.json.")
   private List<Path> results = new ArrayList<>();
 
+  @Heading(Heading.Group.OUTPUT)
   @Option(
-      names = "--format",
+      names = {"-o", "--format", "--output"},
       paramLabel = "NAME",
       split = Options.COMMA,
       splitSynopsisLabel = ",",
@@ -54,6 +61,7 @@ final class ReportCommand implements Callable<Integer> {
   @Option(names = SloOption.NAME, paramLabel = SloOption.LABEL, description = SloOption.DESCRIPTION)
   private List<String> slo = new ArrayList<>();
 
+  @Heading(Heading.Group.OUTPUT)
   @Option(
       names = "--out",
       paramLabel = "DIR",
@@ -62,6 +70,7 @@ final class ReportCommand implements Callable<Integer> {
               + " by the id of each.")
   private @Nullable Path out;
 
+  @Heading(Heading.Group.OUTPUT)
   @Option(
       names = "--title",
       paramLabel = "TEXT",

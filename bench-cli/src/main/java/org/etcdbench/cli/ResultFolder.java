@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /** The option of every command that keeps a result. */
+@Heading(Heading.Group.OUTPUT)
 final class ResultFolder {
   @Option(
       names = "--out",

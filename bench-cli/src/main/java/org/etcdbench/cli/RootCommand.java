@@ -13,6 +13,11 @@ import picocli.CommandLine.Spec;
     description = "Benchmark etcd clusters and compare cluster sizes.",
     footer = {
       "",
+      "Examples:",
+      "  etcd-bench run quick",
+      "  etcd-bench capacity quick --slo 'put.p99<20ms' --quick",
+      "  etcd-bench help run",
+      "",
       "Exit codes: 0 done and valid, 1 the run failed, 2 usage, 10 regression or missed target, 11 inconclusive, 12"
           + " not comparable or no baseline, 13 invalid result, 70 a bug, 130 interrupted."
     })

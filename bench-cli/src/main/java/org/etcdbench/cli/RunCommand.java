@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,7 @@ final class RunCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "PROFILE",
+      completionCandidates = ShippedProfiles.Names.class,
       description =
           "A YAML file, or a built-in profile such as quick; the command profiles lists them.")
   private Path profile;
@@ -82,6 +84,7 @@ final class RunCommand implements Callable<Integer> {
               + " turns, and unless --runs is given each repetition has a process of its own.")
   private List<String> drivers = new ArrayList<>();
 
+  @Heading(Heading.Group.METRICS)
   @Option(
       names = "--metrics-urls",
       paramLabel = "URL",
@@ -92,18 +95,24 @@ final class RunCommand implements Callable<Integer> {
               + " members, or each as member=URL.")
   private List<String> metricsUrls = new ArrayList<>();
 
+  @Heading(Heading.Group.METRICS)
   @Option(names = "--no-metrics", description = "Do not read the members' metrics.")
   private boolean noMetrics;
+
+  @Heading(Heading.Group.METRICS)
+  @Option(
+      names = LiveMetrics.OPTION,
+      paramLabel = "[HOST]:PORT",
+      description =
+          "Serve rate, latency, errors and phase to Prometheus while it runs, as at :9464.")
+  private @Nullable String prometheus;
 
   @Option(
       names = "--dry-run",
       description = "Print what would run and for how long, and run nothing.")
   private boolean dryRun;
 
-  @Option(
-      names = "--json",
-      description = "Print where the result is and whether it is valid, as JSON, and nothing else.")
-  private boolean json;
+  @Mixin private JsonOption json;
 
   private List<String> overrides = List.of();
   private @Nullable ExistingMembers existing;
@@ -118,12 +127,18 @@ final class RunCommand implements Callable<Integer> {
     cluster.check(given());
     takeVersionsOfProfile();
     List<Variant> variants = turns.variants(overrides, cluster.etcd());
+    Optional<InetSocketAddress> served = Optional.ofNullable(prometheus).map(LiveMetrics::address);
     if (variants.size() > 1) {
+      if (served.isPresent()) {
+        throw new UsageException(
+            LiveMetrics.OPTION
+                + " cannot tell versions or settings apart that take turns; leave it out");
+      }
       List<TurnsRun.Turn> all = new ArrayList<>();
       for (Variant variant : variants) {
         all.add(new TurnsRun.Turn(variant, plan(variant.overrides())));
       }
-      return new TurnsRun(surroundings, cluster, spec.commandLine(), options.out(), json)
+      return new TurnsRun(surroundings, cluster, spec.commandLine(), options.out(), json.asked())
           .run(all, dryRun);
     }
     Plan plan = plan(overrides);
@@ -143,13 +158,13 @@ final class RunCommand implements Callable<Integer> {
     cluster.check(plan.drivers());
     cluster.check(plan.machine());
     if (existing != null) {
-      notice(plan, existing).lines().forEach(line -> err().println("# " + line));
+      notice(plan, existing).lines().forEach(line -> Verbosity.always(err()).println("# " + line));
     }
     if (dryRun) {
       DryRun.print(plan, spec.commandLine().getOut());
       return ExitCode.OK;
     }
-    return run(plan);
+    return run(plan, served);
   }
 
   /** Versions that stand in the profile as a list take turns as if they had been given here. */
@@ -242,17 +257,17 @@ final class RunCommand implements Callable<Integer> {
     return spec.commandLine().getErr();
   }
 
-  private int run(Plan plan) throws ClusterException, InterruptedException {
+  private int run(Plan plan, Optional<InetSocketAddress> served)
+      throws ClusterException, InterruptedException {
     PrintWriter err = spec.commandLine().getErr();
     Optional<Fork> fork = Fork.of(surroundings.environment());
     fork.ifPresent(of -> of.endWithParent(Thread.currentThread()));
     int before = fork.map(of -> of.repetition() - 1).orElse(0);
-    Screen screen = detail.full() ? Screen.NONE : surroundings.screen();
+    boolean verbose = detail.full() || Verbosity.verbose(spec);
+    Screen screen = verbose || Verbosity.quiet(spec) ? Screen.NONE : surroundings.screen();
     ProgressLine line = new ProgressLine(err, screen, surroundings.time(), plan, before);
     RunListener progress =
-        detail.full()
-            ? new Progress(err, surroundings.time(), plan, cluster.existing(), before)
-            : line;
+        verbose ? new Progress(err, surroundings.time(), plan, cluster.existing(), before) : line;
     RunSession session = new RunSession(surroundings, cluster, err, line::say);
     if (existing != null) {
       session.confirm();
@@ -269,7 +284,11 @@ final class RunCommand implements Callable<Integer> {
           Integer repetition = fork.map(Fork::repetition).orElse(null);
           Benchmark.End end =
               session.measure(
-                  plan, store, progress, with -> new Benchmark(plan, with, repetition).run());
+                  plan,
+                  store,
+                  progress,
+                  served,
+                  with -> new Benchmark(plan, with, repetition).run());
           line.erase();
           if (fork.isPresent()) {
             end.failed().ifPresent(err::println);
@@ -297,15 +316,15 @@ final class RunCommand implements Callable<Integer> {
     }
     Summary summary = Summary.of(result);
     SummaryOutput output = new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
-    if (detail.full() && !json) {
+    if (detail.full() && !json.asked()) {
       err.println();
       ReportFormats.byName("text").write(result, spec.commandLine().getOut());
-    } else if (!json) {
+    } else if (!json.asked()) {
       output.print(summary);
     }
     boolean written = KeptFormats.finish(result, store, err);
     LatestLink.pointTo(store.directory());
-    if (json) {
+    if (json.asked()) {
       KeptResultJson.write(result, store.directory().toString(), spec.commandLine().getOut());
     } else if (!detail.full()) {
       output.printPlaces(summary, store.directory());

@@ -3,10 +3,13 @@ package org.etcdbench.cli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.Plan;
@@ -83,6 +86,26 @@ final class RunSession {
               Version.text(),
               surroundings.time(),
               RunListener.both(progress, new Keeper(store, err))));
+    }
+  }
+
+  /** The same, and serves its requests to Prometheus meanwhile, if there is an address. */
+  Benchmark.End measure(
+      Plan plan,
+      ResultStore store,
+      RunListener progress,
+      Optional<InetSocketAddress> served,
+      Measuring measuring)
+      throws ClusterException, IOException, InterruptedException {
+    if (served.isEmpty()) {
+      return measure(plan, store, progress, measuring);
+    }
+    try (LiveMetrics live = new LiveMetrics(served.get(), surroundings.time(), say)) {
+      Benchmark.End end = measure(plan, store, RunListener.both(progress, live), measuring);
+      if (end.result().status() == BenchResult.Status.COMPLETE) {
+        live.awaitLastScrape();
+      }
+      return end;
     }
   }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** What whoever runs the members of {@code --endpoints} allows us to do. */
+@Heading(Heading.Group.EXISTING)
 final class SafetyOptions {
   @Option(
       names = "--saturate",

@@ -13,8 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param width of lines, in columns
  * @param coloured stdout for text in colours; null where nobody wants them
  * @param live stderr for a line that rewrites itself; null where it is no terminal
+ * @param program what was typed to start it
  */
-record Screen(int width, @Nullable PrintWriter coloured, @Nullable PrintWriter live) {
+record Screen(
+    int width, @Nullable PrintWriter coloured, @Nullable PrintWriter live, String program) {
+  /** How texts call the program. */
+  static final String IN_CHECKOUT = "./etcd-bench";
+
   static final String VARIABLE = "ETCD_BENCH_TERMINAL";
 
   /** Nobody: a file, or another program. */
@@ -22,6 +27,10 @@ record Screen(int width, @Nullable PrintWriter coloured, @Nullable PrintWriter l
 
   /** Narrower ones have no room for a table. */
   private static final int NARROWEST = 60;
+
+  Screen(int width, @Nullable PrintWriter coloured, @Nullable PrintWriter live) {
+    this(width, coloured, live, IN_CHECKOUT);
+  }
 
   /** That of a process with these streams. */
   static Screen of(Map<String, String> environment, StandardStreams streams) {
@@ -37,6 +46,7 @@ record Screen(int width, @Nullable PrintWriter coloured, @Nullable PrintWriter l
     return new Screen(
         words.contains("out") ? Math.max(width, NARROWEST) : TextSummary.USUAL_WIDTH,
         words.contains("out") && colours ? streams.styledOut() : null,
-        words.contains("err") && !dumb ? streams.styledErr() : null);
+        words.contains("err") && !dumb ? streams.styledErr() : null,
+        environment.getOrDefault("ETCD_BENCH_PROGRAM", IN_CHECKOUT));
   }
 }

@@ -30,7 +30,9 @@ final class SummaryOutput {
     PrintWriter to = coloured == null ? out : coloured;
     out.flush();
     try {
-      new TextSummary(summary, screen.width(), coloured != null).write(to);
+      StringBuilder text = new StringBuilder();
+      new TextSummary(summary, screen.width(), coloured != null).write(text);
+      to.print(text.toString().replace(Screen.IN_CHECKOUT + " ", screen.program() + " "));
     } catch (IOException e) {
       throw new FailedException("cannot print: " + e.getMessage(), e);
     }
@@ -79,7 +81,9 @@ final class SummaryOutput {
       out.println("Report:  " + page);
     }
     out.println(
-        "Details: ./etcd-bench report --full "
+        "Details: "
+            + screen.program()
+            + " report --full "
             + directory
             + (summary.notes() == 0 ? "" : "  (" + Decimals.count(summary.notes(), "note") + ")"));
     out.flush();

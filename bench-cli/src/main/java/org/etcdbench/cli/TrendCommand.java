@@ -29,7 +29,13 @@ import picocli.CommandLine.Spec;
     name = "trend",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Finds the results at which scores changed, in a directory of results.")
+    description = "Finds the results at which scores changed, in a directory of results.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench trend results --html trend.html",
+      "  etcd-bench trend results --fail-on-regression"
+    })
 final class TrendCommand implements Callable<Integer> {
   private static final String OTAVA = "--otava";
   private static final String HTML = "--html";
@@ -67,8 +73,7 @@ final class TrendCommand implements Callable<Integer> {
       description = "How large a change must be, in percent. Default: 0.2.")
   private double minChangePct = TrendSettings.DEFAULT_MIN_CHANGE_PCT;
 
-  @Option(names = "--json", description = "Prints JSON, with all points.")
-  private boolean json;
+  @Mixin private JsonOption json;
 
   @Option(
       names = OTAVA,
@@ -142,7 +147,7 @@ final class TrendCommand implements Callable<Integer> {
   private void print(Trend trend) {
     PrintWriter out = spec.commandLine().getOut();
     try {
-      if (json) {
+      if (json.asked()) {
         TrendJson.write(trend, out);
       } else if (detail.full()) {
         new TrendText(trend).write(out);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** What clusters of one run may differ in, besides their size, so that they take turns. */
+@Heading(Heading.Group.MANAGED)
 final class TurnOptions {
   private static final String AGAINST = "--against";
 

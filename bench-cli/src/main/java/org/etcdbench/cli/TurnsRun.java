@@ -234,7 +234,9 @@ final class TurnsRun {
     directories.forEach(directory -> out.println("Result:  " + directory));
     if (directories.size() > 1) {
       out.println(
-          "Details: ./etcd-bench compare --ignore-fingerprint "
+          "Details: "
+              + surroundings.screen().program()
+              + " compare --ignore-fingerprint "
               + directories.get(0)
               + " "
               + directories.get(1));

@@ -46,7 +46,7 @@ class CaptureCommandTest {
 
   @Test
   void refusesADirectoryForTheProfile() {
-    assertThat(capture("-o", directory.toString()).endsWith(ExitCode.USAGE).err())
+    assertThat(capture("--out", directory.toString()).endsWith(ExitCode.USAGE).err())
         .startsWith("--out: must be a file, but is a directory");
   }
 

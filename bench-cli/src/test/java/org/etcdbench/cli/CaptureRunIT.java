@@ -62,7 +62,13 @@ class CaptureRunIT {
         Child.await("the load", () -> keysOf(member, "/users/") == 50, LIMIT);
 
         CliRun.run(
-                "capture", "--endpoints", member.url(), "--time", "6s", "-o", captured.toString())
+                "capture",
+                "--endpoints",
+                member.url(),
+                "--time",
+                "6s",
+                "--out",
+                captured.toString())
             .endsWith(ExitCode.OK);
 
         running.signal("TERM");

@@ -14,7 +14,7 @@ class CliTest {
   void printsItsVersion() {
     CliRun run = CliRun.run("--version").endsWith(ExitCode.OK);
 
-    assertThat(run.out()).matches("etcd-bench \\S+\\R");
+    assertThat(run.out()).matches("etcd-bench \\S+( \\(commit [0-9a-f]{7,}\\))?\\R");
     assertThat(run.err()).isEmpty();
   }
 

@@ -143,10 +143,12 @@ class LauncherIT {
     assertThat(usesTheArchive(Map.of())).isFalse();
   }
 
-  /** Without a profile there is no run that an archive could be made from. */
+  /** Without histograms there is no run that an archive could be made from. */
   private void leaveNothingToLearnFrom() throws IOException {
-    for (Path profile : Repo.list(home.resolve("profiles"))) {
-      Files.delete(profile);
+    for (Path library : Repo.list(jar.resolveSibling("lib"))) {
+      if (library.toString().contains("HdrHistogram")) {
+        Files.delete(library);
+      }
     }
   }
 

@@ -21,13 +21,11 @@ class ShippedProfilesTest {
   }
 
   @Test
-  void knowsEachProfileThatShips() throws IOException {
+  void knowsEachProfileThatShips() {
     assertThat(shipped).isNotEmpty();
     for (Path file : shipped) {
       assertThat(new ShippedProfiles(Repo.root()).isUnchanged(file))
-          .as(
-              "%s is known by the checksum %s",
-              file.getFileName(), ShippedProfiles.checksum(Files.readString(file)))
+          .as("%s is built in", file)
           .isTrue();
     }
   }
@@ -58,5 +56,15 @@ class ShippedProfilesTest {
 
     assertThat(new ShippedProfiles(home).isUnchanged(copy)).isFalse();
     assertThat(new ShippedProfiles(home).isUnchanged(home.resolve("none.yaml"))).isFalse();
+  }
+
+  @Test
+  void findsThoseOfTheJarWhereNoneIsInstalled() {
+    ShippedProfiles none = new ShippedProfiles(home);
+
+    Path quick = none.find(Path.of("quick"));
+
+    assertThat(quick).hasSameTextualContentAs(Repo.root().resolve("profiles/quick.yaml"));
+    assertThat(none.isUnchanged(quick)).isTrue();
   }
 }

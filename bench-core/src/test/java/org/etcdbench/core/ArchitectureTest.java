@@ -258,8 +258,10 @@ class ArchitectureTest {
             List.of("capture..", "profile..", "result..", "cluster.local..", "observe.logs.."),
             "com.fasterxml.jackson.."),
         only(List.of("record..", "result.."), "org.HdrHistogram.."),
-        only(List.of("access..", "cluster.local.."), "org.bouncycastle.."),
-        noClasses().should().dependOnClassesThat().resideInAPackage("picocli.."));
+        noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("picocli..", "org.bouncycastle.."));
   }
 
   static Stream<ArchRule> calls() {

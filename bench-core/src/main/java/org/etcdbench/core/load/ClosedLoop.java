@@ -13,6 +13,7 @@ import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecorder;
 import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Outcome;
@@ -51,6 +52,7 @@ final class ClosedLoop implements WindowedLoop {
   private final AtomicInteger idle;
   private final InFlightSampler sampler;
   private int firstLookedAt;
+  private RequestListener listener = RequestListener.NONE;
   private volatile boolean abandoned;
 
   ClosedLoop(
@@ -199,6 +201,11 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   @Override
+  public void tell(RequestListener told) {
+    listener = told;
+  }
+
+  @Override
   public List<OpenWindow.Span> spans() {
     return List.of(new OpenWindow.Span(0, limits.iteration().plus(Limits.GRACE).toNanos()));
   }
@@ -258,6 +265,7 @@ final class ClosedLoop implements WindowedLoop {
     // a failure of a request that was sent while the window was open must not be lost at its end
     boolean recorded = counts || (outcome != Outcome.OK && window.opened() && window.closed());
     if (recorded) {
+      listener.recorded(kind, outcome, Math.max(0, doneNs - intendedNs));
       recorders
           .get(kind)
           .record(

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.etcdbench.core.coordination.BrokenPromises;
 import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -32,6 +33,7 @@ public final class Loops {
   private final BrokenPromises broken = new BrokenPromises();
   private final AtomicLong nextIndex = new AtomicLong();
   private @Nullable Watchers watchers;
+  private RequestListener listener = RequestListener.NONE;
 
   /**
    * The loops of a run.
@@ -63,6 +65,11 @@ public final class Loops {
   /** The loops that are made from now on have these watchers, and rows of their events. */
   public void watchedBy(Watchers connected) {
     watchers = connected;
+  }
+
+  /** The loops that are made from now on tell of each request that counts. */
+  public void tell(RequestListener told) {
+    listener = told;
   }
 
   /** How many requests were sent so far, in whatever load. */
@@ -157,6 +164,7 @@ public final class Loops {
 
   private LoadLoop watched(
       WindowedLoop load, Limits limits, LoadWatch followed, Optional<Duration> rewatchAt) {
+    load.tell(listener);
     return watchers == null
         ? load
         : new WatchedLoop(time, load, watchers, limits, followed, rewatchAt);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.schedule.Cursor;
@@ -56,6 +57,7 @@ final class OpenLoop implements WindowedLoop {
   private volatile long startedNs = Long.MAX_VALUE;
 
   private volatile long stopNs = Long.MAX_VALUE;
+  private RequestListener listener = RequestListener.NONE;
   private volatile boolean abandoned;
   private volatile boolean dropping;
 
@@ -320,6 +322,11 @@ final class OpenLoop implements WindowedLoop {
   }
 
   @Override
+  public void tell(RequestListener told) {
+    listener = told;
+  }
+
+  @Override
   public List<OpenWindow.Span> spans() {
     return windows.all().stream().map(OpenWindow::span).toList();
   }
@@ -358,6 +365,7 @@ final class OpenLoop implements WindowedLoop {
       recordings
           .get(slot.requests().kind())
           .record(windows.indexOf(dueNs), dueNs, outcome, slot, message);
+      listener.recorded(slot.requests().kind(), outcome, slot.doneNs - slot.intendedNs);
       watch.ended(slot.member(), request, dueNs, outcome, slot.doneNs - slot.intendedNs);
     }
   }

@@ -1,6 +1,7 @@
 package org.etcdbench.core.load;
 
 import java.util.List;
+import org.etcdbench.core.record.RequestListener;
 
 /**
  * A load that tells any thread where in its windows a request lies, by the reading of the clock
@@ -18,4 +19,7 @@ interface WindowedLoop extends LoadLoop {
 
   /** How long after the beginning it was due. */
   long sinceBeganNs(long intendedNs);
+
+  /** Has it tell of each request that counts; before it runs. */
+  void tell(RequestListener listener);
 }

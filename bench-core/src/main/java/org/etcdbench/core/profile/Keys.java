@@ -106,7 +106,9 @@ final class Keys {
       concat(
           Stream.of(
               SCENARIO.stream()
-                  .filter(k -> !List.of("warmup", "measurement", "phases", "mix").contains(k))
+                  .filter(
+                      k ->
+                          !List.of("warmup", "measurement", "phases", "rewatch", "mix").contains(k))
                   .toList(),
               WHOLE,
               inside("warmup", WARMUP),

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
@@ -89,5 +90,10 @@ record BothListeners(RunListener first, RunListener second) implements RunListen
   public void repetitionEnded(int repetition, BenchResult soFar) {
     first.repetitionEnded(repetition, soFar);
     second.repetitionEnded(repetition, soFar);
+  }
+
+  @Override
+  public RequestListener requests(Scenario scenario, IterationResult.Kind kind) {
+    return first.requests(scenario, kind).and(second.requests(scenario, kind));
   }
 }

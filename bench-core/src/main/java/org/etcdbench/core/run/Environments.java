@@ -61,10 +61,14 @@ final class Environments {
 
   private String detail() {
     if (drivers.size() == 1) {
-      return Drivers.detail(drivers.get(0));
+      return detail(drivers.get(0));
     }
     return drivers.stream()
-        .map(driver -> driver.label() + ": " + Drivers.detail(driver))
+        .map(driver -> driver.label() + ": " + detail(driver))
         .collect(Collectors.joining("; "));
+  }
+
+  private static String detail(DriverKind driver) {
+    return driver == DriverKind.OTHER ? "code of the calling program" : Drivers.detail(driver);
   }
 }

@@ -169,7 +169,10 @@ final class GeneratorWarmup {
     for (Scenario scenario : plan.scenarios()) {
       boolean reachable =
           scenario.members() == members || !(scenario.target() instanceof Target.Named);
-      if (reachable && scenario.driver() == driver && !scenario.mostlyWaits()) {
+      if (reachable
+          && scenario.driver() == driver
+          && driver != DriverKind.OTHER
+          && !scenario.mostlyWaits()) {
         heaviest.merge(
             scenario.operation().label()
                 + scenario.readConsistency()

@@ -258,6 +258,26 @@ public record Plan(
         observe);
   }
 
+  /** The same with other scenarios. */
+  public Plan with(List<Scenario> others) {
+    return new Plan(
+        source,
+        others,
+        runs,
+        etcdVersion,
+        etcdArgs,
+        maxErrorPct,
+        generatorWarmup,
+        iterationLimit,
+        security,
+        observe,
+        stopRules,
+        machine,
+        freshMembers,
+        warmUntilSteady,
+        forked);
+  }
+
   /** The drivers in use, in the order in which they first occur. */
   public List<DriverKind> drivers() {
     return scenarios.stream().map(Scenario::driver).distinct().toList();

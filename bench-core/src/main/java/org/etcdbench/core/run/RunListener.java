@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
@@ -44,6 +45,11 @@ public interface RunListener {
 
   /** An iteration begins. */
   default void iterationStarted(Scenario scenario, IterationResult.Kind kind, int index) {}
+
+  /** Who is to be told of each request of the iteration that has begun. */
+  default RequestListener requests(Scenario scenario, IterationResult.Kind kind) {
+    return RequestListener.NONE;
+  }
 
   /** An iteration is over. */
   default void iterationEnded(Scenario scenario, IterationResult iteration) {}

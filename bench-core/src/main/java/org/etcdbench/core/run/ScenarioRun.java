@@ -265,7 +265,10 @@ final class ScenarioRun {
   private void warmConnections(Connections connections, Limits limits) throws InterruptedException {
     // an open load may send little as well
     boolean fewClients = scenario.clients().orElse(0) < FEW_CLIENTS;
-    boolean network = scenario.driver() != DriverKind.LOOPBACK && !scenario.mostlyWaits();
+    boolean network =
+        scenario.driver() != DriverKind.LOOPBACK
+            && scenario.driver() != DriverKind.OTHER
+            && !scenario.mostlyWaits();
     if (scenario.warmup().count() == 0 || !fewClients || !network || !cluster.managed()) {
       return;
     }
@@ -317,6 +320,7 @@ final class ScenarioRun {
   private LoopResult iterate(
       Step step, Connections connections, Leadership before, ClusterWatch watch, Limits limits) {
     listener.iterationStarted(scenario, step.kind(), step.index());
+    loops.tell(listener.requests(scenario, step.kind()));
     int changesBefore = watch.leaderChanges().size();
     if (step.kind() == Kind.WARMUP) {
       List<LoopResult> warmups =

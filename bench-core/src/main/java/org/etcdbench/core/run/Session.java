@@ -2,6 +2,7 @@ package org.etcdbench.core.run;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -11,6 +12,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
@@ -23,9 +25,28 @@ import org.etcdbench.core.verdict.ClusterEdges;
  * @param toolVersion version of this harness, for the result
  * @param time clock and waiting
  * @param listener is told how it gets on
+ * @param ownDrivers makes the driver of each run of a scenario whose driver is none of ours
  */
 public record Session(
-    String id, ClusterProvider clusters, String toolVersion, Time time, RunListener listener) {
+    String id,
+    ClusterProvider clusters,
+    String toolVersion,
+    Time time,
+    RunListener listener,
+    Function<Scenario, Driver> ownDrivers) {
+  /** With our drivers alone. */
+  public Session(
+      String id, ClusterProvider clusters, String toolVersion, Time time, RunListener listener) {
+    this(
+        id,
+        clusters,
+        toolVersion,
+        time,
+        listener,
+        scenario -> {
+          throw new IllegalArgumentException("nobody sends the requests of " + scenario.id());
+        });
+  }
 
   /**
    * Carries out one run on a cluster that is ready.
@@ -46,7 +67,10 @@ public record Session(
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
     boolean goesOn = !cluster.managed() || plan.freshMembers() == FreshMembers.REPETITION;
-    try (Driver driver = ScenarioDrivers.open(scenario, cluster, goesOn, time)) {
+    try (Driver driver =
+        scenario.driver() == DriverKind.OTHER
+            ? ownDrivers.apply(scenario)
+            : ScenarioDrivers.open(scenario, cluster, goesOn, time)) {
       MeasuredRun result =
           new ScenarioRun(
                   time,

@@ -13,7 +13,10 @@ public enum DriverKind {
   JETCD,
   /** No network and no member: what the generator itself can do at most. */
   LOOPBACK,
-  /** None of ours: another tool sent the requests, and its result was imported. */
+  /**
+   * None of ours: another tool sent the requests, and its result was imported; or code of the
+   * program that uses the library did.
+   */
   OTHER;
 
   /** The name used on the command line and in files. */

@@ -66,6 +66,9 @@ public enum Operation {
   TAKEOVER("Lock", "takeovers", false, true),
   /** Sees a lease end that nobody renews, one of many at once. */
   EXPIRY("Put", "expired leases", false, true),
+
+  /** Calls code of the program that uses the library; what that asks of members is not known. */
+  CALL("*", "calls", false, false),
   /**
    * Several of these in one load, see {@link Mix}: what each of them is, its {@link Call} says, and
    * of all together {@link Scenario}.
@@ -86,7 +89,9 @@ public enum Operation {
 
   /** All that a scenario can measure alone. */
   public static List<Operation> alone() {
-    return Arrays.stream(values()).filter(operation -> operation != MIX).toList();
+    return Arrays.stream(values())
+        .filter(operation -> operation != MIX && operation != CALL)
+        .toList();
   }
 
   /** All that a single request can be, and so a part of a mix. */
@@ -158,7 +163,7 @@ public enum Operation {
 
   /** Whether members count it as one call of its {@link #method}. */
   public boolean singleCall() {
-    return !hasLeases() && !watches() && this != LIST_ALL;
+    return !hasLeases() && !watches() && this != LIST_ALL && this != CALL;
   }
 
   /** Whether it reads a range of keys rather than one. */
@@ -211,12 +216,12 @@ public enum Operation {
 
   /** Whether it matters which keys there are, and how large they are. */
   public boolean hasKeys() {
-    return this != GRANT && this != KEEP_ALIVE && this != TAKEOVER;
+    return this != GRANT && this != KEEP_ALIVE && this != TAKEOVER && this != CALL;
   }
 
   /** Whether it matters how large values are. */
   public boolean hasValues() {
-    return !hasLeases() || this == EXPIRY;
+    return (!hasLeases() && this != CALL) || this == EXPIRY;
   }
 
   /**

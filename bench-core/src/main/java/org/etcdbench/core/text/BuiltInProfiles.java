@@ -3,8 +3,13 @@ package org.etcdbench.core.text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemNotFoundException;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -43,6 +48,24 @@ public final class BuiltInProfiles {
               StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The same as a file, which may be one in a jar: that then stays open. */
+  public static synchronized Optional<Path> file(String name) {
+    if (!NAMES.contains(name)) {
+      return Optional.empty();
+    }
+    URI place =
+        URI.create(String.valueOf(BuiltInProfiles.class.getResource("built-in/" + name + ".yaml")));
+    try {
+      return Optional.of(Path.of(place));
+    } catch (FileSystemNotFoundException notOpenYet) {
+      try {
+        return Optional.of(FileSystems.newFileSystem(place, Map.of()).provider().getPath(place));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 }

@@ -3,6 +3,7 @@ package org.etcdbench.core.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Programs written against a module go on working, by the list in {@code config/api}. */
@@ -51,5 +53,14 @@ public abstract class PublicApiContract {
                     .filteredOn(line -> line.startsWith(Signatures.ABSTRACT))
                     .as("%s is released: give each new method a default", type.getName())
                     .isSubsetOf(released.get(type.getName())));
+  }
+
+  @Test
+  void eachPackageSaysWhetherItIsForUsers() throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+      assertThat(files.filter(file -> file.endsWith("package-info.java")))
+          .isNotEmpty()
+          .allSatisfy(file -> assertThat(file).content().containsAnyOf("For users", "Internal"));
+    }
   }
 }

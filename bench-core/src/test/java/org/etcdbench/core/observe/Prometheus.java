@@ -133,7 +133,11 @@ public final class Prometheus implements AutoCloseable {
 
   /** All readings of these series. */
   private JsonNode series(String selector) throws IOException, InterruptedException {
-    String query = selector + "[1h]";
+    return query(selector + "[1h]");
+  }
+
+  /** The series that a query has now; none if it is wrong. */
+  public JsonNode query(String query) throws IOException, InterruptedException {
     URI ask =
         url.resolve("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8));
     HttpRequest request = HttpRequest.newBuilder(ask).timeout(Duration.ofSeconds(5)).build();

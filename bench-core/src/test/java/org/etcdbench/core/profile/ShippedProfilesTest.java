@@ -136,7 +136,7 @@ class ShippedProfilesTest {
     }
   }
 
-  private static Stream<String> samples() throws IOException {
+  static Stream<String> samples() throws IOException {
     return YAML.matcher(Files.readString(REFERENCE)).results().map(m -> m.group(1));
   }
 

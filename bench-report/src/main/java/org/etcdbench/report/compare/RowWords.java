@@ -85,7 +85,9 @@ public final class RowWords {
   }
 
   private static Operation family(Operation operation) {
-    return operation.hasLeases() || operation.watches() ? operation : Operation.MIX;
+    return operation.hasLeases() || operation.watches() || !operation.hasKeys()
+        ? operation
+        : Operation.MIX;
   }
 
   /** Whether two loads are the same but for their connections. */

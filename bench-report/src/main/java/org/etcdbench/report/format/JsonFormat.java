@@ -33,7 +33,7 @@ import org.etcdbench.report.text.JsonText;
 final class JsonFormat implements ReportFormat {
 
   /** Grows when a reader of the version before would misunderstand a file. */
-  private static final int VERSION = 1;
+  static final int VERSION = 1;
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
@@ -62,6 +62,11 @@ final class JsonFormat implements ReportFormat {
     object.put("profile", result.profile().name());
     object.put("tool_version", result.environment().toolVersion());
     object.put("etcd_version", result.environment().etcdVersion());
+    write(object, comparison, out);
+  }
+
+  /** Writes a comparison behind what this says of its results. */
+  static void write(ObjectNode object, Comparison comparison, Appendable out) throws IOException {
     object.put("compared_by", comparison.key().label());
     object.put("base", comparison.base().orElse(null));
     ArrayNode rows = object.putArray("rows");

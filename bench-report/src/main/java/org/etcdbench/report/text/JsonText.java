@@ -6,8 +6,11 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
 
 /** Prints JSON for people too: two blanks a level, one value a line. */
 public final class JsonText {
@@ -27,6 +30,16 @@ public final class JsonText {
    */
   public static void write(JsonNode value, Appendable out) throws IOException {
     out.append(WRITER.writeValueAsString(value)).append('\n');
+  }
+
+  /** The text of maps, lists and plain values, with keys in the order of the alphabet. */
+  public static String of(Map<String, ?> value) {
+    try {
+      return WRITER.with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).writeValueAsString(value)
+          + "\n";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static DefaultPrettyPrinter printer() {

@@ -79,16 +79,20 @@ public final class ResultStore implements Closeable {
     } catch (IOException e) {
       throw IoErrors.describe("create", resultsRoot, e);
     }
-    String legal = NOT_IN_NAMES.matcher(profileName).replaceAll("-");
-    String name =
-        STAMP.format(startedAt)
-            + "-"
-            + legal.substring(0, Math.min(LONGEST_PROFILE_NAME, legal.length()));
+    String name = id(startedAt, profileName);
     Path directory = resultsRoot.resolve(name);
     for (int next = 2; !createDirectory(directory); next++) {
       directory = resultsRoot.resolve(name + "-" + next);
     }
     return new ResultStore(directory, startedAt);
+  }
+
+  /** What a result is called unless another one is already, see {@link #create}. */
+  public static String id(Instant startedAt, String profileName) {
+    String legal = NOT_IN_NAMES.matcher(profileName).replaceAll("-");
+    return STAMP.format(startedAt)
+        + "-"
+        + legal.substring(0, Math.min(LONGEST_PROFILE_NAME, legal.length()));
   }
 
   private static boolean createDirectory(Path directory) throws IOException {

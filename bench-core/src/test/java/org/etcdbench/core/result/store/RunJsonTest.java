@@ -236,7 +236,7 @@ class RunJsonTest {
         "\"timeout\": \"5s\" | \"timeout\": 5 | timeout: | Duration",
         "\"target\": \"leader\" | \"target\": \"a b\" | scenario.target: | target must be leader",
         "\"operation\": \"put\" | \"operation\": \"range\" | scenario: | consistency belongs to"
-            + " range",
+            + " reads",
         "12:00:00.127Z | noon | startedAt: | could not be parsed",
         "\"windowNs\": 1500000123 | \"windowNs\": -1 | iterations[0]: | windowNs must be >= 0",
         "\"deadline exceeded\": 1 | \"deadline exceeded\": null | errorTexts | null",

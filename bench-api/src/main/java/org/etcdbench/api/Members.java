@@ -1,0 +1,46 @@
+package org.etcdbench.api;
+
+import java.net.URI;
+import java.util.List;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.driver.Endpoint;
+
+/** A cluster on this machine, until it is closed or the process ends. */
+public final class Members implements AutoCloseable {
+  private final ClusterProvider provider;
+  private final Cluster cluster;
+
+  Members(ClusterProvider provider, int size) throws ClusterException, InterruptedException {
+    this.provider = provider;
+    try {
+      this.cluster = provider.open(size, "members");
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      provider.close();
+      throw e;
+    }
+  }
+
+  /** The client URLs. */
+  public List<URI> endpoints() {
+    return cluster.endpoints().stream().map(Endpoint::uri).toList();
+  }
+
+  /**
+   * A benchmark on these members. Nobody else uses them, so no load ends for the sake of others.
+   */
+  public Bench bench() {
+    return new Bench(new ExistingSite(endpoints(), cluster.access())).set("stop-if", "never");
+  }
+
+  /** Stops them, and deletes their data. */
+  @Override
+  public void close() {
+    try (provider) {
+      cluster.close();
+    } catch (ClusterException e) {
+      throw new BenchException(String.valueOf(e.getMessage()), e);
+    }
+  }
+}

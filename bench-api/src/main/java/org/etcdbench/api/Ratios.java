@@ -1,0 +1,59 @@
+package org.etcdbench.api;
+
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.Interval;
+import org.etcdbench.report.stats.RatioEstimate;
+
+/**
+ * One row divided by another, run by run. Each method throws what {@link Row} does, and an {@link
+ * InconclusiveException} for fewer than 4 runs.
+ */
+public final class Ratios {
+  private final Row row;
+  private final Row base;
+
+  Ratios(Row row, Row base) {
+    this.row = row;
+    this.base = base;
+  }
+
+  /** Of successes per second. */
+  public Ratio throughput() {
+    return of(Metrics.QPS);
+  }
+
+  /** Of the medians. */
+  public Ratio p50() {
+    return of(Metrics.LATENCY_P50);
+  }
+
+  /** Of the 99th percentiles. */
+  public Ratio p99() {
+    return of(Metrics.LATENCY_P99);
+  }
+
+  private Ratio of(Metric metric) {
+    String what = metric.name() + " of " + row.name() + " / " + base.name();
+    ScenarioResult other = row.usable();
+    Difference difference = Difference.of(metric, base.usable(), other, true);
+    RatioEstimate estimate =
+        difference
+            .estimate()
+            .orElseThrow(() -> new InconclusiveException(what + ": " + difference.whyNot()));
+    Interval interval =
+        estimate
+            .interval95()
+            .orElseThrow(
+                () ->
+                    new InconclusiveException(
+                        what
+                            + " takes "
+                            + RatioEstimate.LEAST_UNPAIRED
+                            + " runs, and there were "
+                            + estimate.size()));
+    return new Ratio(what, estimate.ratio(), interval.low(), interval.high());
+  }
+}

@@ -1,0 +1,73 @@
+package org.etcdbench.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Scenario;
+import org.junit.jupiter.api.Test;
+
+class BenchTest {
+  private static final Result REFERENCE =
+      EtcdBench.load(Path.of("../results/reference/20261220T081150Z-cluster-size"));
+
+  private static Row puts(int members) {
+    return REFERENCE.row("put", Map.of("members", members, "clients", 1));
+  }
+
+  @Test
+  void hasTheFiguresThatTheCommandLinePrints() {
+    assertThat(puts(3).perSec()).isCloseTo(218, within(0.5));
+    assertThat(puts(7).p99().toNanos() / 1e6).isCloseTo(34.5, within(0.05));
+    assertThat(puts(7).against(puts(3)).throughput().value()).isCloseTo(0.58, within(0.005));
+    assertThat(REFERENCE.toString()).contains("7 members compared with 3");
+  }
+
+  @Test
+  void aRatioDecidesOnlyWhereAllOfItsIntervalDoes() {
+    Ratio ratio = new Ratio("a / b", 2, 1.5, 2.5);
+
+    ratio.assertBelow(3);
+    ratio.assertAbove(1);
+    assertThatThrownBy(() -> ratio.assertBelow(1))
+        .isInstanceOf(AssertionError.class)
+        .hasMessage("a / b is 2.00 (1.50 to 2.50), not below 1.0");
+    assertThatThrownBy(() -> ratio.assertAbove(3)).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> ratio.assertBelow(2.2)).isInstanceOf(InconclusiveException.class);
+  }
+
+  @Test
+  void namesTheRowsWhereANameIsNotEnough() {
+    assertThatThrownBy(() -> REFERENCE.row("put"))
+        .hasMessageContainingAll("6 rows are 'put'", "m7-put-all");
+    assertThatThrownBy(() -> REFERENCE.row("put", Map.of("size", 3)))
+        .hasMessageContainingAll("no key 'size'", "members");
+  }
+
+  @Test
+  void saysWhatIsWrongBeforeAnythingIsStarted() {
+    assertThatThrownBy(EtcdBench.local(12).measure("putt").runs(0)::run)
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("members must be 1..9", "got: 'putt'", "runs must be");
+    assertThatThrownBy(EtcdBench.local(3)::run).hasMessageContaining("say what to measure");
+    assertThatThrownBy(() -> EtcdBench.local(3).profile("quik"))
+        .hasMessageContaining("there are: quick");
+    assertThatThrownBy(() -> EtcdBench.local(3).measure("mine", CompletableFuture::completedFuture))
+        .hasMessageContaining("EtcdBench.start");
+  }
+
+  @Test
+  void whatIsSaidOverridesAProfile() {
+    Plan plan = EtcdBench.local(5).profile("quick").rate(250.5).runs(7).plan(MemberNames.ours());
+
+    assertThat(plan.runs()).isEqualTo(7);
+    assertThat(plan.scenarios())
+        .extracting(Scenario::id)
+        .allMatch(id -> id.matches("m5-.*r250.5-.*"));
+  }
+}

@@ -1,0 +1,70 @@
+package org.etcdbench.cli;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * The commands there are. Reading the options of all takes longer than most of them do, so those
+ * that a call does not name are known by name and description alone.
+ */
+final class Commands {
+  private Commands() {}
+
+  private record Entry(Class<?> type, Supplier<Object> command) {}
+
+  private static List<Entry> entries(Surroundings with) {
+    return List.of(
+        new Entry(RunCommand.class, () -> new RunCommand(with)),
+        new Entry(CapacityCommand.class, () -> new CapacityCommand(with)),
+        new Entry(DisturbCommand.class, () -> new DisturbCommand(with)),
+        new Entry(CaptureCommand.class, () -> new CaptureCommand(with)),
+        new Entry(ReportCommand.class, () -> new ReportCommand(with)),
+        new Entry(CompareCommand.class, () -> new CompareCommand(with)),
+        new Entry(GateCommand.class, () -> new GateCommand()),
+        new Entry(TrendCommand.class, () -> new TrendCommand()),
+        new Entry(ImportCommand.class, () -> new ImportCommand(with)),
+        new Entry(ClusterCommand.class, () -> ClusterCommand.of(with)),
+        new Entry(PreflightCommand.class, () -> new PreflightCommand(with)),
+        new Entry(ProfilesCommand.class, () -> new ProfilesCommand(with)),
+        new Entry(CompletionCommand.class, () -> new CompletionCommand(with)),
+        new Entry(HelpCommand.class, () -> new HelpCommand()));
+  }
+
+  /** All, with all their options. */
+  static CommandLine all(Surroundings surroundings) {
+    return of(surroundings, name -> true);
+  }
+
+  /** As much as these arguments need. */
+  static CommandLine neededBy(Surroundings surroundings, String... args) {
+    // picocli reads further arguments from @FILE
+    return of(
+        surroundings,
+        name -> Stream.of(args).anyMatch(arg -> arg.equals(name) || arg.startsWith("@")));
+  }
+
+  private static CommandLine of(Surroundings surroundings, Predicate<String> needed) {
+    CommandLine root = new CommandLine(new RootCommand());
+    for (Entry entry : entries(surroundings)) {
+      Command declared = Objects.requireNonNull(entry.type().getAnnotation(Command.class));
+      root.addSubcommand(
+          declared.name(),
+          needed.test(declared.name()) ? entry.command().get() : described(declared));
+    }
+    Verbosity.addTo(root.getCommandSpec());
+    GroupedHelp.addTo(root);
+    return root.setCaseInsensitiveEnumValuesAllowed(true);
+  }
+
+  private static CommandSpec described(Command declared) {
+    CommandSpec spec = CommandSpec.create().name(declared.name());
+    spec.usageMessage().description(declared.description());
+    return spec;
+  }
+}

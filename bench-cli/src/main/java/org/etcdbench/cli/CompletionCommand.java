@@ -1,0 +1,36 @@
+package org.etcdbench.cli;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Prints what has a shell complete commands and options. */
+@Command(
+    name = "completion",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Prints a script that has a shell complete commands, options and profiles.",
+    footer = {
+      "",
+      "Examples:",
+      "  source <(etcd-bench completion bash)",
+      "  etcd-bench completion fish | source"
+    })
+final class CompletionCommand implements Runnable {
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
+  private Shell shell;
+
+  CompletionCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public void run() {
+    spec.commandLine().getOut().print(shell.completion(Commands.all(surroundings)));
+  }
+}

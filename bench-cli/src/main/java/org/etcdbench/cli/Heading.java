@@ -1,0 +1,33 @@
+package org.etcdbench.cli;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+
+/**
+ * Under which heading help lists an option, or all of a class; without it among the common ones.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@interface Heading {
+  Group value();
+
+  /** In the order of the help. */
+  enum Group {
+    COMMON("Options"),
+    OUTPUT("Output"),
+    MANAGED("Members that are started"),
+    EXISTING("An existing cluster"),
+    ACCESS("TLS and users"),
+    METRICS("Metrics"),
+    GENERAL("General");
+
+    private final String title;
+
+    Group(String title) {
+      this.title = title;
+    }
+
+    String title() {
+      return title;
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package org.etcdbench.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Prints the help of a command; picocli's own knows none below another. */
+@Command(
+    name = "help",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Prints the help of a command.")
+final class HelpCommand implements Runnable {
+  @Spec private CommandSpec spec;
+
+  @Parameters(paramLabel = "COMMAND", description = "Such as run, or cluster up.")
+  private List<String> names = new ArrayList<>();
+
+  @Override
+  public void run() {
+    CommandLine command = spec.root().commandLine();
+    for (String name : names) {
+      CommandLine below = command.getSubcommands().get(name);
+      if (below == null) {
+        throw new ParameterException(command, "There is no command '" + name + "'.");
+      }
+      command = below;
+    }
+    command.usage(spec.commandLine().getOut(), CommandLine.Help.Ansi.OFF);
+  }
+}

@@ -1,0 +1,97 @@
+package org.etcdbench.cli;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.etcdbench.core.text.BuiltInProfiles;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Lists the profiles that ship, or prints one. */
+@Command(
+    name = "profiles",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Lists the built-in profiles, or prints one to begin your own with.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench profiles",
+      "  etcd-bench profiles kubernetes > mine.yaml"
+    })
+final class ProfilesCommand implements Runnable {
+  private static final String SCHEMA = "docs/profile.schema.json";
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private JsonOption json;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PROFILE",
+      completionCandidates = ShippedProfiles.Names.class,
+      description = "The one to print.")
+  private @Nullable String name;
+
+  ProfilesCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public void run() {
+    PrintWriter out = spec.commandLine().getOut();
+    List<String> names = name == null ? BuiltInProfiles.names() : List.of(name);
+    if (json.asked()) {
+      JsonOption.print(
+          Map.of(
+              "profiles",
+              names.stream()
+                  .map(
+                      one ->
+                          Map.of(
+                              "name",
+                              one,
+                              "command",
+                              command(one),
+                              "answers",
+                              question(one),
+                              "text",
+                              text(one)))
+                  .toList()),
+          out);
+    } else if (name != null) {
+      out.print(text(name));
+    } else {
+      names.forEach(
+          one ->
+              out.println(
+                  String.format(Locale.ROOT, "%-7s %-12s  %s", command(one), one, question(one))));
+    }
+  }
+
+  /** A copy finds the schema wherever it is kept. */
+  private String text(String profile) {
+    return BuiltInProfiles.text(profile)
+        .orElseThrow(() -> ShippedProfiles.unknown(profile))
+        .replace(
+            "../" + SCHEMA,
+            surroundings.home().resolve(SCHEMA).toAbsolutePath().normalize().toUri().toString());
+  }
+
+  /** Each begins with the question that it answers. */
+  private String question(String profile) {
+    String text = text(profile);
+    return text.substring("# ".length(), text.indexOf('?') + 1);
+  }
+
+  private String command(String profile) {
+    return text(profile).contains("etcd-bench disturb " + profile) ? "disturb" : "run";
+  }
+}

@@ -1,0 +1,48 @@
+package org.etcdbench.cli;
+
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.LoopbackCluster;
+import org.etcdbench.core.time.Time;
+
+/**
+ * Calls the commands once, so that Java can tell which classes to have ready at later starts.
+ * Nothing leaves this process.
+ */
+final class Rehearsal {
+  private static final String RUN =
+      "run quick --driver loopback -p load=1/1 -p operation=range -p generator-warmup=0s"
+          + " -p warmup.iterations=0 -p measurement.time=10ms --out";
+
+  private Rehearsal() {}
+
+  /** Keeps its results in the directory that is named. */
+  public static void main(String[] args) throws ClusterException {
+    String out = args[0];
+    String latest = Path.of(out, "latest").toString();
+    call("--help");
+    call("run --help");
+    if (call(RUN, out) == ExitCode.FAILED) {
+      throw new IllegalStateException("cannot rehearse in " + out);
+    }
+    call("report", latest);
+    call("compare --full", latest);
+    call("trend", out);
+    try (LoopbackCluster own = LoopbackCluster.start(List.of("m1"))) {
+      call("cluster status --endpoints", own.endpoints().get(0).uri().toString());
+    }
+    Main.main(new String[] {"--version"});
+  }
+
+  private static int call(String words, String... more) {
+    String[] args =
+        Stream.concat(Stream.of(words.split(" ", -1)), Stream.of(more)).toArray(String[]::new);
+    StandardStreams nowhere =
+        new StandardStreams(OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), args);
+    return new Cli(new Surroundings(Map.of(), Path.of(""), Time.SYSTEM), nowhere).run(args);
+  }
+}

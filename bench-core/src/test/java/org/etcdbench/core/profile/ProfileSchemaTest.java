@@ -1,0 +1,87 @@
+package org.etcdbench.core.profile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.JsonSchema;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.etcdbench.core.api.ApiList;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.text.BuiltInProfiles;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The schema that editors read says what the reader of profiles does. */
+class ProfileSchemaTest {
+  private final JsonNode tree;
+  private final JsonSchema schema;
+
+  ProfileSchemaTest() throws IOException {
+    tree = new ObjectMapper().readTree(Path.of("../docs/profile.schema.json").toFile());
+    schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7).getSchema(tree);
+  }
+
+  @Test
+  void hasTheSameKeysAndOperations() {
+    String scenario = "/definitions/scenario";
+    Map.of(
+            "",
+            Keys.TOP,
+            scenario,
+            Keys.SCENARIO,
+            "/definitions/call",
+            Keys.CALL,
+            "/definitions/phase",
+            Keys.PHASE,
+            scenario + "/properties/warmup",
+            Keys.WARMUP,
+            scenario + "/properties/measurement",
+            Keys.LENGTH,
+            "/properties/etcd",
+            Keys.ETCD,
+            "/properties/access",
+            Keys.ACCESS,
+            "/properties/observe",
+            Keys.OBSERVE)
+        .forEach(
+            (place, keys) ->
+                assertThat(tree.at(place + "/properties").fieldNames())
+                    .toIterable()
+                    .containsExactlyInAnyOrderElementsOf(keys));
+    assertThat(tree.at(scenario + "/properties/operation/anyOf/0/enum"))
+        .extracting(JsonNode::asText)
+        .isEqualTo(Operation.alone().stream().map(Operation::label).toList());
+  }
+
+  @Test
+  void acceptsAllThatShipsOrIsDocumentedOrListed() throws IOException {
+    List<String> shipped =
+        BuiltInProfiles.names().stream()
+            .map(name -> BuiltInProfiles.text(name).orElseThrow())
+            .toList();
+    Stream<String> listed =
+        ApiList.named("profiles").listed("scenarios").stream()
+            .map(line -> "scenarios: [" + line + "]");
+
+    assertThat(shipped).allMatch(text -> text.contains("$schema=../docs/profile.schema.json"));
+    Stream.of(shipped.stream(), listed, ShippedProfilesTest.samples())
+        .flatMap(texts -> texts)
+        .forEach(text -> assertThat(schema.validate(text, InputFormat.YAML)).as(text).isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"operation: putt", "memberz: 3", "members: [3, 12]", "timeout: 10", "runs: 3"})
+  void findsSlips(String entry) {
+    assertThat(schema.validate("scenarios: [{ " + entry + " }]", InputFormat.YAML)).isNotEmpty();
+  }
+}

@@ -1,0 +1,108 @@
+package org.etcdbench.dist;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The archive, unpacked and used where there is no checkout. */
+@Timeout(300)
+class ArchiveIT {
+  @TempDir private static Path directory;
+
+  private static String sh(String script) throws Exception {
+    // a shell makes the name, as this Java may have no locale for it
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                "bash",
+                "-ec",
+                "home=$PWD/$(printf 'my b\\303\\244nch'); PATH=$PWD/bin:$PATH; " + script)
+            .directory(directory.toFile())
+            .redirectErrorStream(true);
+    builder.environment().put("TARGET", Path.of("target").toAbsolutePath().toString());
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("ETCD_BENCH_CACHE", directory.resolve("cache").toString());
+    builder.environment().put("ETCD_BENCH_ETCD", EtcdForTests.any().path().toString());
+    Process process = builder.start();
+    String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(printed).isZero();
+    return printed;
+  }
+
+  @BeforeAll
+  static void unpack() throws Exception {
+    sh(
+        """
+     mkdir "$home" bin
+     tar -xzf "$(ls -t "$TARGET"/*.tar.gz | grep -v -m 1 containers)" -C "$home" --strip-components 1
+     ln -s "$home/etcd-bench" bin
+     """);
+  }
+
+  @Test
+  void measuresOverTlsWithBothDriversAndWritesNothingWhereItIsInstalled() throws Exception {
+    String printed =
+        sh(
+            """
+     etcd-bench run watch --tls --auth --driver lean,jetcd -p members=1 -p watchers=1 -p conns=1 \\
+       -p generator-warmup=0s -p warmup.iterations=0 -p measurement.time=1s || [ $? = 13 ]
+     test -z "$(find "$home" -newer bin)"
+     """);
+
+    assertThat(printed)
+        .contains("jetcd compared with lean", "Details: etcd-bench report")
+        .doesNotContain("errors", "NoClassDef");
+  }
+
+  @Test
+  void takesAtMostThirtyMegabytes() throws Exception {
+    assertThat(Long.parseLong(sh("du -sb \"$home\" | cut -f 1").strip())).isLessThan(30_000_000);
+  }
+
+  @Test
+  void saysWhereTheModuleForContainersIs() throws Exception {
+    assertThat(sh("etcd-bench run quick --cluster docker || [ $? = 2 ]"))
+        .contains("-containers.tar.gz");
+  }
+
+  @Test
+  void theJarAloneKnowsItsProfiles() throws Exception {
+    assertThat(
+            sh(
+                "\"$JAVA_HOME/bin/java\" -jar \"$TARGET/program/bench-cli.jar\" run quick --dry-run"))
+        .contains("put");
+  }
+
+  @Test
+  void bashCompletesOptionsAndEachHasItsManPage() throws Exception {
+    assertThat(
+            sh(
+                """
+     set +e; . "$home/completion/etcd-bench.bash"
+     COMP_LINE='etcd-bench run --prom' COMP_WORDS=(etcd-bench run --prom) COMP_CWORD=2
+     _complete_etcd-bench 2>/dev/null; echo "${COMPREPLY[@]}"
+     """))
+        .isEqualTo("--prometheus\n");
+    assertThat(sh("cat \"$home/man/man1/etcd-bench-run.1\""))
+        .contains("\\-\\-prometheus", ".SH EXAMPLES");
+  }
+
+  /** One that only jetcd names would reach users of the library in jetcd's version. */
+  @Test
+  void coreNamesEachJarOfNettyAndGrpcItself() throws Exception {
+    String pom = Files.readString(Path.of("../bench-core/pom.xml"));
+
+    assertThat(
+            sh("ls \"$home/lib\"")
+                .lines()
+                .filter(jar -> jar.matches("(netty|grpc)-(?!tcnative).*")))
+        .isNotEmpty()
+        .allMatch(jar -> pom.contains(">" + jar.replaceFirst("-\\d+\\..*", "") + "<"));
+  }
+}

@@ -1,0 +1,64 @@
+package org.etcdbench.junit;
+
+import java.util.Optional;
+import java.util.Set;
+import org.etcdbench.api.Bench;
+import org.etcdbench.api.InconclusiveException;
+import org.etcdbench.api.Members;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
+
+/** Does what {@link EtcdBench} says. */
+final class BenchExtension
+    implements ParameterResolver, TestExecutionExceptionHandler, AfterAllCallback {
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+    return Set.of(Bench.class, Members.class).contains(parameter.getParameter().getType());
+  }
+
+  @Override
+  public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    Members members = members(context);
+    return parameter.getParameter().getType() == Members.class ? members : members.bench();
+  }
+
+  /** Those of the nearest class that has the annotation. */
+  private static Members members(ExtensionContext context) {
+    Optional<EtcdBench> asked =
+        AnnotationSupport.findAnnotation(context.getElement(), EtcdBench.class);
+    if (asked.isEmpty()) {
+      return members(context.getParent().orElseThrow());
+    }
+    Members members = store(context).get(Members.class, Members.class);
+    if (members == null) {
+      members = org.etcdbench.api.EtcdBench.start(asked.get().members(), asked.get().version());
+      store(context).put(Members.class, members);
+    }
+    return members;
+  }
+
+  private static ExtensionContext.Store store(ExtensionContext context) {
+    return context.getStore(
+        ExtensionContext.Namespace.create(BenchExtension.class, context.getUniqueId()));
+  }
+
+  @Override
+  public void handleTestExecutionException(ExtensionContext context, Throwable thrown)
+      throws Throwable {
+    throw thrown instanceof InconclusiveException
+        ? new TestAbortedException(thrown.getMessage(), thrown)
+        : thrown;
+  }
+
+  /** Stores close what they hold only since JUnit 5.13. */
+  @Override
+  public void afterAll(ExtensionContext context) {
+    Optional.ofNullable(store(context).remove(Members.class, Members.class))
+        .ifPresent(Members::close);
+  }
+}

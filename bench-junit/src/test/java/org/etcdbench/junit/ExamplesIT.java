@@ -1,0 +1,74 @@
+package org.etcdbench.junit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.KV;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.etcdbench.api.Bench;
+import org.etcdbench.api.EtcdBench;
+import org.etcdbench.api.Members;
+import org.etcdbench.api.Result;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The examples of {@code docs/library.md}. */
+@org.etcdbench.junit.EtcdBench(members = 3)
+class ExamplesIT {
+  @TempDir private Path folder;
+
+  @Test
+  void aCounterCostsLessThanTwentyWrites(Bench bench, Members members) {
+    try (Client client = Client.builder().endpoints(members.endpoints()).build()) {
+      KV kv = client.getKVClient();
+      ByteSequence key = ByteSequence.from("counter", UTF_8);
+
+      Result result =
+          bench
+              .measure("put")
+              .measure("counter", i -> kv.get(key).thenCompose(read -> kv.put(key, key)))
+              .warmup(ofMillis(200))
+              .time(ofMillis(500))
+              .runs(4)
+              .run();
+
+      result.row("counter").against(result.row("put")).p50().assertBelow(20);
+    }
+  }
+
+  @Test
+  void sizesTakeTurnsAndTheResultIsKept() {
+    Result result =
+        EtcdBench.local(1, 3)
+            .measure("put")
+            .clients(10)
+            .warmup(ofMillis(200))
+            .time(ofMillis(500))
+            .runs(1)
+            .run();
+
+    Path kept = result.keep(folder);
+    double writesPerSec = result.row("put", 3).perSec();
+
+    assertThat(EtcdBench.load(kept).row("put", 3).perSec()).isPositive().isEqualTo(writesPerSec);
+    assertThat(kept.resolve("report.html")).content().contains("3 members compared with 1");
+  }
+
+  @Test
+  void theDocumentShowsThese() throws IOException {
+    String source = Files.readString(Path.of("src/test/java/org/etcdbench/junit/ExamplesIT.java"));
+
+    assertThat(
+            Pattern.compile("(?s)```java(.*?)```")
+                .matcher(Files.readString(Path.of("../docs/library.md")))
+                .results())
+        .hasSize(2)
+        .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
+  }
+}

@@ -1,0 +1,10 @@
+package org.etcdbench.junit;
+
+import java.io.IOException;
+import org.etcdbench.core.api.PublicApiContract;
+
+class PublicApiTest extends PublicApiContract {
+  PublicApiTest() throws IOException {
+    super("bench-junit");
+  }
+}
