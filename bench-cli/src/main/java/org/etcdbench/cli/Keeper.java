@@ -10,6 +10,7 @@ import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SeriesPoint;
@@ -18,20 +19,36 @@ import org.etcdbench.core.result.store.IntervalTag;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
 
 /** Keeps on disk what has been measured so far. */
 final class Keeper implements RunListener {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
+  /**
+   * A checkpoint writes all runs so far. One that takes longer than this is not made after each.
+   */
+  private static final Duration CHEAP = Duration.ofMillis(50);
+
+  /** Times as long as it took, until the next: they take a twentieth of the time at most. */
+  private static final int PAUSE = 20;
+
+  private static final int FIRST = 10;
+
+  private final Time time;
   private final ResultStore store;
   private final PrintWriter err;
+  private long nextNs;
+  private int checkpoints;
 
   /**
    * Keeps it there.
    *
    * @param err gets what could not be kept and is no result
    */
-  Keeper(ResultStore store, PrintWriter err) {
+  Keeper(ResultStore store, PrintWriter err, Time time) {
+    this.time = time;
+    this.nextNs = time.nanoTime();
     this.store = store;
     this.err = err;
   }
@@ -105,18 +122,29 @@ final class Keeper implements RunListener {
   public void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {
     // members of ours are gone, or go on, in a moment, and then it is kept
     if (!run.keyPrefix().isEmpty()) {
-      keep(soFar);
+      keep(run, soFar);
     }
   }
 
   @Override
   public void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {
-    keep(soFar);
+    keep(run, soFar);
   }
 
-  private void keep(BenchResult soFar) {
+  private void keep(RunResult run, BenchResult soFar) {
+    long beganNs = time.nanoTime();
+    boolean last =
+        run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED);
+    if (beganNs - nextNs < 0 && !last) {
+      return;
+    }
     try {
       store.checkpoint(soFar);
+      long tookNs = time.nanoTime() - beganNs;
+      // the first are slow as Java has yet to load and compile what they need
+      if (++checkpoints > FIRST && tookNs > CHEAP.toNanos()) {
+        nextNs = beganNs + PAUSE * tookNs;
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

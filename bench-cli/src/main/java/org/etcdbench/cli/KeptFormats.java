@@ -7,6 +7,7 @@ import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.store.Summaries;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
 
@@ -35,6 +36,10 @@ final class KeptFormats {
       err.println(e.getMessage());
     } finally {
       store.finish(result);
+    }
+    if (result.status() == BenchResult.Status.COMPLETE && !result.imported()) {
+      // leaves what trend reads
+      new Summaries().load(store.directory());
     }
     if (!written) {
       err.println("The result itself is kept; etcd-bench report writes its formats again.");

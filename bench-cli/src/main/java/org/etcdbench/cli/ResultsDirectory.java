@@ -15,6 +15,7 @@ import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.store.Summaries;
 
 /**
  * The results in a directory. What cannot be used there is passed over, and said in a line each.
@@ -46,8 +47,10 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
       throw new UsageException(
           directory + ": this is one result; a trend needs the directory that holds several");
     }
+    Summaries summaries = new Summaries();
     // reading is the CPU's work mostly, so it is shared among them
-    List<Entry> entries = list(directory).parallelStream().map(ResultsDirectory::entry).toList();
+    List<Entry> entries =
+        list(directory).parallelStream().map(path -> entry(path, summaries)).toList();
     List<ResultSummary> results = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     Set<String> ids = new HashSet<>();
@@ -94,12 +97,12 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
     }
   }
 
-  private static Entry entry(Path path) {
+  private static Entry entry(Path path, Summaries summaries) {
     if (holdsNothing(path)) {
       return noResult(path);
     }
     try {
-      ResultSummary result = ResultStore.loadSummary(path);
+      ResultSummary result = summaries.load(path);
       if (result.status() == Status.COMPLETE) {
         return new Entry(Optional.of(result), Optional.empty());
       }

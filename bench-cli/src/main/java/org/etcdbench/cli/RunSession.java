@@ -85,7 +85,7 @@ final class RunSession {
               provider,
               Version.text(),
               surroundings.time(),
-              RunListener.both(progress, new Keeper(store, err))));
+              RunListener.both(progress, new Keeper(store, err, surroundings.time()))));
     }
   }
 

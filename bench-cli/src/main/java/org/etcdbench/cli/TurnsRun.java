@@ -146,7 +146,7 @@ final class TurnsRun {
     open.push(provider);
     ProgressLine line =
         new ProgressLine(err, surroundings.screen(), surroundings.time(), plan, suffix, all);
-    RunListener listener = RunListener.both(line, new Keeper(store, err));
+    RunListener listener = RunListener.both(line, new Keeper(store, err, surroundings.time()));
     return new Running(
         store,
         line,

@@ -14,6 +14,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +37,7 @@ class KeeperTest {
     StringWriter err = new StringWriter();
     try (ResultStore store =
         ResultStore.create(directory, Instant.parse("2026-01-31T12:00:00Z"), "it")) {
-      RunListener.both(new Keeper(store, new PrintWriter(err, true)), next)
+      RunListener.both(new Keeper(store, new PrintWriter(err, true), Time.SYSTEM), next)
           .runWentWrong(Scenarios.put(3, 1), 2, cluster);
     }
 

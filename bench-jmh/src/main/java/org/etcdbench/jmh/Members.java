@@ -10,6 +10,7 @@ import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.binary.EtcdNotFoundException;
 import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
@@ -30,6 +31,12 @@ public final class Members {
    */
   public static LocalClusters prepare(String version, Path work)
       throws EtcdNotFoundException, ClusterException, InterruptedException {
+    return prepare(version, work, false);
+  }
+
+  /** The same, if asked over TLS, without client certificates: h2load can show none. */
+  public static LocalClusters prepare(String version, Path work, boolean tls)
+      throws EtcdNotFoundException, ClusterException, InterruptedException {
     Map<String, String> environment = System.getenv();
     EtcdBinary binary =
         EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), log::info)
@@ -38,9 +45,10 @@ public final class Members {
         new LocalSettings(
             binary.path(),
             binary.origin(),
-            List.of(),
+            tls ? List.of("--client-cert-auth=false", "--trusted-ca-file=") : List.of(),
             work.resolve("etcd-bench-jmh"),
-            work.resolve("etcd-bench-jmh-failed")),
+            work.resolve("etcd-bench-jmh-failed"),
+            tls ? new LocalSecurity(true, false, work.resolve("tls")) : null),
         Time.SYSTEM);
   }
 

@@ -1,6 +1,8 @@
 package org.etcdbench.core.driver;
 
+import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Scenario;
 
 /** Makes the drivers that a scenario can name. */
 public final class Drivers {
@@ -16,6 +18,20 @@ public final class Drivers {
     };
   }
 
+  /**
+   * The same with as many threads as a scenario needs.
+   *
+   * @param besideMembers whether members need the same CPUs
+   */
+  public static Driver open(Scenario scenario, DriverSettings settings, boolean besideMembers) {
+    return scenario.driver() == DriverKind.LEAN
+        ? new LeanDriver(
+            settings,
+            Peer.ALL_STREAMS,
+            EventLoops.of(scenario, Runtime.getRuntime().availableProcessors(), besideMembers))
+        : open(scenario.driver(), settings);
+  }
+
   /** The library with its version, and the settings that matter to its speed, as one line. */
   public static String detail(DriverKind kind) {
     return switch (kind) {
@@ -24,7 +40,7 @@ public final class Drivers {
               + LibraryVersions.netty()
               + ", "
               + LeanDriver.transport()
-              + ", no retries";
+              + ", no retries, PINGs answered with the next request";
       case JETCD ->
           "jetcd-core "
               + LibraryVersions.jetcd()

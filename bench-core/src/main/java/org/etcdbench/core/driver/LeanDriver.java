@@ -28,8 +28,6 @@ import org.etcdbench.core.driver.http2.TcpDialer;
 // what becomes of a write or a close is told by the channel itself
 @SuppressWarnings("FutureReturnValueIgnored")
 final class LeanDriver implements Driver {
-  private static final int MAX_LOOPS = 8;
-  private static final int PROCESSORS_PER_LOOP = 4;
 
   private final MultiThreadIoEventLoopGroup group;
   private final ExecutorService resolver =
@@ -50,12 +48,17 @@ final class LeanDriver implements Driver {
    * @param maxStreams after how many requests a connection is replaced
    */
   LeanDriver(DriverSettings settings, int maxStreams) {
+    this(settings, maxStreams, EventLoops.most(Runtime.getRuntime().availableProcessors(), true));
+  }
+
+  /** The same with so many event loops. */
+  LeanDriver(DriverSettings settings, int maxStreams, int count) {
     this.settings = settings;
     this.tls = new TlsOnDemand(settings.access().tls());
     this.maxStreams = maxStreams;
     IoHandlerFactory io =
         Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-    int count = loopsFor(Runtime.getRuntime().availableProcessors());
+
     // its threads are those for which Netty keeps buffers and objects at hand
     this.group =
         new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("lean-loop", true), io);
@@ -66,17 +69,12 @@ final class LeanDriver implements Driver {
             .toList();
   }
 
-  /** How many event loops a machine with so many processors gets. */
-  static int loopsFor(int processors) {
-    return Math.max(1, Math.min(MAX_LOOPS, processors / PROCESSORS_PER_LOOP));
-  }
-
   /** How it reaches the network here, for people. */
   static String transport() {
-    int loops = loopsFor(Runtime.getRuntime().availableProcessors());
+    int loops = EventLoops.most(Runtime.getRuntime().availableProcessors(), false);
     return (Epoll.isAvailable() ? "epoll, " : "NIO, ")
         + loops
-        + (loops == 1 ? " event loop" : " event loops");
+        + (loops == 1 ? " event loop" : " event loops at most");
   }
 
   private static Class<? extends Channel> channelType() {

@@ -37,6 +37,15 @@ final class ClosedLoop implements WindowedLoop {
    */
   private static final Duration SAMPLES = Duration.ofMillis(20);
 
+  /**
+   * For both, once a few clients have run for a second without a failure: they write little
+   * meanwhile.
+   */
+  private static final Duration CALM = Duration.ofMillis(100);
+
+  private static final Duration CALM_AFTER = Duration.ofSeconds(1);
+  private static final int FEW_CLIENTS = 8;
+
   /** Clients that are looked at to count requests under way: more would cost too much. */
   private static final int MOST_LOOKED_AT = 1024;
 
@@ -54,6 +63,7 @@ final class ClosedLoop implements WindowedLoop {
   private int firstLookedAt;
   private RequestListener listener = RequestListener.NONE;
   private volatile boolean abandoned;
+  private volatile boolean anyFailed;
 
   ClosedLoop(
       Time time,
@@ -141,7 +151,12 @@ final class ClosedLoop implements WindowedLoop {
       if (stop.isPresent()) {
         return stop.get();
       }
-      sampleUntil(time.nanoTime() + TICK.toNanos());
+      boolean calm =
+          clients.size() <= FEW_CLIENTS
+              && !anyFailed
+              && time.nanoTime() - startedNs > CALM_AFTER.toNanos();
+      sampler.every(calm ? CALM : SAMPLES);
+      sampleUntil(time.nanoTime() + (calm ? CALM : TICK).toNanos());
       recorders.forEach(IterationRecorder::collect);
       resumePaused();
     }
@@ -247,6 +262,7 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   void pause(Client client) {
+    anyFailed = true;
     paused.add(client);
   }
 

@@ -12,7 +12,7 @@ import org.etcdbench.core.result.InFlight;
 final class InFlightSampler {
   private static final long SEED = 0x1f11;
 
-  private final double meanIntervalNs;
+  private double meanIntervalNs;
   private final SplittableRandom random = new SplittableRandom(SEED);
   private long nextNs;
   private long samples;
@@ -28,6 +28,11 @@ final class InFlightSampler {
   InFlightSampler(long nowNs, Duration meanInterval) {
     this.meanIntervalNs = meanInterval.toNanos();
     this.nextNs = nowNs + interval();
+  }
+
+  /** Changes the mean time between looks, from the next one on. */
+  void every(Duration meanInterval) {
+    meanIntervalNs = meanInterval.toNanos();
   }
 
   /** When to look next. */

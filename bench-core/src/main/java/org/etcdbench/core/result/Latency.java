@@ -40,6 +40,9 @@ public record Latency(long count, long sumNs, long minNs, long maxNs, String his
 
   /** The distribution of all values of all parts. */
   public static Latency merge(List<Latency> parts) {
+    if (parts.size() == 1 && parts.get(0).count() > 0) {
+      return parts.get(0);
+    }
     Histogram all = newHistogram();
     long sumNs = 0;
     long minNs = Long.MAX_VALUE;

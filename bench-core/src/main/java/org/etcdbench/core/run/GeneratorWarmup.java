@@ -34,6 +34,8 @@ final class GeneratorWarmup {
   private static final Duration SHORTEST = IterationLength.Time.SHORTEST;
 
   private static final Duration OBSERVER = Duration.ofSeconds(2);
+  private static final Duration WATCH = Duration.ofSeconds(1);
+  private static final int WATCH_LOOKS = 300;
 
   /**
    * All operations once: costs are compared by three of these, and less than a second is too short
@@ -87,6 +89,7 @@ final class GeneratorWarmup {
 
   void run(Plan plan, int members) throws ClusterException, InterruptedException {
     warmObserver(plan.observe());
+    warmWatch();
     try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of())) {
       run(plan, members, () -> watch.trouble().map(Trouble::sentence));
     }
@@ -148,6 +151,14 @@ final class GeneratorWarmup {
       us += lane.run(turn).cpuUsPerRequest();
     }
     return us;
+  }
+
+  /** A run asks members for their status too seldom for that ever to be compiled. */
+  private void warmWatch() {
+    long startNs = time.nanoTime();
+    for (int i = 0; i < WATCH_LOOKS && time.nanoTime() - startNs < WATCH.toNanos(); i++) {
+      cluster.control().statuses();
+    }
   }
 
   /** What reads metrics costs many times as much until the runtime has compiled it. */

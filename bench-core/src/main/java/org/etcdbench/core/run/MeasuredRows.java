@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -20,7 +21,7 @@ import org.etcdbench.core.verdict.Judge;
 final class MeasuredRows {
   private final Judge judge;
   private final Map<Scenario, List<RunResult>> runs = new LinkedHashMap<>();
-  private final Map<Scenario, ScenarioResult> judged = new HashMap<>();
+  private final Map<Scenario, List<ScenarioResult>> judged = new HashMap<>();
 
   /**
    * Nothing measured yet.
@@ -94,13 +95,17 @@ final class MeasuredRows {
     runs.forEach(
         (scenario, row) -> {
           if (!row.isEmpty() && !scenario.partOfAnother()) {
-            ScenarioResult whole = judged.computeIfAbsent(scenario, key -> judge.judge(key, row));
-            rows.add(whole);
-            for (Scenario part : scenario.parts()) {
-              rows.add(judge.judgePart(part, runs.getOrDefault(part, List.of()), whole));
-            }
+            rows.addAll(judged.computeIfAbsent(scenario, key -> withParts(judge.judge(key, row))));
           }
         });
     return rows;
+  }
+
+  private List<ScenarioResult> withParts(ScenarioResult whole) {
+    return Stream.concat(
+            Stream.of(whole),
+            whole.scenario().parts().stream()
+                .map(part -> judge.judgePart(part, runs.getOrDefault(part, List.of()), whole)))
+        .toList();
   }
 }

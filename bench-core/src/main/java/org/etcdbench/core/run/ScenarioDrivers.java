@@ -23,8 +23,9 @@ final class ScenarioDrivers {
   static Driver open(Scenario scenario, Cluster cluster, boolean membersGoOn, Time time) {
     Driver driver =
         Drivers.open(
-            scenario.driver(),
-            new DriverSettings(scenario.deadline(), cluster.access(), cluster.tokens()));
+            scenario,
+            new DriverSettings(scenario.deadline(), cluster.access(), cluster.tokens()),
+            cluster.managed());
     Operation operation = scenario.operation();
     if (operation.catchesUp()) {
       return new CatchUpDriver(driver, scenario.timeout());

@@ -33,8 +33,6 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the lean driver does beside what all drivers do, with servers that no etcd can be. */
 class LeanDriverTest {
@@ -222,11 +220,5 @@ class LeanDriverTest {
     } finally {
       server.shutdownNow();
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1, 1", "2, 1", "7, 1", "8, 2", "31, 7", "32, 8", "128, 8"})
-  void hasFewEventLoops(int processors, int loops) {
-    assertThat(LeanDriver.loopsFor(processors)).isEqualTo(loops);
   }
 }

@@ -27,6 +27,7 @@ record Cell(Asked asked, ClosedLoad load) {
       List.of(
           of(Asked.PUT, 1, 1),
           of(Asked.LINEARIZABLE, 1, 1),
+          of(Asked.SERIALIZABLE, 1, 1),
           of(Asked.PUT, 100, 100),
           of(Asked.LINEARIZABLE, 100, 100),
           of(Asked.SERIALIZABLE, 100, 100),

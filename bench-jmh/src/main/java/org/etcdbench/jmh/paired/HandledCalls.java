@@ -25,7 +25,10 @@ final class HandledCalls {
           Pattern.MULTILINE);
 
   private final HttpClient http =
-      HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+      HttpClient.newBuilder()
+          .sslContext(RunningMembers.UNVERIFIED.tls().sslContext())
+          .connectTimeout(Duration.ofSeconds(5))
+          .build();
 
   /** Calls that ended badly since the member started. */
   long bad(URI member) throws IOException, InterruptedException {

@@ -21,7 +21,8 @@ final class Options {
         --warmup SECONDS    of each measurement, default 2
         --measure SECONDS   of each measurement, default 4
         --drivers A,B       our drivers; default: all that have a network
-        --cells A,B         of put|linearizable|serializable:CONNS/CLIENTS; default: all eight
+        --cells A,B         of put|linearizable|serializable:CONNS/CLIENTS; default: all nine
+        --tls true          members speak TLS, and ask for no client certificate
         --h2load PATH       default: the one on the PATH, if there is one
         --go PATH           etcd's own benchmark tool; default: none
         --markdown FILE     writes the table there too
@@ -32,6 +33,7 @@ final class Options {
 
   String etcdVersion = "";
   int rounds = 3;
+  boolean tls;
   int warmupSeconds = 2;
   int measureSeconds = 4;
   List<DriverKind> drivers =
@@ -65,6 +67,7 @@ final class Options {
   private void set(String name, String value) {
     switch (name) {
       case "--etcd-version" -> etcdVersion = value;
+      case "--tls" -> tls = Boolean.parseBoolean(value);
       case "--rounds" -> rounds = number(name, value, MOST_ROUNDS);
       case "--warmup" -> warmupSeconds = number(name, value, MOST_SECONDS);
       case "--measure" -> measureSeconds = number(name, value, MOST_SECONDS);

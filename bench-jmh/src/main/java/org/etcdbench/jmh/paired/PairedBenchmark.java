@@ -48,7 +48,7 @@ public final class PairedBenchmark {
   private static void run(Options options, PrintWriter out, PrintWriter err) throws Exception {
     Path scratch = Files.createTempDirectory("etcd-bench-paired");
     List<Peer> peers = new ArrayList<>();
-    try (ClusterProvider clusters = Members.prepare(options.etcdVersion, scratch)) {
+    try (ClusterProvider clusters = Members.prepare(options.etcdVersion, scratch, options.tls)) {
       addPeers(peers, options, scratch);
       err.println("# " + Circumstances.of(options, clusters.etcdOrigin()));
       err.printf(
@@ -56,9 +56,12 @@ public final class PairedBenchmark {
       Samples samples =
           new PairedRun(clusters, Time.SYSTEM, peers, options.lengths(), err)
               .rounds(options.rounds, options.cells);
-      Grid grid =
-          new PairedTable(samples, peers.stream().map(Peer::name).toList()).grid(options.cells);
+      PairedTable table = new PairedTable(samples, peers.stream().map(Peer::name).toList());
+      Grid grid = table.grid(options.cells);
       out.print(grid.text());
+      options
+          .h2loadProgram()
+          .ifPresent(program -> out.print("\n" + table.intervals(options.cells).text()));
       out.flush();
       if (options.markdownFile().isPresent()) {
         Files.writeString(

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
+import org.etcdbench.report.stats.RatioEstimate;
 
 /** The table of what was measured. */
 final class PairedTable {
@@ -32,6 +33,34 @@ final class PairedTable {
       }
     }
     return new Grid(2, head(), rows);
+  }
+
+  /** How sure the ratios of the first client to h2load are, from 6 rounds on. */
+  Grid intervals(List<Cell> cells) {
+    return new Grid(
+        1,
+        List.of(clients.get(0) + " / h2load (95%)", "qps", "client CPU", "members CPU"),
+        cells.stream()
+            .map(
+                cell ->
+                    List.of(
+                        cell.label(),
+                        interval(cell, Sample::okPerSec),
+                        interval(cell, Sample::clientCpuNs),
+                        interval(cell, Sample::serverCpuNs)))
+            .toList());
+  }
+
+  private String interval(Cell cell, ToDoubleFunction<Sample> value) {
+    RatioEstimate ratio =
+        RatioEstimate.paired(
+            samples.of(cell, "h2load").stream().mapToDouble(value).toArray(),
+            samples.of(cell, clients.get(0)).stream().mapToDouble(value).toArray());
+    return format("%.2f", ratio.ratio())
+        + ratio
+            .interval95()
+            .map(sure -> format(" (%.2f", sure.low()) + format(" to %.2f)", sure.high()))
+            .orElse("");
   }
 
   private List<String> head() {

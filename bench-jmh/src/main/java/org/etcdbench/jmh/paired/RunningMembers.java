@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.Tls;
+import org.etcdbench.core.access.TlsMaterial;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.GrpcControlPlane;
@@ -17,6 +19,10 @@ import org.etcdbench.core.time.Time;
 
 /** Members that the parent process started and will end; all that is in them is ours. */
 record RunningMembers(List<Endpoint> endpoints) implements ClusterProvider {
+  /** As h2load has it, where members speak TLS. */
+  static final Access UNVERIFIED =
+      new Access(
+          new TlsMaterial(new Tls(null, null, null, true, null), List.of(), List.of(), null), null);
 
   @Override
   public String describe() {
@@ -47,10 +53,10 @@ record RunningMembers(List<Endpoint> endpoints) implements ClusterProvider {
     Running(List<Endpoint> endpoints) {
       super(
           endpoints,
-          Access.OPEN,
-          new GrpcControlPlane(endpoints, Access.OPEN, Time.SYSTEM),
+          UNVERIFIED,
+          new GrpcControlPlane(endpoints, UNVERIFIED, Time.SYSTEM),
           // hashes over all data would only keep members from the next turn
-          new Snapshots(endpoints, Access.OPEN, Time.SYSTEM, MemberFacts.NONE, 0));
+          new Snapshots(endpoints, UNVERIFIED, Time.SYSTEM, MemberFacts.NONE, 0));
     }
 
     @Override

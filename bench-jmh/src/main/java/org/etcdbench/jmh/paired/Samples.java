@@ -17,7 +17,7 @@ final class Samples {
         .add(sample);
   }
 
-  private List<Sample> of(Cell cell, String client) {
+  List<Sample> of(Cell cell, String client) {
     return all.getOrDefault(cell, Map.of()).getOrDefault(client, List.of());
   }
 

@@ -1,9 +1,12 @@
 package org.etcdbench.report.trend;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -32,12 +35,26 @@ final class SeriesBuilder {
       ResultSummary result,
       Scenario scenario,
       boolean valid,
-      Function<TrendMetric, OptionalDouble> value) {}
+      Function<TrendMetric, OptionalDouble> value) {
+    List<String> changesTo(Measured next) {
+      boolean same =
+          Objects.equals(scenario, next.scenario)
+              && Objects.equals(result.environment(), next.result.environment());
+      return same
+          ? List.of()
+          : Circumstances.of(result.environment(), scenario)
+              .changesTo(Circumstances.of(next.result.environment(), next.scenario));
+    }
+  }
 
   private record Labelled(TestBed bed, String label, List<Measured> row, boolean capacity) {}
 
   private final TrendSettings settings;
   private final Map<RowKey, List<Measured>> rows = new LinkedHashMap<>();
+
+  /** The same rows: keys take long to make, and most nights have the same scenarios. */
+  private final Map<TestBed, IdentityHashMap<Scenario, List<Measured>>> byScenario =
+      new HashMap<>();
 
   /** The newest result of each bed: one night elsewhere must not hide what is worse here. */
   private final Map<TestBed, ResultSummary> newest = new LinkedHashMap<>();
@@ -61,21 +78,24 @@ final class SeriesBuilder {
       SearchedCapacity.of(result).forEach(test -> add(bed, result, test));
       return;
     }
+    IdentityHashMap<Scenario, List<Measured>> ofBed =
+        byScenario.computeIfAbsent(bed, first -> new IdentityHashMap<>());
     for (ScenarioSummary row : result.scenarios()) {
-      add(
-          new RowKey(bed, keys(row.scenario(), Set.of()), ""),
-          new Measured(result, row.scenario(), row.verdict().valid(), metric -> metric.of(row)));
+      ofBed
+          .computeIfAbsent(row.scenario(), first -> row(new RowKey(bed, keys(first, Set.of()), "")))
+          .add(
+              new Measured(
+                  result, row.scenario(), row.verdict().valid(), metric -> metric.of(row)));
     }
   }
 
   private void add(TestBed bed, ResultSummary result, SearchedCapacity test) {
-    add(
-        new RowKey(bed, keys(test.scenario(), Set.of(ScenarioKey.RATE)), test.targets()),
-        new Measured(result, test.scenario(), test.ended(), metric -> test.holdsPerSec()));
+    row(new RowKey(bed, keys(test.scenario(), Set.of(ScenarioKey.RATE)), test.targets()))
+        .add(new Measured(result, test.scenario(), test.ended(), metric -> test.holdsPerSec()));
   }
 
-  private void add(RowKey key, Measured measured) {
-    rows.computeIfAbsent(key, k -> new ArrayList<>()).add(measured);
+  private List<Measured> row(RowKey key) {
+    return rows.computeIfAbsent(key, k -> new ArrayList<>());
   }
 
   private static List<Optional<String>> keys(Scenario scenario, Set<ScenarioKey> leftOut) {
@@ -137,7 +157,7 @@ final class SeriesBuilder {
     List<TrendEvent> events = new ArrayList<>();
     int invalid = 0;
     int unsupported = 0;
-    Optional<Circumstances> before = Optional.empty();
+    Measured before = null;
     for (Measured measured : row) {
       ResultSummary result = measured.result();
       OptionalDouble value = measured.value().apply(metric);
@@ -146,13 +166,13 @@ final class SeriesBuilder {
       } else if (value.isEmpty()) {
         unsupported++;
       } else {
-        Circumstances now = Circumstances.of(result.environment(), measured.scenario());
-        int index = points.size();
-        before.stream()
-            .flatMap(b -> b.changesTo(now).stream())
-            .forEach(text -> events.add(new TrendEvent(index, text)));
+        if (before != null) {
+          for (String text : before.changesTo(measured)) {
+            events.add(new TrendEvent(points.size(), text));
+          }
+        }
         points.add(new TrendPoint(result.id(), result.startedAt(), value.getAsDouble()));
-        before = Optional.of(now);
+        before = measured;
       }
     }
     SeriesAnalysis analysis = SeriesAnalysis.of(points, metric.metric(), settings.limits());

@@ -1,5 +1,6 @@
 package org.etcdbench.report.trend;
 
+import com.google.common.math.Quantiles;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -77,10 +78,8 @@ final class Spikes {
     return Math.abs(series[point] - medians[neighbour]) > limit;
   }
 
-  /** Sorts the values. */
+  /** Reorders the values. */
   static double median(double[] values) {
-    Arrays.sort(values);
-    int middle = values.length / 2;
-    return values.length % 2 == 1 ? values[middle] : (values[middle - 1] + values[middle]) / 2;
+    return Quantiles.median().computeInPlace(values);
   }
 }

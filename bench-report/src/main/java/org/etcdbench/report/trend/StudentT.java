@@ -1,6 +1,5 @@
 package org.etcdbench.report.trend;
 
-import java.util.Arrays;
 import org.apache.commons.math3.distribution.TDistribution;
 
 /**
@@ -35,10 +34,19 @@ final class StudentT implements Significance {
   }
 
   static double mean(double[] series, int from, int to) {
-    return Arrays.stream(series, from, to).sum() / (to - from);
+    // of distances from the first, so that equal values have exactly their own mean
+    double sum = 0;
+    for (int i = from; i < to; i++) {
+      sum += series[i] - series[from];
+    }
+    return series[from] + sum / (to - from);
   }
 
   static double squares(double[] series, int from, int to, double mean) {
-    return Arrays.stream(series, from, to).map(x -> (x - mean) * (x - mean)).sum();
+    double sum = 0;
+    for (int i = from; i < to; i++) {
+      sum += (series[i] - mean) * (series[i] - mean);
+    }
+    return sum;
   }
 }

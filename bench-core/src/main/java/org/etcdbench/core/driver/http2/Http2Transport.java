@@ -310,7 +310,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
-    wired().outbox.endBatch();
+    wired().outbox.endBatch(streams.open() == 1);
   }
 
   @Override

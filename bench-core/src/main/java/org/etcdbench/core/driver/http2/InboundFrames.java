@@ -12,6 +12,9 @@ import java.nio.charset.StandardCharsets;
 
 /** What each frame of the server means (RFC 9113 §6); those without a method mean nothing to us. */
 final class InboundFrames extends Http2FrameAdapter {
+  /** What grpc-go sends when data comes, to size its windows (bdp_estimator.go). */
+  static final long BANDWIDTH_PING = 0x02041010090e0707L;
+
   private final Http2Transport transport;
   private final Outbox outbox;
   private final StreamTable streams;
@@ -75,8 +78,16 @@ final class InboundFrames extends Http2FrameAdapter {
     endIfOver(call);
   }
 
+  /**
+   * A write of its own would cost as much as the request. The server has its answer before the next
+   * request, and so sends as many PINGs as to any client.
+   */
   void ping(long data) {
-    FrameWriter.pingAck(outbox.open(), data);
+    if (data == BANDWIDTH_PING) {
+      outbox.ackWithNext(data);
+    } else {
+      FrameWriter.pingAck(outbox.open(), data);
+    }
   }
 
   void windowUpdate(int streamId, int increment) throws Http2Exception {

@@ -14,12 +14,19 @@ final class Outbox {
   /** Enough for any frame that is no request and carries no text. */
   private static final int SMALL_FRAME_BYTES = 64;
 
+  /** Far below any window: how soon it is acknowledged changes none. */
+  private static final int SMALL_WRITE_BYTES = 8 << 10;
+
   private final ChannelHandlerContext ctx;
   private final LoopBuffers buffers;
   private final Runnable flushTask = this::flushAtEndOfTurn;
   private @Nullable ByteBuf gathered;
   private boolean reading;
   private boolean flushDue;
+  private boolean ackDue;
+  private boolean ackMayWait;
+  private long ackData;
+  private int lastWriteBytes;
 
   Outbox(ChannelHandlerContext ctx, LoopBuffers buffers) {
     this.ctx = ctx;
@@ -33,6 +40,7 @@ final class Outbox {
 
   /** Where to append so many bytes. */
   ByteBuf open(int bytes) {
+    ackNow();
     if (gathered != null && gathered.maxWritableBytes() < bytes) {
       ByteBuf full = gathered;
       gathered = null;
@@ -50,6 +58,21 @@ final class Outbox {
     return out;
   }
 
+  /** Answers a PING before whatever is sent next, and at the latest when more has been read. */
+  void ackWithNext(long data) {
+    ackNow();
+    ackDue = true;
+    ackData = data;
+    ackMayWait = lastWriteBytes <= SMALL_WRITE_BYTES;
+  }
+
+  private void ackNow() {
+    if (ackDue) {
+      ackDue = false;
+      FrameWriter.pingAck(open(), ackData);
+    }
+  }
+
   private void flushAtEndOfTurn() {
     flushDue = false;
     if (!reading) {
@@ -62,7 +85,16 @@ final class Outbox {
     reading = true;
   }
 
-  void endBatch() {
+  /**
+   * Sends what belongs together.
+   *
+   * @param answerAwaited whether one call is open, whose answer will come with the next batch
+   */
+  void endBatch(boolean answerAwaited) {
+    if (!ackMayWait || !answerAwaited || gathered != null) {
+      ackNow();
+    }
+    ackMayWait = false;
     reading = false;
     flush();
   }
@@ -71,6 +103,7 @@ final class Outbox {
     ByteBuf out = gathered;
     if (out != null) {
       gathered = null;
+      lastWriteBytes = out.readableBytes();
       ctx.writeAndFlush(out, ctx.voidPromise());
     }
   }

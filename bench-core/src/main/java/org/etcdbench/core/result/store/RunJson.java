@@ -49,7 +49,7 @@ final class RunJson {
   private static final String SCHEMA_VERSION = "schemaVersion";
   private static final JsonInclude.Value NO_NULLS =
       JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS);
-  private static final JsonMapper MAPPER = mapper();
+  static final JsonMapper MAPPER = mapper();
 
   private static final JsonFactory SKIMMER = new JsonFactory();
 

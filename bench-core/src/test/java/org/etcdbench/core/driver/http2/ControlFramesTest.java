@@ -287,4 +287,39 @@ class ControlFramesTest {
     assertThat(call.ends())
         .containsExactly("UNAVAILABLE: the server closed the connection without a word of HTTP/2");
   }
+
+  @Test
+  void answersThePingThatARequestCausesWhenItsAnswerHasComeAndAnyOtherAtOnce() {
+    server.greet();
+    channels.submit(RecordedCall.range());
+    server.frames();
+    String ack = "PING ack " + InboundFrames.BANDWIDTH_PING;
+
+    server.send((w, ctx, p) -> w.writePing(ctx, false, 7, p));
+    server.send((w, ctx, p) -> w.writePing(ctx, false, InboundFrames.BANDWIDTH_PING, p));
+    assertThat(server.frames()).containsExactly("PING ack 7");
+
+    server
+        .headers(1, START, false)
+        .data(1, Responses.framed(Responses.found(5)), false)
+        .headers(1, TRAILERS, true);
+    assertThat(server.frames()).containsExactly(ack);
+
+    server.send((w, ctx, p) -> w.writePing(ctx, false, InboundFrames.BANDWIDTH_PING, p));
+    assertThat(server.frames()).as("with no call open").containsExactly(ack);
+  }
+
+  @Test
+  void answersItBeforeTheNextRequest() {
+    server.greet();
+    channels.submit(RecordedCall.range());
+    server.frames();
+
+    server.send((w, ctx, p) -> w.writePing(ctx, false, InboundFrames.BANDWIDTH_PING, p));
+    channels.submit(RecordedCall.range());
+
+    assertThat(server.frames())
+        .hasSizeGreaterThan(1)
+        .startsWith("PING ack " + InboundFrames.BANDWIDTH_PING);
+  }
 }

@@ -1,0 +1,48 @@
+package org.etcdbench.core.driver;
+
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Scenario;
+
+/**
+ * How many event loops a load gets: one that is busy serves several connections in a turn, and so
+ * costs less for a request than two.
+ */
+final class EventLoops {
+  /** A third of what a loop sends where each request is a write of its own. */
+  private static final double PER_SEC = 10_000;
+
+  /** What one client gets of a fast member. */
+  private static final double CLIENT_PER_SEC = 500;
+
+  /** Moving these costs as much as a request. */
+  private static final double BYTES = 16 << 10;
+
+  private static final int MOST = 16;
+
+  private EventLoops() {}
+
+  /** At most half the CPUs, or a quarter beside members. */
+  static int of(Scenario scenario, int cpus, boolean besideMembers) {
+    double bytes = scenario.kinds().stream().mapToDouble(EventLoops::bytes).max().orElse(0);
+    double needed = perSec(scenario) * (1 + scenario.watchers()) * (1 + bytes / BYTES) / PER_SEC;
+    return (int) Math.max(1, Math.min(most(cpus, besideMembers), Math.ceil(needed)));
+  }
+
+  static int most(int cpus, boolean besideMembers) {
+    return Math.max(1, Math.min(MOST, cpus / (besideMembers ? 4 : 2)));
+  }
+
+  private static double bytes(Scenario kind) {
+    long keys = kind.operation().coversAllKeys() ? kind.data().keySpace() : kind.listed().orElse(1);
+    return (double) keys * kind.data().valueSizeBytes();
+  }
+
+  private static double perSec(Scenario scenario) {
+    return scenario.load() instanceof OpenLoad open
+        ? scenario.phases().stream()
+            .mapToDouble(phase -> Math.max(phase.fromPerSec(), phase.toPerSec()))
+            .max()
+            .orElse(open.warmupPerSec())
+        : scenario.clients().orElseThrow() * CLIENT_PER_SEC;
+  }
+}

@@ -1,0 +1,227 @@
+package org.etcdbench.core.result.store;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.CRC32;
+import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.BenchResult.Status;
+import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.LatencySummary;
+import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.core.result.ScenarioSummary;
+import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.scenario.Scenario;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the summaries of thousands of results, from a small file beside each {@code run.json}. That
+ * is a cache: made anew whenever it is missing, damaged or of another {@code run.json}, and done
+ * without where it cannot be written. Verdicts lack their notes. What results have in common is
+ * parsed, and held, once. Safe for use by several threads.
+ */
+public final class Summaries {
+  /** The file's name. */
+  public static final String FILE = "summary.cache";
+
+  /** To be raised when a summary gets another field. */
+  private static final int VERSION = 1;
+
+  private final Map<ByteBuffer, Object> parsed = new ConcurrentHashMap<>();
+
+  /**
+   * That of the result in a directory.
+   *
+   * @throws ResultFormatException as {@link ResultStore#loadSummary} does
+   */
+  public ResultSummary load(Path directory) throws IOException {
+    Optional<ResultSummary> cached = cached(directory);
+    if (cached.isPresent()) {
+      return cached.get();
+    }
+    ResultSummary summary = ResultStore.loadSummary(directory);
+    return summary.status() == Status.PARTIAL
+        ? summary
+        : decode(ByteBuffer.wrap(keep(directory, summary)));
+  }
+
+  private Optional<ResultSummary> cached(Path directory) {
+    try {
+      ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(directory.resolve(FILE)));
+      return in.remaining() > Long.BYTES && in.getLong() == seal(directory, in.slice())
+          ? Optional.of(decode(in))
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static byte[] keep(Path directory, ResultSummary summary) throws IOException {
+    byte[] content = encode(summary);
+    try {
+      // its seal tells a part from the whole, so it need not wait for the disk
+      Files.write(
+          directory.resolve(FILE),
+          ByteBuffer.allocate(Long.BYTES + content.length)
+              .putLong(seal(directory, ByteBuffer.wrap(content)))
+              .put(content)
+              .array(),
+          StandardOpenOption.CREATE,
+          StandardOpenOption.TRUNCATE_EXISTING,
+          LinkOption.NOFOLLOW_LINKS);
+    } catch (IOException e) {
+      // somebody else's results
+    }
+    return content;
+  }
+
+  /** A checksum of the content, and of size and date of what it was made from. */
+  private static long seal(Path directory, ByteBuffer content) throws IOException {
+    BasicFileAttributes source =
+        Files.readAttributes(directory.resolve(ResultStore.RUN_JSON), BasicFileAttributes.class);
+    CRC32 crc = new CRC32();
+    crc.update(
+        ByteBuffer.allocate(3 * Long.BYTES)
+            .putLong(VERSION)
+            .putLong(source.size())
+            .putLong(source.lastModifiedTime().toMillis())
+            .flip());
+    crc.update(content);
+    return crc.getValue();
+  }
+
+  private static byte[] encode(ResultSummary summary) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(bytes);
+    put(out, summary.id().getBytes(StandardCharsets.UTF_8));
+    putJson(out, summary.status());
+    Instant startedAt = summary.startedAt();
+    out.writeLong(startedAt.getEpochSecond());
+    out.writeInt(startedAt.getNano());
+    putJson(out, summary.profile());
+    putJson(out, summary.environment());
+    out.writeInt(summary.scenarios().size());
+    for (ScenarioSummary row : summary.scenarios()) {
+      putJson(out, row.scenario());
+      out.writeDouble(row.successesPerSec());
+      out.writeLong(row.requests());
+      out.writeLong(row.errors());
+      putLatency(out, row.latency());
+      putLatency(out, row.service());
+      putLatency(out, row.startDelay());
+      putJson(
+          out,
+          new Verdict(row.verdict().findings().stream().filter(Finding::invalidates).toList()));
+    }
+    putJson(out, summary.searches());
+    return bytes.toByteArray();
+  }
+
+  private ResultSummary decode(ByteBuffer in) throws IOException {
+    return new ResultSummary(
+        StandardCharsets.UTF_8.decode(next(in)).toString(),
+        json(in, Status.class),
+        Instant.ofEpochSecond(in.getLong(), in.getInt()),
+        json(in, ProfileSource.class),
+        json(in, Environment.class),
+        rows(in),
+        List.of(json(in, CapacityResult[].class)));
+  }
+
+  private List<ScenarioSummary> rows(ByteBuffer in) throws IOException {
+    List<ScenarioSummary> rows = new ArrayList<>();
+    for (int left = in.getInt(); left > 0; left--) {
+      Scenario scenario = json(in, Scenario.class);
+      double perSec = in.getDouble();
+      rows.add(
+          new ScenarioSummary(
+              scenario,
+              Double.isNaN(perSec) ? null : perSec,
+              in.getLong(),
+              in.getLong(),
+              Objects.requireNonNull(latency(in)),
+              latency(in),
+              latency(in),
+              json(in, Verdict.class)));
+    }
+    return rows;
+  }
+
+  private static void putLatency(DataOutputStream out, @Nullable LatencySummary of)
+      throws IOException {
+    out.writeBoolean(of != null);
+    if (of != null) {
+      for (Long value :
+          Arrays.asList(
+              of.count(),
+              of.sumNs(),
+              of.maxNs(),
+              of.p50Ns(),
+              of.p90Ns(),
+              of.p99Ns(),
+              of.p999Ns())) {
+        out.writeLong(Objects.requireNonNullElse(value, 0L));
+      }
+    }
+  }
+
+  private static @Nullable LatencySummary latency(ByteBuffer in) {
+    if (in.get() == 0) {
+      return null;
+    }
+    LatencySummary read =
+        new LatencySummary(
+            in.getLong(),
+            in.getLong(),
+            in.getLong(),
+            in.getLong(),
+            in.getLong(),
+            in.getLong(),
+            in.getLong());
+    return read.count() > 0 ? read : new LatencySummary(0, 0, 0, null, null, null, null);
+  }
+
+  private static void putJson(DataOutputStream out, Object value) throws IOException {
+    put(out, RunJson.MAPPER.writeValueAsBytes(value));
+  }
+
+  private <T> T json(ByteBuffer in, Class<T> type) throws IOException {
+    ByteBuffer text = next(in);
+    Object value = parsed.get(text);
+    if (value == null) {
+      byte[] own = new byte[text.remaining()];
+      text.get(own);
+      value = RunJson.MAPPER.readValue(own, type);
+      parsed.put(ByteBuffer.wrap(own), value);
+    }
+    return type.cast(value);
+  }
+
+  private static void put(DataOutputStream out, byte[] bytes) throws IOException {
+    out.writeInt(bytes.length);
+    out.write(bytes);
+  }
+
+  private static ByteBuffer next(ByteBuffer in) {
+    int length = in.getInt();
+    in.position(in.position() + length);
+    return in.slice(in.position() - length, length);
+  }
+}

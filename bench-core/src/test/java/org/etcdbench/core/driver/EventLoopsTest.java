@@ -1,0 +1,38 @@
+package org.etcdbench.core.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileException;
+import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.scenario.Scenario;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EventLoopsTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "load: 1/1 | 64 | false | 1",
+        "load: 100/100 | 2 | false | 1",
+        "load: 100/100 | 4 | false | 2",
+        "load: 100/100 | 4 | true | 1",
+        "load: 100/100 | 64 | false | 6",
+        "load: 10/1000 | 64 | false | 16",
+        "rate: 500 | 16 | false | 1",
+        "rate: 500, watchers: 100 | 16 | false | 6",
+        "rate: 500, value-size: 1MiB | 16 | false | 4"
+      })
+  void growWithTheLoadAsFarAsThereAreCpus(String load, int cpus, boolean besideMembers, int loops)
+      throws ProfileException {
+    Scenario scenario =
+        Profiles.parse(
+                "p", "scenarios: [{ operation: put, " + load + " }]", List.of(), MemberNames.ours())
+            .scenarios()
+            .get(0);
+
+    assertThat(EventLoops.of(scenario, cpus, besideMembers)).isEqualTo(loops);
+  }
+}
