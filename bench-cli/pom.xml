@@ -101,6 +101,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-model-batch</artifactId>
+      <version>7.5.2</version>
+      <scope>test</scope>
+    </dependency>
     <!-- for its axe.min.js alone, which finds what people with disabilities cannot use -->
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.driver.Driver;
@@ -184,7 +185,13 @@ public final class Bench {
                 new Benchmark(
                         plan,
                         new Session(
-                            id, clusters, version, Time.SYSTEM, new RunListener() {}, this::driver),
+                            id,
+                            clusters,
+                            version,
+                            Time.SYSTEM,
+                            new RunListener() {},
+                            this::driver,
+                            Optional.empty()),
                         null)
                     .run();
             if (end.result().status() == BenchResult.Status.INTERRUPTED) {

@@ -170,6 +170,7 @@ final class CapacityCommand implements Callable<Integer> {
     CapacityProgress progress = new CapacityProgress(spec.commandLine().getErr());
     RunSession session = session(progress::say);
     return session.keeping(
+        plan.plan(),
         options.out(),
         plan.plan().source().name() + "-capacity",
         store ->

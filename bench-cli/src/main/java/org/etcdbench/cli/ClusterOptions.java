@@ -64,6 +64,8 @@ final class ClusterOptions {
 
   @Mixin private EtcdOptions etcd = new EtcdOptions();
 
+  @Mixin private WorkerOptions workers = new WorkerOptions();
+
   @Option(
       names = "--image",
       paramLabel = "NAME",
@@ -161,6 +163,10 @@ final class ClusterOptions {
   /** What is done about keys that earlier runs left. */
   LeftoverOptions leftovers() {
     return leftovers;
+  }
+
+  WorkerOptions workers() {
+    return workers;
   }
 
   EtcdOptions etcd() {

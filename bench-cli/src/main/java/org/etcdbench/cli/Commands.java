@@ -24,6 +24,7 @@ final class Commands {
         new Entry(CapacityCommand.class, () -> new CapacityCommand(with)),
         new Entry(DisturbCommand.class, () -> new DisturbCommand(with)),
         new Entry(CaptureCommand.class, () -> new CaptureCommand(with)),
+        new Entry(WorkersCommand.class, () -> new WorkersCommand(with)),
         new Entry(ReportCommand.class, () -> new ReportCommand(with)),
         new Entry(CompareCommand.class, () -> new CompareCommand(with)),
         new Entry(GateCommand.class, () -> new GateCommand()),

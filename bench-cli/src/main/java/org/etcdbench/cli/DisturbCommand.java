@@ -309,6 +309,7 @@ final class DisturbCommand implements Callable<Integer>, DisturbListener {
       throws ClusterException, InterruptedException {
     RunSession session = session();
     return session.keeping(
+        plan,
         options.out(),
         name,
         store -> finish(session.measure(plan, store, new RunListener() {}, measuring), store));

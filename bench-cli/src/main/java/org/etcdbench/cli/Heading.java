@@ -18,6 +18,7 @@ import java.lang.annotation.RetentionPolicy;
     EXISTING("An existing cluster"),
     ACCESS("TLS and users"),
     METRICS("Metrics"),
+    WORKERS("Several load machines"),
     GENERAL("General");
 
     private final String title;

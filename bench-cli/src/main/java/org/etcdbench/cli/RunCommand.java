@@ -125,14 +125,14 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws ClusterException, InterruptedException {
     overrides = options.overrides();
     cluster.check(given());
+    boolean further = cluster.workers().further(surroundings.environment());
     takeVersionsOfProfile();
     List<Variant> variants = turns.variants(overrides, cluster.etcd());
     Optional<InetSocketAddress> served = Optional.ofNullable(prometheus).map(LiveMetrics::address);
     if (variants.size() > 1) {
-      if (served.isPresent()) {
+      if (served.isPresent() || cluster.workers().given()) {
         throw new UsageException(
-            LiveMetrics.OPTION
-                + " cannot tell versions or settings apart that take turns; leave it out");
+            LiveMetrics.OPTION + " and --worker are not for versions or settings that take turns");
       }
       List<TurnsRun.Turn> all = new ArrayList<>();
       for (Variant variant : variants) {
@@ -157,7 +157,7 @@ final class RunCommand implements Callable<Integer> {
     }
     cluster.check(plan.drivers());
     cluster.check(plan.machine());
-    if (existing != null) {
+    if (existing != null && !further) {
       notice(plan, existing).lines().forEach(line -> Verbosity.always(err()).println("# " + line));
     }
     if (dryRun) {
@@ -273,6 +273,7 @@ final class RunCommand implements Callable<Integer> {
       session.confirm();
     }
     return session.keeping(
+        plan,
         fork.map(Fork::folder).orElse(options.out()),
         plan.source().name(),
         store -> {

@@ -15,6 +15,7 @@ import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
+import org.etcdbench.core.workers.Crew;
 
 /** Finds the members that a plan is measured on, and keeps what came of it. */
 final class RunSession {
@@ -22,6 +23,7 @@ final class RunSession {
   private final ClusterOptions cluster;
   private final PrintWriter err;
   private final Consumer<String> say;
+  private Optional<Crew> crew = Optional.empty();
 
   /**
    * For one command.
@@ -49,17 +51,32 @@ final class RunSession {
 
   /** Asks whether to begin, unless the command line says yes or nobody is there. */
   void confirm() {
-    if (!cluster.safety().yes() && !surroundings.confirmation().ask("Start?")) {
+    boolean first = !cluster.workers().further(surroundings.environment());
+    if (first && !cluster.safety().yes() && !surroundings.confirmation().ask("Start?")) {
       throw new FailedException("not started; nothing was written", null);
     }
   }
 
   /**
-   * Makes a directory for a result.
+   * Makes a directory for a result. Of several workers the first does, and the others do as it
+   * says.
    *
    * @throws FailedException if something cannot be written there
    */
-  int keeping(Path folder, String name, Work work) throws ClusterException, InterruptedException {
+  int keeping(Plan plan, Path folder, String name, Work work)
+      throws ClusterException, InterruptedException {
+    return new WorkerSession(surroundings, cluster, say)
+        .run(
+            plan,
+            name,
+            workers -> {
+              crew = workers;
+              return keeping(folder, name, work);
+            });
+  }
+
+  private int keeping(Path folder, String name, Work work)
+      throws ClusterException, InterruptedException {
     try (ResultStore store = ResultStore.create(folder, surroundings.time().now(), name)) {
       return work.with(store);
     } catch (IOException | UncheckedIOException e) {
@@ -81,11 +98,12 @@ final class RunSession {
     try (ClusterProvider provider = clusters.provider(plan, store)) {
       return measuring.run(
           new Session(
-              store.id(),
-              provider,
-              Version.text(),
-              surroundings.time(),
-              RunListener.both(progress, new Keeper(store, err, surroundings.time()))));
+                  store.id(),
+                  provider,
+                  Version.text(),
+                  surroundings.time(),
+                  RunListener.both(progress, new Keeper(store, err, surroundings.time())))
+              .leading(crew));
     }
   }
 

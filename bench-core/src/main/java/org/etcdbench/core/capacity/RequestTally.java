@@ -1,9 +1,12 @@
 package org.etcdbench.core.capacity;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Operation;
 
 /**
@@ -88,6 +91,28 @@ public final class RequestTally {
   /** All watchers have been told of a write, so long after it was due. */
   public void watched(long dueNs, long latencyNs) {
     count(Criterion::ofEvents, dueNs, true, latencyNs);
+  }
+
+  /** All counts, for a tally of the same criteria and length to {@link #add}. */
+  public ByteBuffer counts() {
+    ByteBuffer out = ByteBuffer.allocate(all().size() * due.length() * Integer.BYTES);
+    all()
+        .forEach(
+            counts -> IntStream.range(0, counts.length()).map(counts::get).forEach(out::putInt));
+    return out.flip();
+  }
+
+  /** Adds the {@link #counts} of another. */
+  public void add(ByteBuffer more) {
+    all()
+        .forEach(
+            counts ->
+                IntStream.range(0, counts.length())
+                    .forEach(slot -> counts.addAndGet(slot, more.getInt())));
+  }
+
+  private List<AtomicIntegerArray> all() {
+    return Stream.of(List.of(due), others, good, bad).flatMap(List::stream).toList();
   }
 
   private int concerned(int index, int slot) {

@@ -51,6 +51,11 @@ public final class Leases {
     }
   }
 
+  /** Holds on to it; returns false if it is lost. */
+  boolean renew(long id) throws ClusterException {
+    return calls.any("hold a lease", channel -> keepAlive(channel, id)) > 0;
+  }
+
   /** A member that did not answer in time may have granted it nevertheless. */
   private static boolean granted(ManagedChannel channel, LeaseGrantRequest request) {
     try {

@@ -1,5 +1,6 @@
 package org.etcdbench.core.disturb;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ public final class RequestLog {
 
   private static final int CHUNK = 1 << 15;
   private static final int LONGS = 2;
+  private static final long NS_PER_US = 1000;
 
   /** The lowest bit says whether it succeeded, the next ones who was asked. */
   private static final int MEMBER_BITS = 8;
@@ -71,6 +73,43 @@ public final class RequestLog {
       }
     }
     return chunk;
+  }
+
+  /**
+   * All requests to the microsecond, in numbers that compress well, for another log to {@link
+   * #addAll}.
+   *
+   * @param names of all members that were asked
+   */
+  public ByteBuffer packed(List<String> names) {
+    int[] places = new int[MEMBER_MASK + 1];
+    members.forEach((name, number) -> places[number] = names.indexOf(name));
+    ByteBuffer out = ByteBuffer.allocate(size() * (2 + Long.BYTES + Integer.BYTES));
+    long[] lastUs = {0};
+    read(
+        Long.MIN_VALUE,
+        Long.MAX_VALUE,
+        (member, dueNs, ok, responseNs) -> {
+          out.put((byte) places[member])
+              .putLong(dueNs / NS_PER_US - lastUs[0])
+              .put((byte) (ok ? 1 : 0))
+              .putInt((int) Math.min(Integer.MAX_VALUE, responseNs / NS_PER_US));
+          lastUs[0] = dueNs / NS_PER_US;
+        });
+    return out.flip();
+  }
+
+  /** Adds what another has {@link #packed} with the same names, and counted from this moment. */
+  public void addAll(ByteBuffer packed, List<String> names, long beganNs) {
+    for (long dueNs = beganNs; packed.hasRemaining(); ) {
+      String member = names.get(packed.get());
+      dueNs += packed.getLong() * NS_PER_US;
+      add(
+          member,
+          dueNs,
+          packed.get() == 1 ? Outcome.OK : Outcome.FAILED,
+          packed.getInt() * NS_PER_US);
+    }
   }
 
   /** From here to there nothing was due, as the load was paused. */

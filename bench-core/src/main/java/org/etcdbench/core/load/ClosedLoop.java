@@ -147,7 +147,8 @@ final class ClosedLoop implements WindowedLoop {
 
   private @Nullable StopReason awaitWindow(long startedNs) throws InterruptedException {
     while (!window.closed()) {
-      Optional<StopReason> stop = limits.reasonToStop(time.nanoTime() - startedNs);
+      Optional<StopReason> stop =
+          limits.agreed().apply(limits.reasonToStop(time.nanoTime() - startedNs));
       if (stop.isPresent()) {
         return stop.get();
       }

@@ -1,8 +1,11 @@
 package org.etcdbench.core.load;
 
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.workload.Request;
 
 /**
@@ -55,4 +58,17 @@ public interface LoadWatch {
   default Optional<StopReason> reasonToStop(long nowNs) {
     return Optional.empty();
   }
+
+  /** The targets by which it counts late requests, which other workers must do as well. */
+  default List<Slo> tallied() {
+    return List.of();
+  }
+
+  /** What it has seen, for that of another worker to {@link #add}; when the load is over. */
+  default ByteBuffer seen() {
+    return ByteBuffer.allocate(0);
+  }
+
+  /** Takes what another worker has {@link #seen} of the same load. */
+  default void add(ByteBuffer seen) {}
 }

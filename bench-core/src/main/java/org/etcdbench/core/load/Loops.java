@@ -18,6 +18,7 @@ import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.schedule.Schedule;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.watch.Watchers;
+import org.etcdbench.core.workload.WorkerShare;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
@@ -143,7 +144,12 @@ public final class Loops {
   }
 
   private LoadLoop closed(List<Connection> connections, IterationLength length, Limits limits) {
-    return closed(connections, ((ClosedLoad) scenario.load()).clients(), length, limits);
+    WorkerShare share = workload.share();
+    IterationLength own =
+        length instanceof IterationLength.Requests all
+            ? new IterationLength.Requests(Math.max(1, share.of(all.count())))
+            : length;
+    return closed(connections, share.of(((ClosedLoad) scenario.load()).clients()), own, limits);
   }
 
   private LoadLoop closed(
@@ -187,7 +193,8 @@ public final class Loops {
       int index,
       Limits limits,
       LoadWatch watched) {
-    Schedule schedule = Schedule.of(load, mixed(seed, index));
+    WorkerShare share = workload.share();
+    Schedule schedule = Schedule.of(load, mixed(seed, index)).share(share.index(), share.workers());
     OpenLoop loop =
         new OpenLoop(
             time,
@@ -196,7 +203,7 @@ public final class Loops {
             marking(connections),
             schedule,
             spans,
-            load.maxInFlight(),
+            share.of(load.maxInFlight()),
             limits,
             watched);
     return watched(loop, limits, watched, rewatchAt(load));

@@ -171,7 +171,7 @@ final class OpenLoop implements WindowedLoop {
         boolean more = handOver(nowNs);
         window.sampleIfDue(nowNs, lanes);
         if (nowNs >= nextLookNs) {
-          Optional<StopReason> stop = reasonToStop(nowNs);
+          Optional<StopReason> stop = limits.agreed().apply(reasonToStop(nowNs));
           if (stop.isPresent()) {
             return stop.get();
           }

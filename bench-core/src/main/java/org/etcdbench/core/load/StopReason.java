@@ -3,7 +3,8 @@ package org.etcdbench.core.load;
 /** Why an iteration ended before it had measured all that was asked for. */
 public record StopReason(Kind kind, String message) {
 
-  static StopReason interrupted() {
+  /** That of the user. */
+  public static StopReason interrupted() {
     return new StopReason(Kind.INTERRUPTED, "the run was interrupted");
   }
 
@@ -17,6 +18,8 @@ public record StopReason(Kind kind, String message) {
     OVERLOADED,
     /** It took longer than the profile allows. */
     LIMIT,
+    /** One of several workers is gone. */
+    WORKER_LOST,
     /** The user wants it to end. */
     INTERRUPTED
   }

@@ -127,7 +127,13 @@ public record Finding(Code code, String message) {
      * Members that were to have equal shares of the CPUs waited for each other, as followers do
      * that get a write at the same moment and have fewer CPUs than members.
      */
-    MEMBERS_SHARED_CPU(Severity.NOTE);
+    MEMBERS_SHARED_CPU(Severity.NOTE),
+    /** One of several workers is gone, and with it what it had measured of the last iteration. */
+    WORKER_LOST(Severity.INVALID),
+    /** Which workers sent the load, how close together they began, and the latency of each. */
+    WORKERS(Severity.NOTE),
+    /** A worker's latency is far above that of the others. */
+    WORKER_APART(Severity.NOTE);
 
     private final Severity severity;
 

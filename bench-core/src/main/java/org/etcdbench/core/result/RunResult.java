@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param findings what must be known of this run
  * @param sharedCluster its place on a cluster that several runs share; null if it had members of
  *     its own, or those that were there before
+ * @param workers what each of them measured; null if one process sent all
  */
 public record RunResult(
     int run,
@@ -34,7 +35,35 @@ public record RunResult(
     List<IterationResult> iterations,
     @Nullable Observations observed,
     List<Finding> findings,
-    @Nullable SharedCluster sharedCluster) {
+    @Nullable SharedCluster sharedCluster,
+    @Nullable WorkerResults workers) {
+  /** Of a run that one process sent. */
+  public RunResult(
+      int run,
+      int position,
+      Instant startedAt,
+      String keyPrefix,
+      List<String> pinned,
+      ClusterSnapshot before,
+      ClusterSnapshot after,
+      List<IterationResult> iterations,
+      @Nullable Observations observed,
+      List<Finding> findings,
+      @Nullable SharedCluster sharedCluster) {
+    this(
+        run,
+        position,
+        startedAt,
+        keyPrefix,
+        pinned,
+        before,
+        after,
+        iterations,
+        observed,
+        findings,
+        sharedCluster,
+        null);
+  }
 
   /** Of a run that shared its cluster with no other. */
   public RunResult(
@@ -93,7 +122,8 @@ public record RunResult(
         iterations,
         observed,
         more,
-        sharedCluster);
+        sharedCluster,
+        workers);
   }
 
   /** The same run, on a cluster that several runs share. */
@@ -109,7 +139,30 @@ public record RunResult(
         iterations,
         observed,
         findings,
-        shared);
+        shared,
+        workers);
+  }
+
+  /** The same run, as these sent it; empty for one process. */
+  public RunResult by(Optional<WorkerResults> senders) {
+    return new RunResult(
+        run,
+        position,
+        startedAt,
+        keyPrefix,
+        pinned,
+        before,
+        after,
+        iterations,
+        observed,
+        findings,
+        sharedCluster,
+        senders.orElse(null));
+  }
+
+  /** What each worker measured; empty if one process sent all. */
+  public Optional<WorkerResults> byWorker() {
+    return Optional.ofNullable(workers);
   }
 
   /** Its place on a cluster that several runs share; empty if it shared none. */

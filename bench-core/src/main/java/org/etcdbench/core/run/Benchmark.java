@@ -24,6 +24,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.verdict.Judge;
+import org.etcdbench.core.workers.Crew;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -202,6 +203,11 @@ public final class Benchmark {
       // a short run may be over before anything of it notices
       if (interrupted(run) || (next.isPresent() && Thread.interrupted())) {
         end = new End(result(startedAt, Status.INTERRUPTED), null);
+        return;
+      }
+      Optional<String> lost = session.crew().flatMap(Crew::lost);
+      if (lost.isPresent() && (next.isPresent() || has(run, Code.WORKER_LOST))) {
+        end = new End(result(startedAt, Status.FAILED), lost.get());
         return;
       }
       Optional<String> suffered = OtherClients.suffered(run, plan.stopRules());

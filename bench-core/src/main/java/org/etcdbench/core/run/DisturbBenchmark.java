@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterChanges;
 import org.etcdbench.core.cluster.ClusterException;
@@ -24,6 +25,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workers.Crew;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +90,7 @@ public final class DisturbBenchmark {
     originNs = time.nanoTime();
     Instant began = time.now();
     try (MemberTimeline timeline = new MemberTimeline(cluster.access(), time, originNs);
-        DisturbedLoads loads = new DisturbedLoads(plan, cluster, time, originNs)) {
+        DisturbedLoads loads = new DisturbedLoads(plan, cluster, session, originNs)) {
       cluster.endpoints().forEach(member -> timeline.follow(member, false));
       logs = loads.logs();
       loads.begin(cluster.endpoints());
@@ -101,6 +103,7 @@ public final class DisturbBenchmark {
       note(timeline, cluster, began);
       ClusterSnapshot after = whole ? cluster.snapshot(false) : ClusterSnapshot.NONE;
       rows = loads.rows(session, before, after);
+      loads.requireAllWorkers();
       if (whole) {
         listener.auditStarted();
         audit = loads.audit(running(changes, timeline)).orElse(null);
@@ -110,6 +113,7 @@ public final class DisturbBenchmark {
   }
 
   private boolean conduct(Conductor conductor) {
+    Optional<Runnable> alarm = session.crew().map(Crew::interruptWhenLost);
     try {
       for (DisturbEvent event : disturb.script().events()) {
         StepRecord step = conductor.carryOut(event);
@@ -121,6 +125,8 @@ public final class DisturbBenchmark {
       return true;
     } catch (InterruptedException e) {
       return false;
+    } finally {
+      alarm.ifPresent(Runnable::run);
     }
   }
 

@@ -17,10 +17,14 @@ import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.load.StopReason;
+import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workers.Order;
+import org.etcdbench.core.workers.SharedLoad;
+import org.etcdbench.core.workers.Team;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +40,7 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
   private final Driver driver;
   private final Connections connections;
   private final Loops loops;
+  private final List<Endpoint> pinned;
   private final CompletableFuture<List<LoopResult>> results = new CompletableFuture<>();
   private final Thread thread;
   private volatile long originNs;
@@ -43,7 +48,14 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
   private volatile boolean over;
 
   private DisturbedLoad(
-      Part part, Cluster cluster, Driver driver, Connections connections, Time time) {
+      Part part,
+      Cluster cluster,
+      Driver driver,
+      Connections connections,
+      List<Endpoint> pinned,
+      Time time)
+      throws ClusterException, InterruptedException {
+    this.pinned = pinned;
     this.scenario = part.scenario();
     this.log = part.log();
     this.ledger = part.ledger();
@@ -51,11 +63,32 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
     this.connections = connections;
     Limits limits =
         new Limits(scenario.deadline(), Plan.LONGEST_RUN, Optional::empty, cluster.lateWrites());
-    Workload workload = new Workload(scenario, cluster.keyPrefix() + part.prefix());
+    Workload workload =
+        new Workload(scenario, cluster.keyPrefix() + part.prefix(), part.team().share());
     this.loops = new Loops(time, scenario, workload, 1, this);
     loops.goOnFrom(part.first());
+    Order order =
+        new Order(
+            new SharedLoad(
+                part.position(),
+                scenario,
+                1,
+                cluster.keyPrefix(),
+                0,
+                Plan.LONGEST_RUN,
+                List.of(),
+                true),
+            pinned,
+            IterationResult.Kind.MEASUREMENT,
+            1,
+            new IterationLength.Time(Plan.LONGEST_RUN));
     LoadLoop loop =
-        loops.measurement(connections.all(), new IterationLength.Time(Plan.LONGEST_RUN), 1, limits);
+        part.team()
+            .prepare(
+                order,
+                limits,
+                agreed -> order.loop(loops, connections.all(), agreed),
+                seen -> log.addAll(seen, order.members(), startedNs - originNs));
     this.thread = new Thread(() -> run(loop), "load-" + scenario.operation().label());
     thread.setDaemon(true);
   }
@@ -67,9 +100,17 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
    * @param log of all its requests
    * @param ledger gets the writes, each of which then goes to a key of its own; null for none
    * @param first index of its first request
+   * @param team who sends it
+   * @param position how often the loads have been begun
    */
   record Part(
-      Scenario scenario, String prefix, RequestLog log, @Nullable WriteLedger ledger, long first) {}
+      Scenario scenario,
+      String prefix,
+      RequestLog log,
+      @Nullable WriteLedger ledger,
+      long first,
+      Team team,
+      int position) {}
 
   /** Connects to these members, and is ready to begin. */
   static DisturbedLoad connect(Part part, Cluster cluster, List<Endpoint> members, Time time)
@@ -80,12 +121,15 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
         Pinning.assign(scenario.target(), members, leader, scenario.load().conns());
     Driver driver = ScenarioDrivers.open(scenario, cluster, !cluster.managed(), time);
     boolean open = false;
+    Connections connections = null;
     try {
-      Connections connections = Connections.open(driver, pinned);
+      connections = Connections.open(driver, part.team().share().of(pinned));
+      DisturbedLoad load = new DisturbedLoad(part, cluster, driver, connections, pinned, time);
       open = true;
-      return new DisturbedLoad(part, cluster, driver, connections, time);
+      return load;
     } finally {
       if (!open) {
+        Optional.ofNullable(connections).ifPresent(Connections::close);
         driver.close();
       }
     }
@@ -106,7 +150,7 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
   }
 
   List<String> pinned() {
-    return Pinning.describe(connections.pinned());
+    return Pinning.describe(pinned);
   }
 
   /**

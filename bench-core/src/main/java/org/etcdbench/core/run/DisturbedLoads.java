@@ -2,10 +2,12 @@ package org.etcdbench.core.run;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.disturb.RequestLog;
@@ -22,6 +24,9 @@ import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.verdict.WorkerChecks;
+import org.etcdbench.core.workers.Crew;
+import org.etcdbench.core.workers.Team;
 import org.etcdbench.core.workload.Workload;
 
 /**
@@ -39,6 +44,9 @@ final class DisturbedLoads implements AutoCloseable {
   private final Map<Scenario, List<SeriesPoint>> series = new LinkedHashMap<>();
   private final Map<Scenario, List<String>> pinned = new LinkedHashMap<>();
   private final List<DisturbedLoad> running = new ArrayList<>();
+  private final Optional<Crew> crew;
+  private final Map<Scenario, Team> teams = new HashMap<>();
+  private int begins;
   private long written;
 
   /**
@@ -46,10 +54,11 @@ final class DisturbedLoads implements AutoCloseable {
    *
    * @param originNs reading of the clock that all times of requests are counted from
    */
-  DisturbedLoads(Plan plan, Cluster cluster, Time time, long originNs) {
+  DisturbedLoads(Plan plan, Cluster cluster, Session session, long originNs) {
+    this.crew = session.crew();
     this.plan = plan;
     this.cluster = cluster;
-    this.time = time;
+    this.time = session.time();
     this.originNs = originNs;
   }
 
@@ -72,17 +81,34 @@ final class DisturbedLoads implements AutoCloseable {
   void begin(List<Endpoint> members) throws ClusterException, InterruptedException {
     List<DisturbedLoad> connected = new ArrayList<>();
     boolean begun = false;
+    begins++;
     try {
       for (Scenario scenario : plan.scenarios()) {
         connected.add(
-            connect(new DisturbedLoad.Part(scenario, "", log(scenario), null, 0), members));
+            connect(
+                new DisturbedLoad.Part(
+                    scenario,
+                    "",
+                    log(scenario),
+                    null,
+                    0,
+                    teams.computeIfAbsent(scenario, first -> new Team(crew, first)),
+                    begins),
+                members));
       }
       Optional<Scenario> audited = audited();
       if (audited.isPresent()) {
         Scenario writes = audited.get();
         connected.add(
             connect(
-                new DisturbedLoad.Part(writes, AuditedKeys.PREFIX, log(writes), ledger, written),
+                new DisturbedLoad.Part(
+                    writes,
+                    AuditedKeys.PREFIX,
+                    log(writes),
+                    ledger,
+                    written,
+                    new Team(Optional.empty(), writes),
+                    begins),
                 members));
       }
       connected.forEach(load -> load.begin(originNs));
@@ -152,9 +178,29 @@ final class DisturbedLoads implements AutoCloseable {
                   null,
                   Caveats.of(session.clusters(), cluster, scenario));
           session.listener().observed(scenario, 1, series.getOrDefault(scenario, List.of()));
-          rows.add(new ScenarioResult(scenario, List.of(run), new Verdict(run.findings())));
+          rows.add(row(scenario, run));
         });
     return rows;
+  }
+
+  private ScenarioResult row(Scenario scenario, RunResult own) {
+    Optional<Team> team = Optional.ofNullable(teams.get(scenario));
+    RunResult run =
+        team.flatMap(Team::lost).map(own::with).orElse(own).by(team.flatMap(Team::results));
+    return new ScenarioResult(
+        scenario,
+        List.of(run),
+        new Verdict(
+            Stream.concat(run.findings().stream(), WorkerChecks.of(List.of(run)).stream())
+                .toList()));
+  }
+
+  /** Says so if a worker is lost, with which the loads have ended. */
+  void requireAllWorkers() throws ClusterException {
+    Optional<String> lost = crew.flatMap(Crew::lost);
+    if (lost.isPresent()) {
+      throw new ClusterException(lost.get());
+    }
   }
 
   /** Nothing was sent for a while, so that nobody could answer. */

@@ -37,7 +37,13 @@ final class Environments {
     return new Environment(
         toolVersion,
         drivers.stream().map(DriverKind::label).collect(Collectors.joining(",")),
-        detail(),
+        detail()
+            + runs.stream()
+                .flatMap(List::stream)
+                .limit(1)
+                .flatMap(run -> run.byWorker().stream())
+                .map(all -> ", " + all.started() + " workers")
+                .collect(Collectors.joining()),
         clusters.describe() + (shared(runs) ? SharedCluster.TOLD : ""),
         versions,
         clusters.etcdOrigin(),

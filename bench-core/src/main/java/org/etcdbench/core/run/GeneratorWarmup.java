@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.LoopbackCluster;
@@ -84,6 +85,22 @@ final class GeneratorWarmup {
     if (cluster.managed() && sharesCpus && !plan.drivers().contains(DriverKind.LOOPBACK)) {
       // members answer in other ways: until that code is compiled too, it takes CPUs from them
       new GeneratorWarmup(session.time(), cluster).run(plan, members);
+    }
+  }
+
+  /** Warms it up against a server of its own, unless the plan wants none. */
+  static void alone(Plan plan, Time time) throws ClusterException, InterruptedException {
+    if (plan.generatorWarmup().isZero()) {
+      return;
+    }
+    Stream<String> named =
+        plan.scenarios().stream()
+            .map(Scenario::target)
+            .filter(Target.Named.class::isInstance)
+            .map(Target::label);
+    try (LoopbackCluster own =
+        LoopbackCluster.start(Stream.concat(Stream.of("m1", "m2"), named).distinct().toList())) {
+      new GeneratorWarmup(time, own).run(plan, plan.sizes().get(0));
     }
   }
 

@@ -20,6 +20,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workers.Crew;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +85,7 @@ public final class ObserveBenchmark {
     originNs = time.nanoTime();
     endNs = length.toNanos();
     try (MemberTimeline timeline = new MemberTimeline(cluster.access(), time, originNs);
-        DisturbedLoads loads = new DisturbedLoads(plan, cluster, time, originNs)) {
+        DisturbedLoads loads = new DisturbedLoads(plan, cluster, session, originNs)) {
       cluster.endpoints().forEach(member -> timeline.follow(member, false));
       logs = loads.logs();
       timeline.followList(cluster.endpoints());
@@ -93,6 +94,7 @@ public final class ObserveBenchmark {
       loads.end(runs);
       seen = timeline.seen();
       rows = loads.rows(session, before, ClusterSnapshot.NONE);
+      loads.requireAllWorkers();
       if (whole) {
         listener.auditStarted();
         audit = loads.audit(answering(cluster, timeline)).orElse(null);
@@ -146,7 +148,8 @@ public final class ObserveBenchmark {
   }
 
   private boolean left() {
-    return time.nanoTime() - originNs < length.toNanos();
+    return time.nanoTime() - originNs < length.toNanos()
+        && session.crew().flatMap(Crew::lost).isEmpty();
   }
 
   private LatencyProbe probe(Cluster cluster, Slow slow) {

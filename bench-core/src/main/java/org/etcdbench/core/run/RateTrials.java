@@ -36,6 +36,7 @@ final class RateTrials {
   private static final Set<Code> FATAL =
       EnumSet.of(
           Code.MEMBER_LOST,
+          Code.WORKER_LOST,
           Code.MEMBER_RESTARTED,
           Code.MEMBERS_CHANGED,
           Code.NO_SPACE,

@@ -21,11 +21,18 @@ final class ScenarioDrivers {
    *     is then given back
    */
   static Driver open(Scenario scenario, Cluster cluster, boolean membersGoOn, Time time) {
-    Driver driver =
-        Drivers.open(
-            scenario,
-            new DriverSettings(scenario.deadline(), cluster.access(), cluster.tokens()),
-            cluster.managed());
+    return open(
+        scenario,
+        new DriverSettings(scenario.deadline(), cluster.access(), cluster.tokens()),
+        cluster.managed(),
+        membersGoOn,
+        time);
+  }
+
+  /** The same where the cluster is another worker's. */
+  static Driver open(
+      Scenario scenario, DriverSettings settings, boolean managed, boolean membersGoOn, Time time) {
+    Driver driver = Drivers.open(scenario, settings, managed);
     Operation operation = scenario.operation();
     if (operation.catchesUp()) {
       return new CatchUpDriver(driver, scenario.timeout());

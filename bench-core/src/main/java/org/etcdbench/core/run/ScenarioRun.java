@@ -41,6 +41,10 @@ import org.etcdbench.core.verdict.LearnerChecks;
 import org.etcdbench.core.verdict.SpaceFindings;
 import org.etcdbench.core.verdict.StreamLimitChecks;
 import org.etcdbench.core.watch.Watchers;
+import org.etcdbench.core.workers.Crew;
+import org.etcdbench.core.workers.Order;
+import org.etcdbench.core.workers.SharedLoad;
+import org.etcdbench.core.workers.Team;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +65,8 @@ final class ScenarioRun {
   private final Workload workload;
 
   private final Loops loops;
+  private final LoadWatch followed;
+  private final Team team;
   private final ClusterFindings clusterFindings;
   private final Observing observing;
   private final StopRules stopRules;
@@ -68,7 +74,8 @@ final class ScenarioRun {
   private final List<Scenario> parts;
   private final List<List<IterationResult>> ofParts = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
-  private List<String> pinned = List.of();
+  private int position;
+  private List<Endpoint> pinned = List.of();
   private Map<String, Long> stopAtBytes = Map.of();
   private Set<String> learners = Set.of();
 
@@ -93,13 +100,15 @@ final class ScenarioRun {
         run,
         observe,
         stopRules,
-        LoadWatch.NONE);
+        LoadWatch.NONE,
+        Optional.empty());
   }
 
   /**
    * A run that somebody follows.
    *
    * @param load sees the requests of a measured open load, and may end it
+   * @param crew shares the load with this process; empty if nobody does
    */
   ScenarioRun(
       Time time,
@@ -111,8 +120,11 @@ final class ScenarioRun {
       int run,
       ObserveSettings observe,
       StopRules stopRules,
-      LoadWatch load)
+      LoadWatch load,
+      Optional<Crew> crew)
       throws ClusterException {
+    this.followed = load;
+    this.team = new Team(crew, scenario);
     this.time = time;
     this.listener = listener;
     this.iterationLimit = iterationLimit;
@@ -122,7 +134,7 @@ final class ScenarioRun {
     this.run = run;
     this.parts = scenario.parts();
     parts.forEach(part -> ofParts.add(new ArrayList<>()));
-    this.workload = new Workload(scenario, cluster.keyPrefix());
+    this.workload = new Workload(scenario, cluster.keyPrefix(), team.share());
 
     this.loops = new Loops(time, scenario, workload, run, load);
     this.clusterFindings = new ClusterFindings(cluster);
@@ -146,6 +158,7 @@ final class ScenarioRun {
    */
   MeasuredRun carryOut(int position, List<Finding> caveats, ClusterEdges edges, Prefill prefill)
       throws ClusterException, InterruptedException {
+    this.position = position;
     Instant startedAt = time.now();
     findings.addAll(caveats);
     ClusterSnapshot before = edges.before(findings);
@@ -164,14 +177,11 @@ final class ScenarioRun {
     ClusterSnapshot after = edges.after(iterations, findings);
     Observations observed = observing.observations().orElse(null);
     return new MeasuredRun(
-        result(position, startedAt, before, after, iterations, observed),
-        ofParts.stream()
-            .map(part -> result(position, startedAt, before, after, part, null))
-            .toList());
+        result(startedAt, before, after, iterations, observed).by(team.results()),
+        ofParts.stream().map(part -> result(startedAt, before, after, part, null)).toList());
   }
 
   private RunResult result(
-      int position,
       Instant startedAt,
       ClusterSnapshot before,
       ClusterSnapshot after,
@@ -182,7 +192,7 @@ final class ScenarioRun {
         position,
         startedAt,
         cluster.keyPrefix(),
-        pinned,
+        Pinning.describe(pinned),
         before,
         after,
         measured,
@@ -205,7 +215,7 @@ final class ScenarioRun {
 
   /** All requests of the load's kind that we sent so far. */
   private long sent(OtherClients others) {
-    return loops.sent() + others.countedWith(scenario.methods());
+    return loops.sent() + team.sentByOthers() + others.countedWith(scenario.methods());
   }
 
   /** What was measured before the cluster failed is kept. */
@@ -215,7 +225,7 @@ final class ScenarioRun {
     Connections connections = opened;
     Steps steps = new Steps(scenario);
     Watchers watchers =
-        new Watchers(time, driver, scenario.watched().orElse(Watching.by(0)), workload.keys());
+        new Watchers(time, driver, scenario.watched().orElse(Watching.by(0)), workload);
     try (watchers) {
       Limits limits = limits(watch, others);
       warmConnections(connections, limits);
@@ -240,21 +250,29 @@ final class ScenarioRun {
       }
     } catch (ClusterException e) {
       findings.add(
-          watch
-              .trouble()
-              .map(ClusterFindings::of)
+          team.lost()
+              .or(() -> watch.trouble().map(ClusterFindings::of))
               .orElseGet(() -> new Finding(Code.RUN_FAILED, String.valueOf(e.getMessage()))));
     } catch (InterruptedException e) {
       findings.add(new Finding(Code.INTERRUPTED, "the run was interrupted between iterations"));
     } finally {
       findings.addAll(steps.findings());
-      StreamLimitChecks.of(connections.all()).ifPresent(findings::add);
-      watchers.lost().ifPresent(why -> findings.add(new Finding(Code.RUN_FAILED, why)));
-      Stream.of(driver.brokenPromises(), loops.brokenPromises(), watchers.brokenPromises())
-          .flatMap(Optional::stream)
-          .forEach(promise -> findings.add(new Finding(Code.PROMISE_BROKEN, promise)));
+      findings.addAll(findings(driver, connections, loops, watchers));
+      findings.addAll(team.findings());
       connections.close();
     }
+  }
+
+  /** What those that send and watch in one process have found so far. */
+  static List<Finding> findings(
+      Driver driver, Connections connections, Loops loops, Watchers watchers) {
+    List<Finding> found = new ArrayList<>();
+    StreamLimitChecks.of(connections.all()).ifPresent(found::add);
+    watchers.lost().ifPresent(why -> found.add(new Finding(Code.RUN_FAILED, why)));
+    Stream.of(driver.brokenPromises(), loops.brokenPromises(), watchers.brokenPromises())
+        .flatMap(Optional::stream)
+        .forEach(promise -> found.add(new Finding(Code.PROMISE_BROKEN, promise)));
+    return found;
   }
 
   /**
@@ -290,7 +308,8 @@ final class ScenarioRun {
   }
 
   private Limits limits(ClusterWatch watch, OtherClients others) {
-    WriteRoom room = new WriteRoom(time, scenario, watch, loops::sent);
+    WriteRoom room =
+        new WriteRoom(time, scenario, watch, () -> loops.sent() * team.share().workers());
     return new Limits(
         scenario.deadline(),
         iterationLimit,
@@ -303,33 +322,48 @@ final class ScenarioRun {
   }
 
   private Connections connect(Leadership leadership) throws ClusterException, InterruptedException {
-    List<Endpoint> assigned =
+    pinned =
         Pinning.assign(
             scenario.target(),
             cluster.endpoints(),
             leadership.leader(),
             scenario.load().conns(),
             learners);
-    pinned = Pinning.describe(assigned);
-    Connections connections = Connections.open(driver, assigned);
-    listener.connected(pinned);
+
+    Connections connections = Connections.open(driver, team.share().of(pinned));
+    listener.connected(Pinning.describe(pinned));
     return connections;
   }
 
   /** Returns what its last window measured. */
   private LoopResult iterate(
-      Step step, Connections connections, Leadership before, ClusterWatch watch, Limits limits) {
+      Step step, Connections connections, Leadership before, ClusterWatch watch, Limits limits)
+      throws ClusterException, InterruptedException {
     listener.iterationStarted(scenario, step.kind(), step.index());
     loops.tell(listener.requests(scenario, step.kind()));
     int changesBefore = watch.leaderChanges().size();
-    if (step.kind() == Kind.WARMUP) {
-      List<LoopResult> warmups =
-          loops.warmup(connections.all(), step.length(), step.index(), limits).run();
-      keep(step.kind(), step.index(), SteadyPart.whole(warmups.get(0)));
-      return warmups.get(0);
-    }
+    SharedLoad load =
+        new SharedLoad(
+            position,
+            scenario,
+            run,
+            cluster.keyPrefix(),
+            workload.past(),
+            iterationLimit,
+            followed.tallied(),
+            false);
+    Order order = new Order(load, pinned, step.kind(), step.index(), step.length());
     List<LoopResult> results =
-        loops.measurement(connections.all(), step.length(), step.index(), limits).run();
+        team.prepare(
+                order,
+                limits,
+                agreed -> order.loop(loops, connections.all(), agreed),
+                followed::add)
+            .run();
+    if (step.kind() == Kind.WARMUP) {
+      keep(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
+      return results.get(0);
+    }
     for (int i = 0; i < results.size(); i++) {
       keep(step.kind(), step.index() + i, steadyPart(step.index() + i, results.get(i)));
     }
@@ -410,6 +444,7 @@ final class ScenarioRun {
   private static Code code(StopReason.Kind kind, ClusterWatch watch) {
     return switch (kind) {
       case CLUSTER -> ClusterFindings.of(watch.trouble().orElseThrow()).code();
+      case WORKER_LOST -> Code.WORKER_LOST;
       case LIMIT -> Code.TIMED_OUT;
       case DECIDED, OVERLOADED -> Code.OVERLOADED;
       case INTERRUPTED -> Code.INTERRUPTED;

@@ -2,6 +2,7 @@ package org.etcdbench.core.run;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
@@ -16,6 +17,7 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
+import org.etcdbench.core.workers.Crew;
 
 /**
  * With what a plan is measured, whoever says in which order.
@@ -26,6 +28,7 @@ import org.etcdbench.core.verdict.ClusterEdges;
  * @param time clock and waiting
  * @param listener is told how it gets on
  * @param ownDrivers makes the driver of each run of a scenario whose driver is none of ours
+ * @param crew the workers of which this process is the first; empty if it is alone
  */
 public record Session(
     String id,
@@ -33,7 +36,8 @@ public record Session(
     String toolVersion,
     Time time,
     RunListener listener,
-    Function<Scenario, Driver> ownDrivers) {
+    Function<Scenario, Driver> ownDrivers,
+    Optional<Crew> crew) {
   /** With our drivers alone. */
   public Session(
       String id, ClusterProvider clusters, String toolVersion, Time time, RunListener listener) {
@@ -45,7 +49,13 @@ public record Session(
         listener,
         scenario -> {
           throw new IllegalArgumentException("nobody sends the requests of " + scenario.id());
-        });
+        },
+        Optional.empty());
+  }
+
+  /** The same as the first of these workers; empty for none. */
+  public Session leading(Optional<Crew> workers) {
+    return new Session(id, clusters, toolVersion, time, listener, ownDrivers, workers);
   }
 
   /**
@@ -82,7 +92,8 @@ public record Session(
                   run,
                   plan.observe(),
                   plan.stopRules(),
-                  load)
+                  load,
+                  crew)
               .carryOut(position, Caveats.of(clusters, cluster, scenario), edges, held.prefill());
       if (result.run().findings().stream().anyMatch(Finding::invalidates)) {
         listener.runWentWrong(scenario, run, cluster);

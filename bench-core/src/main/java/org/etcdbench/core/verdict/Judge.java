@@ -15,8 +15,9 @@ import org.etcdbench.core.scenario.Scenario;
 
 /** Says whether the numbers of a row may be used. */
 public final class Judge {
-  /** Of these each kind of request has its own. */
-  private static final Set<Code> ERRORS = EnumSet.of(Code.ERRORS, Code.SOME_ERRORS);
+  /** These count the requests of all kinds, and so hold for none alone. */
+  private static final Set<Code> OF_ALL_KINDS =
+      EnumSet.of(Code.ERRORS, Code.SOME_ERRORS, Code.WORKERS, Code.WORKER_APART);
 
   private final double maxErrorPct;
   private final boolean equalMembers;
@@ -40,6 +41,7 @@ public final class Judge {
     findings.addAll(GeneratorChecks.of(unjudged));
     PauseChecks.of(unjudged).ifPresent(findings::add);
     findings.addAll(LogFindings.of(unjudged));
+    findings.addAll(WorkerChecks.of(runs));
     if (equalMembers) {
       MemberCpuChecks.of(unjudged).ifPresent(findings::add);
     }
@@ -53,7 +55,7 @@ public final class Judge {
     List<Finding> findings =
         new ArrayList<>(
             whole.verdict().findings().stream()
-                .filter(finding -> !ERRORS.contains(finding.code()))
+                .filter(finding -> !OF_ALL_KINDS.contains(finding.code()))
                 .toList());
     errors(new ScenarioResult(part, runs, new Verdict(List.of())), findings);
     return new ScenarioResult(part, runs, new Verdict(findings));

@@ -19,6 +19,8 @@ import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Keys;
+import org.etcdbench.core.workload.WorkerShare;
+import org.etcdbench.core.workload.Workload;
 import org.etcdbench.core.workload.WriteMark;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ public final class Watchers implements AutoCloseable {
   private final Driver driver;
   private final WatchedKeys keys;
   private final int count;
+  private final WorkerShare worker;
   private final int[] ranks;
   private final Arrivals arrivals;
   private final List<WatcherGroup> groups = new ArrayList<>();
@@ -43,12 +46,18 @@ public final class Watchers implements AutoCloseable {
   private List<WatchConnection> connections = List.of();
   private long missing;
 
-  /** Watchers of all keys that have the prefix of these; not connected yet. */
-  public Watchers(Time time, Driver driver, Watching watching, Keys written) {
+  /**
+   * Watchers of all keys of a load; not connected yet. Those of a worker get the writes of all, and
+   * look at its own: only these were timed by its clock.
+   */
+  public Watchers(Time time, Driver driver, Watching watching, Workload load) {
+    Keys written = load.keys();
+    this.worker = load.share();
     this.time = time;
     this.driver = driver;
-    this.count = watching.watchers();
-    this.ranks = Watcher.among(count).stream().mapToInt(one -> one.rank(count)).toArray();
+    this.count = worker.of(watching.watchers());
+    this.ranks =
+        Watcher.among(watching.watchers()).stream().mapToInt(one -> one.rank(count)).toArray();
     this.arrivals = new Arrivals(count);
     byte[] from =
         written.prefix().isEmpty()
@@ -113,7 +122,7 @@ public final class Watchers implements AutoCloseable {
   /** Marks a value that is about to be written; returns the number of the write. */
   public long mark(byte[] value, long dueNs, long sentNs) {
     long write = marked.getAndIncrement();
-    WriteMark.write(value, write, dueNs, sentNs);
+    WriteMark.write(value, worker.amongAll(write), dueNs, sentNs);
     return write;
   }
 
@@ -123,8 +132,9 @@ public final class Watchers implements AutoCloseable {
   }
 
   void received(int watcher, byte[] mark, boolean inOrder, Events events) {
-    long write = WriteMark.index(mark);
-    if (write < 0 || write >= marked.get()) {
+    long amongAll = WriteMark.index(mark);
+    long write = amongAll / worker.workers();
+    if (amongAll < 0 || worker.amongAll(write) != amongAll || write >= marked.get()) {
       // somebody else's value
       return;
     }

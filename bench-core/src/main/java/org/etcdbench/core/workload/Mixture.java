@@ -20,21 +20,22 @@ final class Mixture {
   /** By kind, as a map would cost each request more. */
   private final @Nullable Turnover[] ofKinds;
 
-  Mixture(Scenario scenario, Mix mix, String keyPrefix) {
+  Mixture(Scenario scenario, Mix mix, String keyPrefix, WorkerShare share) {
     this.calls = mix.calls();
     this.shares = new Shares(scenario, mix);
     for (Call user : calls) {
       if (user.operation().usesUpKeys()) {
         int maker = calls.indexOf(mix.maker(user));
         turnovers.put(
-            user.namedKeys(), new Turnover(user.data().keySpace(), maker, calls.indexOf(user)));
+            user.namedKeys(),
+            new Turnover(user.data().keySpace(), maker, calls.indexOf(user), share));
       }
     }
     this.ofKinds =
         calls.stream().map(call -> turnovers.get(call.namedKeys())).toArray(Turnover[]::new);
     this.kinds =
         scenario.kinds().stream()
-            .map(part -> new Workload(part, keyPrefix + directory(part), turns(part)))
+            .map(part -> new Workload(part, keyPrefix + directory(part), turns(part), share))
             .toList();
   }
 

@@ -8,6 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * threads.
  */
 final class Turnover {
+  private final long all;
+  private final WorkerShare share;
   private final long count;
   private final int maker;
   private final int deleter;
@@ -18,9 +20,12 @@ final class Turnover {
    *
    * @param maker the kind of request that makes them
    * @param deleter the kind that deletes them
+   * @param share each worker has a circle of its own, as it knows nothing of the turns of others
    */
-  Turnover(long count, int maker, int deleter) {
-    this.count = count;
+  Turnover(long all, int maker, int deleter, WorkerShare share) {
+    this.all = all;
+    this.share = share;
+    this.count = share.of(all);
     this.maker = maker;
     this.deleter = deleter;
   }
@@ -47,7 +52,7 @@ final class Turnover {
   /** The number of the key that a turn makes or deletes. */
   long numberOf(long turn) {
     long pair = turn / 2;
-    return (turn % 2 == 0 ? count + pair : pair) % numbers(count);
+    return number(turn % 2 == 0 ? count + pair : pair);
   }
 
   /**
@@ -56,6 +61,11 @@ final class Turnover {
    * @param place of it among all keys, 0..count − 1
    */
   long living(long place) {
-    return (turns.get() / 2 + count / 4 + place / 2) % numbers(count);
+    return number(turns.get() / 2 + count / 4 + place / share.workers() / 2);
+  }
+
+  private long number(long steps) {
+    long own = steps % numbers(count);
+    return own < count ? share.amongAll(own) : all + share.amongAll(own - count);
   }
 }

@@ -18,6 +18,7 @@ public final class Workload {
   private final @Nullable Mixture mixture;
 
   private final boolean turns;
+  private final WorkerShare share;
   private final Keys keys;
   private final Values values;
 
@@ -36,7 +37,12 @@ public final class Workload {
    * @param keyPrefix stands before every key; empty for none
    */
   public Workload(Scenario scenario, String keyPrefix) {
-    this(scenario.sent(), keyPrefix, false);
+    this(scenario, keyPrefix, WorkerShare.ALL);
+  }
+
+  /** The same for one of several workers, which counts its own requests from 0. */
+  public Workload(Scenario scenario, String keyPrefix, WorkerShare share) {
+    this(scenario.sent(), keyPrefix, false, share);
   }
 
   /**
@@ -44,13 +50,14 @@ public final class Workload {
    *
    * @param turns whether keys are made and deleted, see {@link Turnover}
    */
-  Workload(Scenario scenario, String keyPrefix, boolean turns) {
+  Workload(Scenario scenario, String keyPrefix, boolean turns, WorkerShare share) {
+    this.share = share;
     this.scenario = scenario;
     this.turns = turns;
     this.mixture =
         scenario.mixed().isEmpty() || scenario.partOfMix()
             ? null
-            : new Mixture(scenario, scenario.mixed().get(), keyPrefix);
+            : new Mixture(scenario, scenario.mixed().get(), keyPrefix, share);
 
     this.keys =
         new Keys(
@@ -86,6 +93,16 @@ public final class Workload {
         .forEach(kind -> kind.pastRevision = revision);
   }
 
+  /** What {@link #pastAt} said; 0, as etcd has it for the present, if no request needs it. */
+  public long past() {
+    return eachKind().stream().mapToLong(kind -> kind.pastRevision).max().orElseThrow();
+  }
+
+  /** Which of the scenario's requests it makes. */
+  public WorkerShare share() {
+    return share;
+  }
+
   /** Sizes and number of its keys and values. */
   public Data data() {
     return scenario.data();
@@ -111,7 +128,8 @@ public final class Workload {
     return new Requests(this);
   }
 
-  Request next(Requests requests, long index, int phase) {
+  Request next(Requests requests, long own, int phase) {
+    long index = share.amongAll(own);
     return mixture == null
         ? requests.fill(0, index, numberFor(index))
         : mixture.next(requests, index, phase);

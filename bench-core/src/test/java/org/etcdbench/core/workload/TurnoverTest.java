@@ -11,7 +11,7 @@ class TurnoverTest {
 
   @Test
   void thereAreAlwaysAsManyKeysAndEachDeletionFindsOne() {
-    Turnover turnover = new Turnover(COUNT, 3, 5);
+    Turnover turnover = new Turnover(COUNT, 3, 5, WorkerShare.ALL);
     Set<Long> existing = new HashSet<>();
     for (long number = 0; number < COUNT; number++) {
       existing.add(number);

@@ -14,8 +14,10 @@ import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.RowWords;
 
 /**
  * What figures are not good for, a sentence each. What a machine gave to each member belongs here,
@@ -26,6 +28,8 @@ final class Caveats {
 
   /** The kernel's work for members and generator is among it: up to 7% on a machine that rests. */
   private static final double OTHERS_LIMIT_PCT = 15;
+
+  private static final int FEW_TESTS = 2;
 
   private final List<BenchResult> results;
   private final Set<Finding.Code> codes = EnumSet.noneOf(Finding.Code.class);
@@ -68,10 +72,38 @@ final class Caveats {
       caveats.add(machine(comparison, tests));
     }
     otherPrograms().ifPresent(caveats::add);
+    caveats.addAll(workers());
     if (codes.contains(Finding.Code.DATA_IN_MEMORY)) {
       caveats.add("Data was kept in memory: writes are slower on disks.");
     }
     return caveats;
+  }
+
+  /** Each worker's latency where there are few tests, and in any case those that are far off. */
+  private List<String> workers() {
+    List<ScenarioResult> rows =
+        results.stream()
+            .flatMap(result -> result.scenarios().stream())
+            .filter(row -> row.runs().stream().anyMatch(run -> run.byWorker().isPresent()))
+            .toList();
+    RowWords words = RowWords.of(rows, Set.of());
+    List<String> sentences = new ArrayList<>();
+    if (rows.size() > FEW_TESTS) {
+      sentences.add("Several workers sent the load; the notes have the latency of each.");
+    }
+    for (ScenarioResult row : rows) {
+      row.verdict().findings().stream()
+          .filter(
+              note ->
+                  note.code() == Finding.Code.WORKER_APART
+                      || (note.code() == Finding.Code.WORKERS && rows.size() <= FEW_TESTS))
+          .forEach(
+              note ->
+                  sentences.add(
+                      RowWords.capitalized(
+                          (rows.size() == 1 ? "" : words.of(row) + ": ") + note.message() + ".")));
+    }
+    return sentences;
   }
 
   /** Who else worked on the machine while it was measured; empty where hardly anybody did. */

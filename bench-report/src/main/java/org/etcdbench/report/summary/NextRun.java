@@ -64,6 +64,11 @@ final class NextRun {
         .filter(override -> !(existing && override.startsWith("members=")))
         .map(override -> "-p " + quoted(override))
         .forEach(words::add);
+    if (result.scenarios().stream()
+        .flatMap(row -> row.runs().stream())
+        .anyMatch(run -> run.byWorker().isPresent())) {
+      words.add("--worker auto");
+    }
     if (moreRuns) {
       words.add((forked ? "--forks " : "--runs ") + Standings.LEAST_RUNS);
     }

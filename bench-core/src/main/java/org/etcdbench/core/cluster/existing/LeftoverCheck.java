@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.etcdbench.core.cluster.Board;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.cluster.existing.Leftover.Origin;
@@ -38,6 +39,10 @@ public final class LeftoverCheck {
   public List<Leftover> run(PrefixKeys keys, List<URI> urls) throws ClusterException {
     List<Leftover> left = new ArrayList<>();
     for (Map.Entry<String, Long> part : keys.parts(RunPrefix.OF_ALL).entrySet()) {
+      if (part.getKey().equals(Board.OF_ALL)) {
+        // these go with their leases
+        continue;
+      }
       RunPrefix prefix = new RunPrefix(part.getKey());
       Leftover leftover = new Leftover(prefix, part.getValue(), origin(keys, prefix));
       if (remove && leftover.origin() == Origin.OVER) {

@@ -1,0 +1,201 @@
+package org.etcdbench.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.profile.ProfileException;
+import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.text.TextFile;
+import org.etcdbench.core.workers.Crew;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Prints what has an engine start several workers. */
+@Command(
+    name = "workers",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description =
+        "Prints a Kubernetes Job or a Slurm script that sends a load from several machines.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench workers --kubernetes 4 mine.yaml --endpoints etcd:2379 > job.yaml",
+      "  etcd-bench workers --slurm 4 watch --endpoints etcd:2379 -- -p rate=500"
+    })
+final class WorkersCommand implements Runnable {
+  private static final int MAX_PROFILE_BYTES = 1 << 20;
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "PROFILE",
+      completionCandidates = ShippedProfiles.Names.class,
+      description = "A YAML file, or a built-in profile.")
+  private Path profile;
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "OPTION",
+      description = "Behind --: further options for each worker.")
+  private List<String> further = new ArrayList<>();
+
+  @Option(
+      names = "--kubernetes",
+      paramLabel = "N",
+      description = "An Indexed Job of so many workers, for kubectl apply.")
+  private @Nullable Integer kubernetes;
+
+  @Option(
+      names = "--slurm",
+      paramLabel = "N",
+      description = "A script for sbatch, of so many nodes.")
+  private @Nullable Integer slurm;
+
+  @Option(
+      names = "--endpoints",
+      required = true,
+      paramLabel = "URL,...",
+      description = "Client URLs of the members, as the workers reach them.")
+  private String endpoints;
+
+  @Option(
+      names = "--command",
+      paramLabel = "NAME",
+      description = "run, capacity or disturb. Default: run.")
+  private String command = "run";
+
+  @Option(names = "--cpus", paramLabel = "N", description = "Of each worker. Default: 2.")
+  private int cpus = 2;
+
+  @Option(
+      names = "--image",
+      paramLabel = "NAME",
+      description = "Kubernetes: the image of etcd-bench. Default: etcd-bench.")
+  private String image = "etcd-bench";
+
+  @Option(
+      names = "--secret",
+      paramLabel = "NAME",
+      description = "Kubernetes: a Secret to mount at /secret, for certificates and passwords.")
+  private @Nullable String secret;
+
+  @Option(
+      names = "--claim",
+      paramLabel = "NAME",
+      description = "Kubernetes: a PersistentVolumeClaim (ReadWriteMany) that keeps the result.")
+  private @Nullable String claim;
+
+  WorkersCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public void run() {
+    List<Integer> counts = Stream.of(kubernetes, slurm).filter(Objects::nonNull).toList();
+    if (counts.size() != 1 || counts.get(0) < 1 || counts.get(0) > Crew.MOST || cpus < 1) {
+      throw new UsageException(
+          "give one of --kubernetes N and --slurm N, for 1.."
+              + Crew.MOST
+              + " workers of at least one CPU");
+    }
+    if (!List.of("run", "capacity", "disturb").contains(command)) {
+      throw new UsageException(
+          "--command must be run, capacity or disturb, got: '" + command + "'");
+    }
+    ShippedProfiles shipped = new ShippedProfiles(surroundings.home());
+    Path file = shipped.find(profile);
+    check(file);
+    String name =
+        String.valueOf(file.getFileName())
+            .replaceFirst("\\.\\w+$", "")
+            .replaceAll("[^A-Za-z0-9_-]", "-");
+    boolean builtIn = shipped.isUnchanged(file);
+    spec.commandLine()
+        .getOut()
+        .print(
+            slurm != null
+                ? script(slurm, name, builtIn ? name : file.toAbsolutePath().toString())
+                : new KubernetesJob(
+                        name,
+                        counts.get(0),
+                        cpus,
+                        image,
+                        builtIn ? null : text(file),
+                        secret,
+                        claim)
+                    .manifest(this::arguments));
+  }
+
+  /** What can be known to be wrong before any machine is waited for. */
+  private void check(Path file) {
+    Stream.of(endpoints.split(Options.COMMA, -1)).forEach(url -> ClusterOptions.url(url, false));
+    String[] args = arguments(file.toString()).toArray(String[]::new);
+    List<String> overrides =
+        Commands.neededBy(surroundings, args)
+            .parseArgs(args)
+            .subcommand()
+            .matchedOptionValue("-p", List.of());
+    try {
+      Profiles.access(file, overrides.stream().map(ProfileOverride::parse).toList());
+    } catch (ProfileException | IllegalArgumentException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private List<String> arguments(String named) {
+    return Stream.concat(
+            Stream.of(command, named, "--endpoints", endpoints, "--worker", "auto"),
+            further.stream())
+        .toList();
+  }
+
+  private static String text(Path file) {
+    try {
+      return TextFile.read(file, MAX_PROFILE_BYTES);
+    } catch (IOException e) {
+      throw new UsageException(file + ": " + e.getMessage());
+    }
+  }
+
+  private String script(int nodes, String name, String named) {
+    Stream<String> words =
+        Stream.concat(
+            Stream.of(
+                surroundings.home().resolve("etcd-bench").toAbsolutePath().normalize().toString()),
+            arguments(named).stream());
+    return String.format(
+        Locale.ROOT,
+        """
+    #!/bin/sh
+    #SBATCH --job-name=etcd-bench-%1$s
+    #SBATCH --nodes=%2$d
+    #SBATCH --ntasks-per-node=1
+    #SBATCH --cpus-per-task=%3$d
+    #SBATCH --no-requeue
+    # If a worker is lost the others end by themselves, once the first has kept what was measured.
+    exec srun --cpus-per-task=%3$d --kill-on-bad-exit=0 --wait=0 %4$s
+    """,
+        name,
+        nodes,
+        cpus,
+        words
+            .map(
+                word ->
+                    word.matches("[\\w./:=,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+            .collect(Collectors.joining(" ")));
+  }
+}

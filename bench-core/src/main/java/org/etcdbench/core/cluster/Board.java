@@ -1,0 +1,205 @@
+package org.etcdbench.core.cluster;
+
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.time.Time;
+
+/**
+ * Keys in an etcd by which processes tell each other things: notices, which all see, and parcels,
+ * which one takes. What a process has written goes with its lease. Safe for use by several threads.
+ */
+public final class Board implements AutoCloseable {
+  /** What stands before the keys of all boards. */
+  public static final String OF_ALL = "/etcd-bench/workers/";
+
+  /** A process that is not heard of for so long is lost. */
+  public static final Duration TTL = Duration.ofSeconds(10);
+
+  /** Well below the 1.5 MiB that etcd takes in a request. */
+  private static final int PIECE_BYTES = 512 << 10;
+
+  private static final String NOTICES = "notices/";
+  private static final String PARCELS = "parcels/";
+
+  private final Calls calls;
+  private final String prefix;
+  private final Time time;
+  private final Notices notices;
+  private final long lease;
+  private final Thread keeper = new Thread(this::holdOn, "board");
+  private volatile long renewedNs;
+
+  private Board(Calls calls, String name, Time time) throws ClusterException {
+    this.calls = calls;
+    this.prefix = OF_ALL + name + "/";
+    this.time = time;
+    this.notices = new Notices(calls, prefix + NOTICES, time);
+    notices.connect();
+    LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setTTL(TTL.toSeconds()).build();
+    this.lease =
+        calls
+            .any(
+                "hold a lease",
+                channel ->
+                    Calls.within(Calls.SMALL, LeaseGrpc.newBlockingStub(channel))
+                        .leaseGrant(request))
+            .getID();
+    this.renewedNs = time.nanoTime();
+  }
+
+  /** Connects to the board of this name. */
+  public static Board open(List<URI> urls, Access access, String name, Time time)
+      throws ClusterException {
+    Calls calls =
+        new Calls(
+            urls.stream().map(url -> new MemberAddress(Endpoint.of(url), null)).toList(),
+            access,
+            time);
+    try {
+      Board board = new Board(calls, name, time);
+      board.keeper.setDaemon(true);
+      board.keeper.start();
+      return board;
+    } catch (ClusterException e) {
+      calls.close();
+      throw e;
+    }
+  }
+
+  private void holdOn() {
+    while (!Thread.currentThread().isInterrupted()) {
+      try {
+        time.sleep(TTL.dividedBy(5));
+        if (new Leases(calls).renew(lease)) {
+          renewedNs = time.nanoTime();
+        }
+        notices.connect();
+      } catch (InterruptedException e) {
+        return;
+      } catch (ClusterException e) {
+        // once more after the next pause, until it is cut off
+      }
+    }
+  }
+
+  /** Whether others must take this process for lost by now. */
+  public boolean cutOff() {
+    return time.nanoTime() - renewedNs > TTL.toNanos();
+  }
+
+  /** What all have posted. */
+  public Notices notices() {
+    return notices;
+  }
+
+  /** Posts a notice; returns false if another process has one of this name. */
+  public boolean post(String name, String text) throws ClusterException {
+    ByteString key = key(NOTICES + name);
+    TxnRequest unlessThere =
+        TxnRequest.newBuilder()
+            .addCompare(
+                Compare.newBuilder()
+                    .setKey(key)
+                    .setTarget(Compare.CompareTarget.CREATE)
+                    .setCreateRevision(0))
+            .addSuccess(
+                RequestOp.newBuilder().setRequestPut(put(key, ByteString.copyFromUtf8(text))))
+            .addFailure(
+                RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
+            .build();
+    TxnResponse answer = ask(kv -> kv.txn(unlessThere));
+    // a member that did not answer in time may have done it
+    return answer.getSucceeded()
+        || answer.getResponses(0).getResponseRange().getKvs(0).getLease() == lease;
+  }
+
+  /** Takes anybody's notice away, which a database that is full allows too. */
+  public void remove(String name) throws ClusterException {
+    ask(kv -> kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(key(NOTICES + name)).build()));
+  }
+
+  /** Leaves a parcel of any size, and then a notice of the same name. */
+  public void send(String name, byte[] content) throws ClusterException {
+    int pieces = 0;
+    for (int from = 0; from < content.length; from += PIECE_BYTES) {
+      PutRequest piece =
+          put(
+              key(PARCELS + name + "/" + pieces++),
+              ByteString.copyFrom(content, from, Math.min(PIECE_BYTES, content.length - from)));
+      ask(kv -> kv.put(piece));
+    }
+    post(name, Integer.toString(pieces));
+  }
+
+  /** The parcel whose notice has come; it stays. */
+  public byte[] read(String name) throws ClusterException {
+    ByteString content = ByteString.EMPTY;
+    for (int i = 0; i < Integer.parseInt(notices.get(name).orElseThrow().text()); i++) {
+      RangeRequest piece = RangeRequest.newBuilder().setKey(key(PARCELS + name + "/" + i)).build();
+      RangeResponse found = ask(kv -> kv.range(piece));
+      if (found.getKvsCount() == 0) {
+        throw new ClusterException(name + " has gone with its sender");
+      }
+      content = content.concat(found.getKvs(0).getValue());
+    }
+    return content.toByteArray();
+  }
+
+  /** Deletes all notices and parcels whose names begin so. */
+  public void clear(String beginning) throws ClusterException {
+    for (ByteString from : List.of(key(NOTICES + beginning), key(PARCELS + beginning))) {
+      ask(
+          kv ->
+              kv.deleteRange(
+                  DeleteRangeRequest.newBuilder()
+                      .setKey(from)
+                      .setRangeEnd(KeyRange.behind(from))
+                      .build()));
+    }
+  }
+
+  private ByteString key(String name) {
+    return ByteString.copyFromUtf8(prefix + name);
+  }
+
+  private PutRequest put(ByteString key, ByteString value) {
+    return PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease).build();
+  }
+
+  private <T> T ask(Function<KVGrpc.KVBlockingStub, T> call) throws ClusterException {
+    return calls.any(
+        "reach the other workers",
+        channel -> call.apply(Calls.within(Calls.SMALL, KVGrpc.newBlockingStub(channel))));
+  }
+
+  /** Gives the lease back, also for a thread that is interrupted. */
+  @Override
+  public void close() {
+    boolean interrupted = Thread.interrupted();
+    keeper.interrupt();
+    try (calls) {
+      new Leases(calls).release(lease);
+    } catch (ClusterException e) {
+      // members drop it by themselves
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package org.etcdbench.core.result.store;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Values as {@code run.json} has them, compressed: for processes of one version to send each other.
+ */
+public final class PackedJson {
+  private PackedJson() {}
+
+  /** Of a record, or a plain value. */
+  public static byte[] pack(Object value) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(bytes)) {
+      RunJson.MAPPER.writeValue(out, value);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /**
+   * The value again.
+   *
+   * @throws UncheckedIOException if it is none of this type
+   */
+  public static <T> T unpack(byte[] bytes, Class<T> type) {
+    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+      return RunJson.MAPPER.readValue(in, type);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package org.etcdbench.core.run;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.GrpcControlPlane;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workers.Crew;
+import org.etcdbench.core.workers.Order;
+import org.etcdbench.core.workers.Round;
+import org.etcdbench.core.workers.SharedLoad;
+import org.etcdbench.core.workload.WorkerShare;
+
+/** A worker other than the first: sends its part of whatever that orders, and decides nothing. */
+public final class FurtherWorker {
+  private final Crew crew;
+  private final List<URI> existing;
+  private final Access access;
+  private final Time time;
+  private final Map<SharedLoad, FollowedLoad> loads = new HashMap<>();
+  private final List<GrpcControlPlane> controls = new ArrayList<>();
+
+  /**
+   * One that has not begun.
+   *
+   * @param existing the only members that it sends to; empty for those that the first starts on
+   *     this machine
+   */
+  public FurtherWorker(Crew crew, List<URI> existing, Access access, Time time) {
+    this.crew = crew;
+    this.existing = List.copyOf(existing);
+    this.access = access;
+    this.time = time;
+  }
+
+  /**
+   * Works until the first is done.
+   *
+   * @throws ClusterException saying why, if the run did not come to its end
+   */
+  public void run(Plan plan) throws ClusterException, InterruptedException {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      attempt(() -> GeneratorWarmup.alone(plan, time));
+      while (true) {
+        Round round = crew.nextRound();
+        Optional<Order> order = round.awaitOrder();
+        if (order.isEmpty()) {
+          break;
+        }
+        attempt(() -> take(order.get(), round, threads));
+      }
+    } finally {
+      threads.shutdownNow();
+      disconnect();
+    }
+    Optional<String> failure = crew.failure();
+    if (failure.isPresent()) {
+      throw new ClusterException(failure.get());
+    }
+  }
+
+  private interface Step {
+    void run() throws ClusterException, InterruptedException;
+  }
+
+  /** It stays after a failure, until the first has kept what was measured. */
+  private void attempt(Step step) {
+    try {
+      step.run();
+    } catch (ClusterException e) {
+      crew.fail(String.valueOf(e.getMessage()));
+    } catch (RuntimeException | OutOfMemoryError e) {
+      crew.fail(e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void take(Order order, Round round, Executor threads)
+      throws ClusterException, InterruptedException {
+    if (loads.keySet().stream().anyMatch(load -> load.position() != order.load().position())) {
+      disconnect();
+    }
+    int senders = SharedLoad.senders(order.load().scenario(), crew.seat().workers());
+    if (crew.seat().index() >= senders) {
+      round.ready();
+      return;
+    }
+    requireMeant(order);
+    FollowedLoad known = loads.get(order.load());
+    FollowedLoad load =
+        known == null ? connect(order, new WorkerShare(crew.seat().index(), senders)) : known;
+    loads.put(order.load(), load);
+    threads.execute(() -> attempt(() -> load.carryOut(order, round)));
+  }
+
+  /**
+   * Whoever can write to where workers meet must not get their credentials, or their load,
+   * elsewhere.
+   */
+  private void requireMeant(Order order) throws ClusterException {
+    Stream<URI> urls = order.pinned().stream().map(Endpoint::uri);
+    boolean meant =
+        existing.isEmpty()
+            ? urls.allMatch(url -> "127.0.0.1".equals(url.getHost()))
+            : urls.allMatch(existing::contains)
+                && order.load().keyPrefix().startsWith("/etcd-bench/");
+    if (!meant) {
+      throw new ClusterException(
+          "it was asked to send to other members, or other keys, than it was started for");
+    }
+  }
+
+  private FollowedLoad connect(Order order, WorkerShare share)
+      throws ClusterException, InterruptedException {
+    GrpcControlPlane control =
+        new GrpcControlPlane(order.pinned().stream().distinct().toList(), access, time);
+    controls.add(control);
+    control.authenticate();
+    Scenario scenario = order.load().scenario();
+    Driver driver =
+        ScenarioDrivers.open(
+            scenario,
+            new DriverSettings(scenario.deadline(), access, control.tokens()),
+            existing.isEmpty(),
+            !existing.isEmpty(),
+            time);
+    try {
+      return new FollowedLoad(order, share, driver, control, time);
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      driver.close();
+      throw e;
+    }
+  }
+
+  private void disconnect() {
+    loads.values().forEach(FollowedLoad::close);
+    loads.clear();
+    controls.forEach(GrpcControlPlane::close);
+    controls.clear();
+  }
+}

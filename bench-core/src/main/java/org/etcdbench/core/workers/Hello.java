@@ -1,0 +1,38 @@
+package org.etcdbench.core.workers;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a worker says of itself when it comes; in lines, which any version can read.
+ *
+ * @param workers how many it takes them to be
+ * @param version of etcd-bench
+ * @param work a digest of command, profile and endpoints
+ * @param host name of its machine
+ */
+public record Hello(int workers, String version, String work, String host) {
+  String text() {
+    return String.join("\n", Integer.toString(workers), version, work, host);
+  }
+
+  static Hello parse(String text) {
+    List<String> lines = List.of(text.split("\n", -1));
+    return lines.size() < 4 || !lines.get(0).matches("\\d{1,9}")
+        ? new Hello(1, "unknown", "", "an unknown machine")
+        : new Hello(Integer.parseInt(lines.get(0)), lines.get(1), lines.get(2), lines.get(3));
+  }
+
+  /** Why another cannot work with this one, as what is said of the other; empty if it can. */
+  Optional<String> objection(Hello other) {
+    if (!version.equals(other.version)) {
+      return Optional.of("has " + other.version + ", not " + version);
+    }
+    if (workers != other.workers) {
+      return Optional.of("is one of " + other.workers + " workers, not of " + workers);
+    }
+    return work.equals(other.work)
+        ? Optional.empty()
+        : Optional.of("has another command, profile, override or cluster");
+  }
+}

@@ -1,0 +1,184 @@
+package org.etcdbench.core.workers;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.load.Limits;
+import org.etcdbench.core.load.LoadLoop;
+import org.etcdbench.core.load.LoopResult;
+import org.etcdbench.core.load.StopReason;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.WorkerResults;
+import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.workload.WorkerShare;
+
+/**
+ * Those that send the load of one run, as the first of them sees them; or one process alone. For
+ * one thread at a time.
+ */
+public final class Team {
+  private final Optional<Crew> crew;
+  private final WorkerShare share;
+  private final Map<Integer, WorkerReport> last = new TreeMap<>();
+  private final Map<Integer, WorkerResults.Worker> measured = new TreeMap<>();
+  private long spreadNs;
+
+  /** As many of a crew as a scenario has work for. */
+  public Team(Optional<Crew> crew, Scenario scenario) {
+    this.crew = crew;
+    this.share =
+        new WorkerShare(
+            0, SharedLoad.senders(scenario, crew.map(all -> all.seat().workers()).orElse(1)));
+  }
+
+  /** What falls to this process. */
+  public WorkerShare share() {
+    return share;
+  }
+
+  /**
+   * Returns when all are ready for an iteration.
+   *
+   * @param own makes the loop of this process
+   * @param followed gets what each of the others saw of single requests
+   * @return runs the load of all, and has what all measured
+   * @throws ClusterException if a worker is lost
+   */
+  public LoadLoop prepare(
+      Order order, Limits limits, Function<Limits, LoadLoop> own, Consumer<ByteBuffer> followed)
+      throws ClusterException, InterruptedException {
+    if (crew.isEmpty()) {
+      return own.apply(limits);
+    }
+    Round round = crew.get().nextRound();
+    try {
+      round.order(order);
+    } catch (ClusterException e) {
+      failed(e);
+    }
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    if (lost().isPresent()) {
+      throw new ClusterException(lost().orElseThrow().message());
+    }
+    return () -> run(round, order, limits, own, followed);
+  }
+
+  /** A call that was interrupted fails like any other. */
+  private void failed(ClusterException e) {
+    if (!Thread.currentThread().isInterrupted()) {
+      crew.orElseThrow().fail(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** What goes wrong before the loop has it end at once, with its reason. */
+  private List<LoopResult> run(
+      Round round,
+      Order order,
+      Limits limits,
+      Function<Limits, LoadLoop> own,
+      Consumer<ByteBuffer> followed) {
+    LoadLoop loop = own.apply(limits.agreedBy(round::agreed));
+    long apartNs = 0;
+    try {
+      apartNs = round.begin() + round.sawStartWithinNs(0);
+    } catch (ClusterException e) {
+      failed(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    List<List<LoopResult>> all = new ArrayList<>(List.of(loop.run()));
+    if (all.get(0).stream().anyMatch(LoopResult::interrupted)) {
+      round.stop();
+    }
+    note(order, 0, all.get(0), apartNs);
+    try {
+      for (int i = 1; i < share.workers(); i++) {
+        Optional<WorkerReport> report = round.awaitReport(i);
+        if (report.isPresent()) {
+          last.put(i, report.get());
+          all.add(report.get().windows());
+          followed.accept(report.get().followed());
+          note(order, i, report.get().windows(), report.get().lateNs() + round.sawStartWithinNs(i));
+        }
+      }
+      round.clear();
+    } catch (ClusterException e) {
+      failed(e);
+    } catch (InterruptedException e) {
+      round.stop();
+      Thread.currentThread().interrupt();
+    }
+    if (all.size() < share.workers() || last.values().stream().anyMatch(WorkerReport::lateWrites)) {
+      limits.lateWrites().expect();
+    }
+    return Merge.of(
+        all,
+        Thread.interrupted()
+            ? Optional.of(StopReason.interrupted())
+            : lost().map(why -> new StopReason(StopReason.Kind.WORKER_LOST, why.message())));
+  }
+
+  private void note(Order order, int index, List<LoopResult> windows, long apartNs) {
+    if (order.kind() == IterationResult.Kind.MEASUREMENT) {
+      spreadNs = Math.max(spreadNs, apartNs);
+      List<OutcomeResult> outcomes =
+          windows.stream().flatMap(window -> window.recording().outcomes().stream()).toList();
+      measured.merge(
+          index,
+          new WorkerResults.Worker(
+              index + 1,
+              crew.orElseThrow().host(index),
+              outcomes.stream().mapToLong(OutcomeResult::count).sum(),
+              Latency.merge(
+                  outcomes.stream()
+                      .filter(one -> one.outcome() == Outcome.OK)
+                      .map(OutcomeResult::response)
+                      .toList())),
+          WorkerResults.Worker::plus);
+    }
+  }
+
+  /** That a worker is lost; empty while all are there. */
+  public Optional<Finding> lost() {
+    return crew.flatMap(Crew::lost).map(why -> new Finding(Finding.Code.WORKER_LOST, why));
+  }
+
+  /** Requests that the others have reported. */
+  public long sentByOthers() {
+    return last.values().stream().mapToLong(WorkerReport::sent).sum();
+  }
+
+  /** What the others have found. */
+  public List<Finding> findings() {
+    List<Finding> all = new ArrayList<>();
+    last.forEach(
+        (index, report) ->
+            report
+                .findings()
+                .forEach(
+                    one ->
+                        all.add(
+                            new Finding(
+                                one.code(),
+                                crew.orElseThrow().name(index) + ": " + one.message()))));
+    return all;
+  }
+
+  /** What each has measured; empty of one process alone. */
+  public Optional<WorkerResults> results() {
+    return crew.map(
+        all -> new WorkerResults(all.seat().workers(), spreadNs, List.copyOf(measured.values())));
+  }
+}
