@@ -108,4 +108,19 @@ class RequestTallyTest {
         .extracting(Lateness::requests, Lateness::episodes)
         .containsExactly(tuple(2L, 0), tuple(1L, 0), tuple(1L, 1));
   }
+
+  @Test
+  void whatIsLateAtAnotherWorkerIsLate() {
+    List<Criterion> target = List.of(Criterion.of(Slo.parse("p99<10ms")));
+    RequestTally own = new RequestTally(target, Duration.ofSeconds(1));
+    RequestTally other = new RequestTally(target, Duration.ofSeconds(1));
+    own.due(0);
+    own.ended(0, true, 1_000_000);
+    other.due(0);
+    other.ended(0, true, 20_000_000);
+
+    own.add(other.counts());
+
+    assertThat(own.lateness(500_000_000).get(0).share()).isCloseTo(0.5, within(1e-9));
+  }
 }

@@ -1,0 +1,109 @@
+package org.etcdbench.dist;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Assumptions;
+
+/** A real Slurm of four nodes, w1 to w4, which listen on loopback alone. */
+final class Slurm implements AutoCloseable {
+  private static final int NODES = 4;
+
+  private final Path directory;
+  private final List<Process> daemons = new ArrayList<>();
+
+  /** Starts it; a test is skipped where it is not installed. */
+  Slurm(Path directory) throws IOException {
+    boolean installed =
+        Files.isExecutable(Path.of("/usr/sbin/slurmd"))
+            && Files.isExecutable(Path.of("/usr/sbin/slurmctld"));
+    Assumptions.assumeTrue(
+        installed || System.getenv("ETCD_BENCH_TEST_SLURM") != null, "Slurm is not installed");
+    this.directory = directory;
+    String host =
+        Files.readString(Path.of("/proc/sys/kernel/hostname")).strip().replaceFirst("\\..*", "");
+    // below those that the system gives to clients
+    long port = 20_000 + ProcessHandle.current().pid() % 1000 * (NODES + 1);
+    Files.writeString(
+        directory.resolve("slurm.conf"),
+        String.format(
+            Locale.ROOT,
+            """
+    ClusterName=test
+    SlurmctldHost=%1$s(127.0.0.1)
+    SlurmctldPort=%4$d
+    SlurmUser=%2$s
+    SlurmdUser=%2$s
+    AuthType=auth/none
+    CredType=cred/none
+    CommunicationParameters=NoInAddrAny,NoCtldInAddrAny
+    ProctrackType=proctrack/linuxproc
+    TaskPlugin=task/none
+    MpiDefault=none
+    ReturnToService=2
+    SlurmdParameters=config_overrides
+    StateSaveLocation=%3$s
+    SlurmctldPidFile=%3$s/controller.pid
+    SlurmdPidFile=%3$s/%%n.pid
+    SlurmdSpoolDir=%3$s/%%n
+    NodeName=w[1-4] NodeHostname=%1$s NodeAddr=127.0.0.1 Port=[%5$d-%6$d] CPUs=2
+    PartitionName=all Nodes=ALL Default=YES
+    """,
+            host,
+            System.getProperty("user.name"),
+            directory,
+            port,
+            port + 1,
+            port + NODES));
+    daemons.add(start("/usr/sbin/slurmctld", "-D"));
+    for (int node = 1; node <= NODES; node++) {
+      daemons.add(start("/usr/sbin/slurmd", "-D", "-N", "w" + node));
+    }
+  }
+
+  /** Starts a program of Slurm's, which prints to {@link #log}. */
+  Process start(String... command) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("log").toFile()));
+    builder.environment().put("SLURM_CONF", directory.resolve("slurm.conf").toString());
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("ETCD_BENCH_ARCHIVE", "off");
+    builder.environment().put("ETCD_BENCH_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    return builder.start();
+  }
+
+  String log() throws IOException {
+    return Files.readString(directory.resolve("log"));
+  }
+
+  /** Sends a signal to the task of the first job on a node. */
+  void signal(int node, String signal) throws IOException {
+    String task =
+        "SLURMD_NODENAME=w"
+            + node
+            + " scontrol listpids 1.0 w"
+            + node
+            + " | awk '$5 == "
+            + (node - 1)
+            + " { print $1 }'";
+    assertThat(
+            start("sh", "-c", "kill -" + signal + " $(" + task + ")").onExit().join().exitValue())
+        .as(log())
+        .isZero();
+  }
+
+  @Override
+  public void close() throws IOException {
+    start("scancel", "--signal=KILL", "--full", "1").onExit().join();
+    daemons.forEach(Process::destroyForcibly);
+    daemons.forEach(daemon -> daemon.onExit().join());
+  }
+}
