@@ -7,6 +7,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import org.etcdbench.core.record.RequestListener;
 import org.junit.jupiter.api.Test;
 
 class BothListenersTest {
@@ -19,7 +20,7 @@ class BothListenersTest {
             new Class<?>[] {RunListener.class},
             (proxy, method, args) -> {
               told.add(name + " " + method.getName());
-              return null;
+              return RequestListener.NONE;
             });
   }
 

@@ -73,7 +73,8 @@ class WorkloadTest {
       assertThat(first).isBetween("/p/00000000", "/p/00000700");
     }
     assertThat(Objects.requireNonNull(new Workload(scenario, "").newRequest().page()).end())
-        .containsExactly(0);
+        .asString(StandardCharsets.US_ASCII)
+        .isEqualTo("00000999\0");
   }
 
   private static Request request(Consistency consistency) {
