@@ -143,10 +143,10 @@ class LauncherIT {
     assertThat(usesTheArchive(Map.of())).isFalse();
   }
 
-  /** Without histograms there is no run that an archive could be made from. */
+  /** Without a reader of profiles there is no run that an archive could be made from. */
   private void leaveNothingToLearnFrom() throws IOException {
     for (Path library : Repo.list(jar.resolveSibling("lib"))) {
-      if (library.toString().contains("HdrHistogram")) {
+      if (library.toString().contains("snakeyaml")) {
         Files.delete(library);
       }
     }

@@ -151,9 +151,14 @@ class RunCommandTest {
             "report.md",
             "results.csv",
             "run.json",
+            "summary.cache",
             "timeseries.csv");
     assertThat(Files.readString(result().resolve("report.html")))
-        .contains(Repo.names(result()).stream().map(name -> "href=\"" + name + "\"").toList());
+        .contains(
+            Repo.names(result()).stream()
+                .filter(name -> !name.endsWith(".cache"))
+                .map(name -> "href=\"" + name + "\"")
+                .toList());
     assertThat(result().getFileName().toString()).matches("\\d{8}T\\d{6}Z-two-sizes");
     BenchResult kept = ResultStore.load(result());
     assertThat(kept.status()).isEqualTo(BenchResult.Status.COMPLETE);

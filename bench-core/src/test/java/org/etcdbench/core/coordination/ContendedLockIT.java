@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Each client that waits for a lock watches only the one before it, so a handover costs a commit
- * and some reads however many wait: the rate of one lock follows from that.
+ * and some reads however many wait: the rate of one lock follows from that. That holds of a line
+ * that takes longer than the 100 ms after which members turn to a new watcher of a past revision.
  */
 @Tag("measures")
 class ContendedLockIT {
@@ -27,8 +28,8 @@ class ContendedLockIT {
         Cluster cluster = clusters.open(3, "contended")) {
       CoordinatedLoad load = new CoordinatedLoad(cluster, DriverKind.LEAN, Duration.ofMinutes(1));
 
-      Measured few = load.run(Operation.LOCK, 5, 1, LENGTH);
-      Measured many = load.run(Operation.LOCK, 50, 1, LENGTH);
+      Measured few = load.run(Operation.LOCK, 120, 1, LENGTH);
+      Measured many = load.run(Operation.LOCK, 300, 1, LENGTH);
 
       assertThat(many.perSecond() / few.perSecond()).isBetween(0.6, 1.7);
       // the lock is nearly always on its way from one client to the next

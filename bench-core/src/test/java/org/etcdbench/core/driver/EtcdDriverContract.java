@@ -204,7 +204,8 @@ abstract class EtcdDriverContract extends DriverContract {
     try (Driver driver = driver(TIMEOUT);
         Connection connection = ready(driver, follower);
         RawEtcd raw = raw(cluster.endpoints().get(0))) {
-      Answer.to(connection, RequestSamples.put(key, value));
+      assertThat(Answer.to(connection, RequestSamples.put(key, value)).outcome())
+          .isEqualTo(Outcome.OK);
       assertThat(Answer.to(connection, RequestSamples.conflict(key, other)).outcome())
           .isEqualTo(Outcome.OK);
       assertThat(raw.get(key))

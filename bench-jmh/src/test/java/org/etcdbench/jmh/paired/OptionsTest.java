@@ -28,7 +28,7 @@ class OptionsTest {
   void measuresAllCellsWithAllDriversThatHaveANetworkUnlessTold() {
     Options options = parse();
 
-    assertThat(options.cells).isEqualTo(Cell.ALL).hasSize(8);
+    assertThat(options.cells).isEqualTo(Cell.ALL).hasSize(9);
     assertThat(options.drivers).contains(DriverKind.JETCD).doesNotContain(DriverKind.LOOPBACK);
     assertThat(options.h2loadProgram()).isEmpty();
   }
