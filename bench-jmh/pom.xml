@@ -10,6 +10,11 @@
   <name>bench-jmh</name>
   <description>Measures the generator itself: JMH benchmarks, paired runs against other clients, start-up</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.etcdbench</groupId>

@@ -7,7 +7,7 @@ import org.etcdbench.core.scenario.Slo;
 /**
  * A target of the user's own, and what became of it.
  *
- * @param slo the target; a chart draws its {@link Slo#limit} where it shows {@link Slo#metric}
+ * @param slo the target; a chart draws its {@link Slo#limit} where it shows {@link Slo#figure}
  * @param outcomes one for each value of the compared key
  */
 public record Objective(Slo slo, List<Outcome> outcomes) {
