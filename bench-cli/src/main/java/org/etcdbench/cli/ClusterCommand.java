@@ -1,6 +1,5 @@
 package org.etcdbench.cli;
 
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -22,19 +21,6 @@ import picocli.CommandLine.Spec;
     })
 final class ClusterCommand implements Runnable {
   @Spec private CommandSpec spec;
-
-  /** The command with its subcommands. */
-  static CommandLine of(Surroundings surroundings) {
-    return new CommandLine(new ClusterCommand())
-        .addSubcommand(new UpCommand(surroundings))
-        .addSubcommand(new DownCommand(surroundings))
-        .addSubcommand(new StatusCommand(surroundings))
-        .addSubcommand(new HealthCommand(surroundings))
-        .addSubcommand(new MembersCommand(surroundings))
-        .addSubcommand(new HashKvCommand(surroundings))
-        .addSubcommand(new AlarmsCommand(surroundings))
-        .addSubcommand(new DefragCommand(surroundings));
-  }
 
   @Override
   public void run() {

@@ -18,7 +18,7 @@ final class Commands {
 
   private record Entry(Class<?> type, Supplier<Object> command) {}
 
-  private static List<Entry> entries(Surroundings with) {
+  private static List<Entry> entries(Surroundings with, Predicate<String> needed) {
     return List.of(
         new Entry(RunCommand.class, () -> new RunCommand(with)),
         new Entry(CapacityCommand.class, () -> new CapacityCommand(with)),
@@ -30,11 +30,24 @@ final class Commands {
         new Entry(GateCommand.class, () -> new GateCommand()),
         new Entry(TrendCommand.class, () -> new TrendCommand()),
         new Entry(ImportCommand.class, () -> new ImportCommand(with)),
-        new Entry(ClusterCommand.class, () -> ClusterCommand.of(with)),
+        new Entry(
+            ClusterCommand.class, () -> above(new ClusterCommand(), ofClusters(with), needed)),
         new Entry(PreflightCommand.class, () -> new PreflightCommand(with)),
         new Entry(ProfilesCommand.class, () -> new ProfilesCommand(with)),
         new Entry(CompletionCommand.class, () -> new CompletionCommand(with)),
         new Entry(HelpCommand.class, () -> new HelpCommand()));
+  }
+
+  private static List<Entry> ofClusters(Surroundings with) {
+    return List.of(
+        new Entry(UpCommand.class, () -> new UpCommand(with)),
+        new Entry(DownCommand.class, () -> new DownCommand(with)),
+        new Entry(StatusCommand.class, () -> new StatusCommand(with)),
+        new Entry(HealthCommand.class, () -> new HealthCommand(with)),
+        new Entry(MembersCommand.class, () -> new MembersCommand(with)),
+        new Entry(HashKvCommand.class, () -> new HashKvCommand(with)),
+        new Entry(AlarmsCommand.class, () -> new AlarmsCommand(with)),
+        new Entry(DefragCommand.class, () -> new DefragCommand(with)));
   }
 
   /** All, with all their options. */
@@ -51,16 +64,21 @@ final class Commands {
   }
 
   private static CommandLine of(Surroundings surroundings, Predicate<String> needed) {
-    CommandLine root = new CommandLine(new RootCommand());
-    for (Entry entry : entries(surroundings)) {
-      Command declared = Objects.requireNonNull(entry.type().getAnnotation(Command.class));
-      root.addSubcommand(
-          declared.name(),
-          needed.test(declared.name()) ? entry.command().get() : described(declared));
-    }
+    CommandLine root = above(new RootCommand(), entries(surroundings, needed), needed);
     Verbosity.addTo(root.getCommandSpec());
     GroupedHelp.addTo(root);
     return root.setCaseInsensitiveEnumValuesAllowed(true);
+  }
+
+  private static CommandLine above(Object command, List<Entry> below, Predicate<String> needed) {
+    CommandLine line = new CommandLine(command);
+    for (Entry entry : below) {
+      Command declared = Objects.requireNonNull(entry.type().getAnnotation(Command.class));
+      line.addSubcommand(
+          declared.name(),
+          needed.test(declared.name()) ? entry.command().get() : described(declared));
+    }
+    return line;
   }
 
   private static CommandSpec described(Command declared) {

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.FakeCluster;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
@@ -46,5 +52,46 @@ class KeeperTest {
         .hasToString(
             "# WARNING: the members' logs could not be kept: the log of m1 cannot be read"
                 + System.lineSeparator());
+  }
+
+  @Test
+  void checkpointsThatTakeLongAreMadeLessOftenButAlwaysAtAnInterruption() throws Exception {
+    BenchResult sample =
+        ResultStore.load(Repo.root().resolve("results/reference/20261220T081150Z-cluster-size"));
+    RunResult run = sample.scenarios().get(0).runs().get(0);
+    // each reading is a second later, so a checkpoint takes one
+    AtomicLong clock = new AtomicLong();
+    Time slow =
+        (Time)
+            Proxy.newProxyInstance(
+                Time.class.getClassLoader(),
+                new Class<?>[] {Time.class},
+                (proxy, method, args) -> clock.addAndGet(1_000_000_000));
+    List<Integer> kept = new ArrayList<>();
+
+    try (ResultStore store = ResultStore.create(directory, sample.startedAt(), "it")) {
+      Keeper keeper = new Keeper(store, new PrintWriter(new StringWriter()), slow);
+      BenchResult soFar =
+          new BenchResult(
+              BenchResult.SCHEMA_VERSION,
+              store.id(),
+              BenchResult.Status.PARTIAL,
+              sample.startedAt(),
+              sample.endedAt(),
+              sample.profile(),
+              sample.environment(),
+              List.of());
+      for (int i = 1; i <= 35; i++) {
+        keeper.runEnded(
+            Scenarios.put(3, 1),
+            i < 35 ? run : run.with(new Finding(Finding.Code.INTERRUPTED, "")),
+            soFar);
+        if (Files.deleteIfExists(store.directory().resolve("run.json"))) {
+          kept.add(i);
+        }
+      }
+    }
+
+    assertThat(kept).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 30, 35);
   }
 }

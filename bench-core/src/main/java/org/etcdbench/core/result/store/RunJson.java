@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MetricReading;
@@ -94,6 +95,10 @@ final class RunJson {
   static BenchResult read(Path file) throws IOException {
     Content content = Content.of(file);
     try {
+      Optional<BenchResult> usual = readUsual(content);
+      if (usual.isPresent()) {
+        return usual.get();
+      }
       int version = version(content);
       if (version < BenchResult.SCHEMA_VERSION) {
         try (Reader text = content.text()) {
@@ -111,6 +116,21 @@ final class RunJson {
     } catch (CharacterCodingException e) {
       throw new ResultFormatException(
           file, "is not UTF-8 text: it has characters of another encoding", e);
+    }
+  }
+
+  /**
+   * A file as this version writes them, in one pass; empty if it is another, or something is wrong
+   * with it.
+   */
+  private static Optional<BenchResult> readUsual(Content content) throws IOException {
+    if (!UsualFile.isUsual(content.file())) {
+      return Optional.empty();
+    }
+    try (Reader text = content.text()) {
+      return Optional.of(MAPPER.readValue(text, BenchResult.class));
+    } catch (JsonProcessingException e) {
+      return Optional.empty();
     }
   }
 
@@ -150,15 +170,19 @@ final class RunJson {
    */
   static ResultSummary readSummary(Path file) throws IOException {
     try (InputStream content = Content.of(file).bytes()) {
-      JsonNode root = SUMMARIES.read(content);
-      SchemaUpgrade.apply(root, checkedVersion(file, root.path(SCHEMA_VERSION)));
-      leaveOutImported(root);
-      return MAPPER.treeToValue(root, ResultSummary.class);
+      return summary(file, content);
     } catch (JsonProcessingException e) {
       throw new ResultFormatException(file, reason(e), e);
     } catch (CharConversionException e) {
       throw new ResultFormatException(file, "not UTF-8: " + e.getMessage(), e);
     }
+  }
+
+  static ResultSummary summary(Path file, InputStream content) throws IOException {
+    JsonNode root = SUMMARIES.read(content);
+    SchemaUpgrade.apply(root, checkedVersion(file, root.path(SCHEMA_VERSION)));
+    leaveOutImported(root);
+    return MAPPER.treeToValue(root, ResultSummary.class);
   }
 
   /** What another tool measured has none of the derived fields. */

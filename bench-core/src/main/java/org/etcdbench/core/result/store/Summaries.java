@@ -56,7 +56,10 @@ public final class Summaries {
     if (cached.isPresent()) {
       return cached.get();
     }
-    ResultSummary summary = ResultStore.loadSummary(directory);
+    Optional<ResultSummary> skimmed =
+        UsualFile.skimSummary(directory.resolve(ResultStore.RUN_JSON));
+    ResultSummary summary =
+        skimmed.isPresent() ? skimmed.get() : ResultStore.loadSummary(directory);
     return summary.status() == Status.PARTIAL
         ? summary
         : decode(ByteBuffer.wrap(keep(directory, summary)));
