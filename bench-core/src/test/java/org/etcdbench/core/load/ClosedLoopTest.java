@@ -267,4 +267,23 @@ class ClosedLoopTest {
         .containsExactly("OK 100", "TIMEOUT 1");
     assertThat(result.recording().errorTexts()).isEqualTo(Map.of("no answer", 1L));
   }
+
+  @Test
+  void fewClientsAreLookedAfterTenTimesASecondWhichStillStopsThemAndCountsThem() {
+    List<Long> looksMs = new ArrayList<>();
+
+    LoopResult result =
+        run(
+            time,
+            FakeDriver.answeringAfter(time, LATENCY),
+            new IterationLength.Time(Duration.ofMinutes(5)),
+            () -> {
+              looksMs.add(time.passed().toMillis());
+              return Optional.of("m2 was lost").filter(how -> time.passed().toMillis() >= 5000);
+            });
+
+    assertThat(looksMs).filteredOn(ms -> ms >= 2000 && ms < 5000).hasSize(30);
+    assertThat(time.passed()).isLessThan(Duration.ofMillis(5110));
+    assertThat(result.generator().inFlight().mean()).isEqualTo(CLIENTS);
+  }
 }

@@ -130,7 +130,14 @@ final class SummaryTable {
   }
 
   /** A test's figures for one value, or in one phase. */
-  private record Line(TestRow test, Figures figures) {}
+  private record Line(TestRow test, Figures figures) {
+    /** Whether its requests are meant to be too few for a median, as full lists in a mix are. */
+    boolean rare() {
+      return (test.part() || !test.times().isEmpty())
+          && Double.isNaN(figures.medianMs())
+          && Double.isFinite(figures.longestMs());
+    }
+  }
 
   private TextGrid below() {
     List<Line> lines =
@@ -166,6 +173,9 @@ final class SummaryTable {
     }
     columns.add(
         Column.figure(latencyHead(), line -> known(Amounts.ms(line.figures().latencyMs()))));
+    if (lines.stream().anyMatch(Line::rare)) {
+      columns.add(Column.figure("max (ms)", line -> known(Amounts.ms(line.figures().longestMs()))));
+    }
     if (summary.compares() && !byRate()) {
       columns.add(Column.figure("change", line -> text(line.test().telling(line.figures()))));
     }
@@ -191,7 +201,12 @@ final class SummaryTable {
     }
     boolean clients =
         summary.tests().stream().allMatch(row -> row.load().matches("\\d+ clients?|"));
-    if (any(row -> !row.load().isEmpty())) {
+    // each phase says its rate, and those of a mix would take a third of the line
+    boolean phasedMix =
+        !summary.compares()
+            && any(TestRow::part)
+            && !any(row -> row.figures().stream().anyMatch(one -> one.phases().isEmpty()));
+    if (!phasedMix && any(row -> !row.load().isEmpty())) {
       columns.add(
           Column.figure(
               clients ? CLIENTS.strip() : "load",

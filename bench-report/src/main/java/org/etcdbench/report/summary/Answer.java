@@ -233,7 +233,9 @@ final class Answer {
                         one ->
                             rates(
                                 test,
-                                one.phases().isEmpty() ? List.of(one) : one.phases(),
+                                one.phases().isEmpty() || !(one.usable() || one.fellBehind())
+                                    ? List.of(one)
+                                    : one.phases(),
                                 kept,
                                 tooMuch)));
     List<String> most = most();

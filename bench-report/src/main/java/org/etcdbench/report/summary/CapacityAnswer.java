@@ -241,10 +241,12 @@ public record CapacityAnswer(
   }
 
   private String targets() {
+    boolean several = searches.get(0).scenario().operations().size() > 1;
     return searches.get(0).targets().stream()
         .map(
             slo ->
-                slo.figure().label()
+                slo.only().filter(one -> several).map(one -> one.label() + " ").orElse("")
+                    + slo.figure().label()
                     + slo.text().replaceFirst("^[^<>]*([<>])", " $1 ").replace("ms", " ms"))
         .collect(Collectors.joining(" and "));
   }

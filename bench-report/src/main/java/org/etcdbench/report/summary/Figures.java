@@ -14,6 +14,7 @@ import org.etcdbench.core.result.Cause;
  * @param perSecErrorPct half the width of its 95% confidence interval, in percent of it
  * @param offeredPerSec what the schedule of a load at a rate asked for
  * @param medianMs median response time
+ * @param longestMs greatest response time: all that is known of requests too rare for a median
  * @param latencyMs response time by the summary's latency metric, mostly p99
  * @param throughput how the throughput differs from that of the base
  * @param latency how the latency differs from that of the base
@@ -28,6 +29,7 @@ public record Figures(
     double perSecErrorPct,
     double offeredPerSec,
     double medianMs,
+    double longestMs,
     double latencyMs,
     Change throughput,
     Change latency,
