@@ -38,8 +38,11 @@ final class KeptFormats {
       store.finish(result);
     }
     if (result.status() == BenchResult.Status.COMPLETE && !result.imported()) {
-      // leaves what trend reads
-      new Summaries().load(store.directory());
+      try {
+        new Summaries().load(store.directory());
+      } catch (IOException e) {
+        err.println("# WARNING: no summary for trend: " + e.getMessage());
+      }
     }
     if (!written) {
       err.println("The result itself is kept; etcd-bench report writes its formats again.");

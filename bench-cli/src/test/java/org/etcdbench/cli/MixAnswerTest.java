@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +26,7 @@ class MixAnswerTest {
     CliRun.runBare("run", profile.toString(), "--out", directory.toString()).measures();
     File json = directory.resolve("latest/run.json").toFile();
     JsonNode result = new ObjectMapper().readTree(json);
-    result
-        .withArray("/scenarios/0/verdict/findings")
+    ((ArrayNode) result.at("/scenarios/0/verdict/findings"))
         .removeAll()
         .addObject()
         .put("code", "LEADER_CHANGED")
