@@ -98,7 +98,9 @@ final class DockerStart {
           ownership,
           cpus.memberCpus());
     } catch (NotReadyException e) {
-      throw new ClusterException(e.getMessage() + "\nThe members' logs: " + keepLogs(), e);
+      throw e.keeping(
+          kept -> DockerCluster.writeLogs(started, kept),
+          settings.failedLogs().resolve(directory.getFileName()));
     } finally {
       if (!ready) {
         control.close();
@@ -150,12 +152,6 @@ final class DockerStart {
         time,
         new FactsFromMetrics(access.access(), time),
         Long.MAX_VALUE);
-  }
-
-  private Path keepLogs() throws IOException {
-    Path kept = settings.failedLogs().resolve(directory.getFileName());
-    DockerCluster.writeLogs(started, kept);
-    return kept;
   }
 
   /** All at the same time, and each to its end: what was begun must be there to be removed. */

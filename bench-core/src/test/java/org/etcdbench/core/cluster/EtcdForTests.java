@@ -82,7 +82,7 @@ public final class EtcdForTests {
         "etcd " + etcd.version() + ", " + etcd.origin(),
         List.of(etcdArgs),
         workRoot,
-        workRoot("failed"));
+        workRoot("logs-of-" + workRoot.getFileName()).resolve("failed"));
   }
 
   /** The same, secured, with passwords that members check in a moment. */

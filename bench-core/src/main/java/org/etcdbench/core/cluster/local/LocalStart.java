@@ -73,7 +73,9 @@ final class LocalStart {
       return new LocalCluster(
           started, access.access(), control, snapshots(), launcher, places, passage);
     } catch (NotReadyException e) {
-      throw new ClusterException(e.getMessage() + "\nThe members' logs: " + keepLogs(), e);
+      throw e.keeping(
+          kept -> LocalCluster.copyLogs(started, kept),
+          settings.failedLogs().resolve(launcher.directory().getFileName()));
     } finally {
       if (!ready) {
         control.close();
@@ -90,12 +92,6 @@ final class LocalStart {
     MemberFacts.Facts quota = new MemberFacts.Facts(settings.quotaBytes(), Map.of());
     return new Snapshots(
         endpoints(), access.access(), time, member -> Optional.of(quota), Long.MAX_VALUE);
-  }
-
-  private Path keepLogs() throws IOException {
-    Path kept = settings.failedLogs().resolve(launcher.directory().getFileName());
-    LocalCluster.copyLogs(started, kept);
-    return kept;
   }
 
   private List<Endpoint> endpoints() {

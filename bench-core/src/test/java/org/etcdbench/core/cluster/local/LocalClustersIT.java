@@ -44,6 +44,9 @@ class LocalClustersIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   Path workRoot;
 
+  @TempDir(factory = EtcdForTests.TempDirs.class)
+  Path logs;
+
   private LocalClusters clusters(String... etcdArgs) throws Exception {
     return LocalClusters.prepare(
         EtcdForTests.settings(EtcdForTests.any(), workRoot, etcdArgs), Time.SYSTEM);
@@ -219,7 +222,7 @@ class LocalClustersIT {
           .hasMessage(
               "member m1 did not start: its process ended with exit code 7;"
                   + " its log:\nno disk today\nThe members' logs: "
-                  + EtcdForTests.workRoot("failed").resolve("script-1"));
+                  + logs.resolve("failed/script-1"));
       requireNothingLeft();
     }
   }
@@ -238,9 +241,19 @@ class LocalClustersIT {
     }
   }
 
+  @Test
+  void saysWhyAMemberDidNotStartAlsoWhereItsLogCannotBeKept() throws Exception {
+    Files.createFile(logs.resolve("failed"));
+    try (LocalClusters clusters = clustersOf(Path.of("/bin/false"), DeathGuard.best())) {
+      assertThatThrownBy(() -> clusters.open(1, "false"))
+          .hasMessageStartingWith("member m1 did not start: its process ended with exit code 1;")
+          .hasMessageContaining("The members' logs could not be kept: ");
+    }
+  }
+
   private LocalClusters clustersOf(Path etcd, DeathGuard guard) throws ClusterException {
     LocalSettings settings =
-        new LocalSettings(etcd, "a test", List.of(), workRoot, EtcdForTests.workRoot("failed"));
+        new LocalSettings(etcd, "a test", List.of(), workRoot, logs.resolve("failed"));
     return LocalClusters.prepare(settings, Time.SYSTEM, Ports.FREE, guard);
   }
 
