@@ -140,6 +140,7 @@ final class FrameReader {
             || type == Http2FrameTypes.PUSH_PROMISE
             || type == Http2FrameTypes.CONTINUATION;
     if (ofHeaders) {
+      blocks.forget();
       inHeaderBlock = (in.getByte(at + FLAGS_AT) & Http2Flags.END_HEADERS) == 0;
     }
     others.readFrame(ctx, in.slice(at, HEADER_BYTES + length), frames);

@@ -6,11 +6,14 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2HeadersDecoder;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the header blocks of responses. We allow the peer no dynamic table, so as soon as it has
- * acknowledged that the same bytes always mean the same, and the last few blocks are remembered.
+ * Decodes the header blocks of responses. The peer has its dynamic table, as with any gRPC client:
+ * without one it would spell out each header of each response, and work more for us than for
+ * others. Blocks that only refer to the tables mean the same until these change, and the last few
+ * are remembered.
  */
 final class HeaderBlocks {
   static final int MAX_LIST_BYTES = 16 << 10;
@@ -23,17 +26,15 @@ final class HeaderBlocks {
       new DefaultHttp2HeadersDecoder(true, MAX_LIST_BYTES);
   private final @Nullable Known[] known = new Known[REMEMBERED];
   private int next;
-  private boolean tableless;
 
   /** For Netty's frame reader, which must share the state of the decompression. */
   Http2HeadersDecoder decoder() {
     return decoder;
   }
 
-  /** The peer has acknowledged that there is no dynamic table. */
-  void tableIsGone() throws Http2Exception {
-    decoder.maxHeaderTableSize(0);
-    tableless = true;
+  /** The table may have changed. */
+  void forget() {
+    Arrays.fill(known, null);
   }
 
   /** Decodes a complete block. */
@@ -45,11 +46,29 @@ final class HeaderBlocks {
         return one.head;
       }
     }
+    boolean lasting = onlyRefers(in, at, length);
+    if (!lasting) {
+      forget();
+    }
     ResponseHead head = ResponseHead.of(decoder.decodeHeaders(streamId, in.slice(at, length)));
-    if (tableless && length <= MAX_REMEMBERED_BYTES) {
+    if (lasting && length <= MAX_REMEMBERED_BYTES) {
       known[next] = new Known(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(in, at, length)), head);
       next = (next + 1) % REMEMBERED;
     }
     return head;
+  }
+
+  /** Whether it consists of indexed fields (RFC 7541 §6.1), which leave the table as it is. */
+  private static boolean onlyRefers(ByteBuf in, int at, int length) {
+    boolean withinIndex = false;
+    for (int i = at; i < at + length; i++) {
+      byte one = in.getByte(i);
+      if (!withinIndex && one >= 0) {
+        return false;
+      }
+      // an index of 127 and more goes on up to a byte without its first bit (§5.1)
+      withinIndex = withinIndex ? one < 0 : one == (byte) 0xff;
+    }
+    return true;
   }
 }

@@ -89,9 +89,9 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     Outbox outbox = new Outbox(ctx, buffers);
     RequestHeaders requestHeaders = new RequestHeaders(peer.authority(), peer.tls());
     RequestSender sender = new RequestSender(outbox, streams, requestHeaders, peer.token());
-    HeaderBlocks headerBlocks = new HeaderBlocks();
-    InboundFrames frames = new InboundFrames(this, outbox, streams, sender, headerBlocks);
-    wiring = new Wiring(ctx, outbox, sender, new FrameReader(headerBlocks, frames));
+
+    InboundFrames frames = new InboundFrames(this, outbox, streams, sender);
+    wiring = new Wiring(ctx, outbox, sender, new FrameReader(new HeaderBlocks(), frames));
     if (closed) {
       ctx.close();
     } else if (ctx.channel().isActive()) {
@@ -118,8 +118,6 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     out.writeBytes(Http2CodecUtil.connectionPrefaceBuf());
     FrameWriter.settings(
         out,
-        Http2CodecUtil.SETTINGS_HEADER_TABLE_SIZE,
-        0,
         Http2CodecUtil.SETTINGS_ENABLE_PUSH,
         0,
         Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE,

@@ -19,20 +19,16 @@ final class InboundFrames extends Http2FrameAdapter {
   private final Outbox outbox;
   private final StreamTable streams;
   private final RequestSender sender;
-  private final HeaderBlocks headerBlocks;
+
   private final ReceiveWindow window;
 
   InboundFrames(
-      Http2Transport transport,
-      Outbox outbox,
-      StreamTable streams,
-      RequestSender sender,
-      HeaderBlocks headerBlocks) {
+      Http2Transport transport, Outbox outbox, StreamTable streams, RequestSender sender) {
     this.transport = transport;
     this.outbox = outbox;
     this.streams = streams;
     this.sender = sender;
-    this.headerBlocks = headerBlocks;
+
     this.window = new ReceiveWindow(outbox);
   }
 
@@ -167,11 +163,6 @@ final class InboundFrames extends Http2FrameAdapter {
     sender.settings(settings);
     FrameWriter.settingsAck(outbox.open());
     transport.settingsRead();
-  }
-
-  @Override
-  public void onSettingsAckRead(ChannelHandlerContext ctx) throws Http2Exception {
-    headerBlocks.tableIsGone();
   }
 
   @Override

@@ -9,9 +9,11 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +45,7 @@ class ControlFramesTest {
   void beginsWithPrefaceSettingsAndALargeWindow() {
     assertThat(server.frames())
         .containsExactly(
-            "SETTINGS {HEADER_TABLE_SIZE=0, ENABLE_PUSH=0, INITIAL_WINDOW_SIZE=1048576,"
+            "SETTINGS {ENABLE_PUSH=0, INITIAL_WINDOW_SIZE=1048576,"
                 + " MAX_HEADER_LIST_SIZE=16384}",
             "WINDOW_UPDATE 0 16711681");
   }
@@ -114,6 +116,28 @@ class ControlFramesTest {
     server.send(raw(9, Http2Flags.END_HEADERS, 1, rest));
 
     assertThat(call.ends()).containsExactly("ok");
+  }
+
+  @Test
+  void knowsThatPaddedHeadersChangeTheTableToo() {
+    server.greet();
+    for (int streamId : List.of(1, 3)) {
+      channels.submit(RecordedCall.put(3));
+      server.answer(streamId);
+    }
+    Http2Headers failure = new DefaultHttp2Headers();
+    failure.add(TRAILERS).set("grpc-status", "14");
+    RecordedCall padded = channels.submit(RecordedCall.put(3));
+    server
+        .headers(5, START, false)
+        .send((w, ctx, p) -> w.writeHeaders(ctx, 5, failure, 9, true, p));
+    RecordedCall plain = channels.submit(RecordedCall.put(3));
+    server
+        .headers(7, START, false)
+        .data(7, Responses.framed(Responses.PUT), false)
+        .headers(7, failure, true);
+
+    assertThat(plain.ends()).hasSize(1).doesNotContain("ok").isEqualTo(padded.ends());
   }
 
   @Test

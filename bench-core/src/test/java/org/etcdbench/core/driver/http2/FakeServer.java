@@ -91,7 +91,7 @@ final class FakeServer implements AutoCloseable {
     frames();
     try {
       reader.configuration().frameSizePolicy().maxFrameSize(LARGEST_FRAME_BYTES);
-      writer.configuration().headersConfiguration().maxHeaderTableSize(0);
+
     } catch (Http2Exception e) {
       throw new AssertionError(e);
     }
