@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.load.Limits;
+import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.IterationLength;
@@ -39,18 +40,16 @@ public final class EngineAccess {
    * @return how many of them succeeded
    */
   public long iterate(long requests) {
-    return loops
-        .measurement(
-            connections,
-            new IterationLength.Requests(requests),
-            1,
-            new Limits(scenario.timeout(), LIMIT, Optional::empty))
-        .run()
-        .get(0)
-        .recording()
-        .outcomes()
-        .stream()
+    return iterate(new IterationLength.Requests(requests)).recording().outcomes().stream()
         .mapToLong(OutcomeResult::count)
         .sum();
+  }
+
+  /** Runs one iteration of this length. */
+  public LoopResult iterate(IterationLength length) {
+    return loops
+        .measurement(connections, length, 1, new Limits(scenario.timeout(), LIMIT, Optional::empty))
+        .run()
+        .get(0);
   }
 }

@@ -3,11 +3,13 @@ package org.etcdbench.core.load;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.observe.GeneratorProbe;
@@ -51,7 +53,7 @@ final class ClosedLoop implements WindowedLoop {
 
   private final Time time;
   private final Workload workload;
-  private final AtomicLong nextIndex;
+  private final RequestNumbers numbers;
   private final Limits limits;
   private final Window window;
   private final List<Client> clients = new ArrayList<>();
@@ -68,24 +70,37 @@ final class ClosedLoop implements WindowedLoop {
   ClosedLoop(
       Time time,
       Workload workload,
-      AtomicLong nextIndex,
+      RequestNumbers numbers,
       List<Connection> connections,
       int clients,
       IterationLength length,
       Limits limits) {
     this.time = time;
     this.workload = workload;
-    this.nextIndex = nextIndex;
+    this.numbers = numbers;
     this.limits = limits;
     this.window = new Window(clients, length);
     this.recorders = Stream.generate(IterationRecorder::inOrder).limit(workload.kinds()).toList();
     this.active = new AtomicInteger(clients);
     this.idle = new AtomicInteger(clients);
     this.sampler = new InFlightSampler(time.nanoTime(), SAMPLES);
-    for (int i = 0; i < clients; i++) {
-      Connection connection = connections.get(i % connections.size());
+    for (Connection connection : loopByLoop(connections, clients)) {
       this.clients.add(new Client(this, connection, workload.newRequests()));
     }
+  }
+
+  /**
+   * The connection of each client. What is made one after the other lies side by side, and two
+   * loops must not write to one cache line.
+   */
+  private static List<Connection> loopByLoop(List<Connection> connections, int clients) {
+    return IntStream.range(0, clients)
+        .mapToObj(i -> connections.get(i % connections.size()))
+        .collect(Collectors.groupingBy(Connection::loop, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .flatMap(List::stream)
+        .toList();
   }
 
   /**
@@ -246,7 +261,7 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   Request next(Requests requests) {
-    return requests.next(nextIndex.getAndIncrement(), 0);
+    return requests.next(numbers.next(), 0);
   }
 
   boolean goesOn() {

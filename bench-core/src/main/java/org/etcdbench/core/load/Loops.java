@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import org.etcdbench.core.coordination.BrokenPromises;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
@@ -32,7 +32,7 @@ public final class Loops {
   private final long seed;
   private final LoadWatch watch;
   private final BrokenPromises broken = new BrokenPromises();
-  private final AtomicLong nextIndex = new AtomicLong();
+  private final RequestNumbers numbers;
   private @Nullable Watchers watchers;
   private RequestListener listener = RequestListener.NONE;
 
@@ -56,11 +56,25 @@ public final class Loops {
     this.scenario = scenario;
     this.workload = workload;
     this.seed = mixed(scenario.data().seed(), run);
+    this.numbers =
+        watch == LoadWatch.NONE && standAlone(scenario)
+            ? RequestNumbers.inBlocks()
+            : RequestNumbers.inOrder();
+  }
+
+  /** Whether no request counts on those with the numbers before its own having been sent. */
+  private static boolean standAlone(Scenario scenario) {
+    return scenario.kinds().stream()
+        .noneMatch(
+            kind ->
+                kind.operation().usesUpKeys()
+                    || kind.operation().hasLeases()
+                    || kind.data().keyOrder() == KeyOrder.LATEST);
   }
 
   /** Goes on where others have ended, so that no request of theirs is sent again. */
   public void goOnFrom(long index) {
-    nextIndex.set(index);
+    numbers.beginAt(index);
   }
 
   /** The loops that are made from now on have these watchers, and rows of their events. */
@@ -75,7 +89,7 @@ public final class Loops {
 
   /** How many requests were sent so far, in whatever load. */
   public long sent() {
-    return nextIndex.get();
+    return numbers.given();
   }
 
   /** What etcd promised and did not keep so far, as a sentence; empty if it kept all. */
@@ -155,7 +169,7 @@ public final class Loops {
   private LoadLoop closed(
       List<Connection> connections, int clients, IterationLength length, Limits limits) {
     return watched(
-        new ClosedLoop(time, workload, nextIndex, marking(connections), clients, length, limits),
+        new ClosedLoop(time, workload, numbers, marking(connections), clients, length, limits),
         limits,
         LoadWatch.NONE,
         Optional.empty());
@@ -199,7 +213,7 @@ public final class Loops {
         new OpenLoop(
             time,
             workload,
-            nextIndex,
+            numbers,
             marking(connections),
             schedule,
             spans,

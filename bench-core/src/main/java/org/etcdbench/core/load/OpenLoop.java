@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.observe.GeneratorProbe;
@@ -41,7 +40,7 @@ final class OpenLoop implements WindowedLoop {
 
   private final Time time;
   private final Workload workload;
-  private final AtomicLong nextIndex;
+  private final RequestNumbers numbers;
   private final Limits limits;
   private final LoadWatch watch;
   private final OpenWindows windows;
@@ -71,22 +70,14 @@ final class OpenLoop implements WindowedLoop {
   OpenLoop(
       Time time,
       Workload workload,
-      AtomicLong nextIndex,
+      RequestNumbers numbers,
       List<Connection> connections,
       Schedule schedule,
       List<OpenWindow.Span> spans,
       int maxInFlight,
       Limits limits) {
     this(
-        time,
-        workload,
-        nextIndex,
-        connections,
-        schedule,
-        spans,
-        maxInFlight,
-        limits,
-        LoadWatch.NONE);
+        time, workload, numbers, connections, schedule, spans, maxInFlight, limits, LoadWatch.NONE);
   }
 
   /**
@@ -97,7 +88,7 @@ final class OpenLoop implements WindowedLoop {
   OpenLoop(
       Time time,
       Workload workload,
-      AtomicLong nextIndex,
+      RequestNumbers numbers,
       List<Connection> connections,
       Schedule schedule,
       List<OpenWindow.Span> spans,
@@ -107,7 +98,7 @@ final class OpenLoop implements WindowedLoop {
     this.watch = watch;
     this.time = time;
     this.workload = workload;
-    this.nextIndex = nextIndex;
+    this.numbers = numbers;
     this.limits = limits;
     this.windows = new OpenWindows(spans, GeneratorProbe.start(time));
     this.recordings =
@@ -316,7 +307,7 @@ final class OpenLoop implements WindowedLoop {
 
   /** Makes the next request; a window is a phase of the load. */
   Request next(Slot slot, int window) {
-    Request request = slot.requests().next(nextIndex.getAndIncrement(), window);
+    Request request = slot.requests().next(numbers.next(), window);
     watch.made(request.operation(), sinceBeganNs(slot.intendedNs));
     return request;
   }

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.Latency;
@@ -44,7 +43,7 @@ class ClosedLoopTest {
     return new ClosedLoop(
             time,
             new Workload(Scenarios.put(3, CLIENTS), ""),
-            new AtomicLong(),
+            RequestNumbers.inBlocks(),
             driver.connections(2, new Endpoint("m1", URI.create("http://localhost:1"))),
             CLIENTS,
             length,

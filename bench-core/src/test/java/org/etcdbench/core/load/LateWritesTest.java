@@ -6,7 +6,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.etcdbench.core.cluster.LateWrites;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Endpoint;
@@ -45,7 +44,13 @@ class LateWritesTest {
 
   private ClosedLoop closed(Workload workload, List<Connection> connections) {
     return new ClosedLoop(
-        time, workload, new AtomicLong(), connections, 1, new IterationLength.Time(LENGTH), limits);
+        time,
+        workload,
+        RequestNumbers.inBlocks(),
+        connections,
+        1,
+        new IterationLength.Time(LENGTH),
+        limits);
   }
 
   private OpenLoop open(Workload workload, List<Connection> connections) {
@@ -53,7 +58,7 @@ class LateWritesTest {
     return new OpenLoop(
         time,
         workload,
-        new AtomicLong(),
+        RequestNumbers.inBlocks(),
         connections,
         Schedule.of(load, 1),
         List.of(new OpenWindow.Span(0, LENGTH.toNanos())),

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.Latency;
@@ -63,7 +62,7 @@ class OpenLoopTest {
     return new OpenLoop(
             time,
             new Workload(Scenarios.put(3, 1), ""),
-            new AtomicLong(),
+            RequestNumbers.inBlocks(),
             driver.connections(CONNS, new Endpoint("m1", URI.create("http://localhost:1"))),
             Schedule.of(new OpenLoad(CONNS, rate, arrival, maxInFlight), 7),
             spans,

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
@@ -71,7 +70,7 @@ record StalledServer(int perSec, Duration length, Duration from, Duration stall,
     return new OpenLoop(
         Time.SYSTEM,
         new Workload(Scenarios.put(3, 1), ""),
-        new AtomicLong(),
+        RequestNumbers.inBlocks(),
         connections,
         Schedule.of(load, 1),
         List.of(new OpenWindow.Span(0, during.toNanos())),
