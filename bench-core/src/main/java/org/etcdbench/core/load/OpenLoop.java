@@ -52,6 +52,8 @@ final class OpenLoop implements WindowedLoop {
   /** Who gets the next request. */
   private int nextLane;
 
+  private long nextLookNs;
+
   /** Reading of the clock when the load begins. */
   private volatile long startedNs = Long.MAX_VALUE;
 
@@ -155,28 +157,38 @@ final class OpenLoop implements WindowedLoop {
 
   /** Returns why it ended early; null if it did not. */
   private @Nullable StopReason pace() {
-    long nextLookNs = 0;
+
     try {
       for (long nowNs = 0; nowNs < lengthNs; nowNs = sinceStartNs()) {
-        OpenWindow window = windows.now(nowNs);
-        boolean more = handOver(nowNs);
-        window.sampleIfDue(nowNs, lanes);
-        if (nowNs >= nextLookNs) {
-          Optional<StopReason> stop = limits.agreed().apply(reasonToStop(nowNs));
-          if (stop.isPresent()) {
-            return stop.get();
-          }
-          nextLookNs = nowNs + LOOK_NS;
-        }
-        if (!more) {
-          long wakeNs = Math.min(Math.min(nextLookNs, window.nextSampleNs()), nextDueNs());
-          time.sleepUntil(startedNs + wakeNs);
+        Optional<StopReason> stop = turn(nowNs);
+        if (stop.isPresent()) {
+          return stop.get();
         }
       }
       return null;
     } catch (InterruptedException e) {
       return StopReason.interrupted();
     }
+  }
+
+  /** A method of its own, which is compiled within a second: a slow loop is not for minutes. */
+  private Optional<StopReason> turn(long nowNs) throws InterruptedException {
+    OpenWindow window = windows.now(nowNs);
+    boolean more = handOver(nowNs);
+    window.sampleIfDue(nowNs, lanes);
+    // a little early, if it is awake anyway
+    if (nowNs >= nextLookNs - LOOK_NS / 4) {
+      Optional<StopReason> stop = limits.agreed().apply(reasonToStop(nowNs));
+      if (stop.isPresent()) {
+        return stop;
+      }
+      nextLookNs = Math.max(nowNs, nextLookNs) + LOOK_NS;
+    }
+    if (!more) {
+      time.sleepUntil(
+          startedNs + Math.min(Math.min(nextLookNs, window.nextSampleNs()), nextDueNs()));
+    }
+    return Optional.empty();
   }
 
   private long nextDueNs() {

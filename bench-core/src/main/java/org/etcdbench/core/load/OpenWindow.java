@@ -17,8 +17,11 @@ import org.jspecify.annotations.Nullable;
 final class OpenWindow {
   private static final int MOST_LOOKED_AT = 1024;
 
-  /** Between looks at what is under way: often, because that goes up and down. */
-  private static final Duration SAMPLES = Duration.ofMillis(5);
+  /** Looks at what is under way, as far as the two bounds allow: each wakes the pacing thread. */
+  private static final int SAMPLES = 1000;
+
+  private static final long SHORTEST_BETWEEN_NS = Duration.ofMillis(5).toNanos();
+  private static final long LONGEST_BETWEEN_NS = Duration.ofMillis(20).toNanos();
 
   private final int index;
   private final Span span;
@@ -31,7 +34,10 @@ final class OpenWindow {
   OpenWindow(int index, Span span) {
     this.index = index;
     this.span = span;
-    this.sampler = new InFlightSampler(span.fromNs(), SAMPLES);
+    long betweenNs = Math.min(LONGEST_BETWEEN_NS, (span.toNs() - span.fromNs()) / SAMPLES);
+    this.sampler =
+        new InFlightSampler(
+            span.fromNs(), Duration.ofNanos(Math.max(SHORTEST_BETWEEN_NS, betweenNs)));
   }
 
   /** Where a window lies: the end is not part of it. */

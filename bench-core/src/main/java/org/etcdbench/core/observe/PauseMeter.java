@@ -12,7 +12,7 @@ import org.etcdbench.core.time.Time;
  * threads.
  */
 final class PauseMeter implements AutoCloseable {
-  /** A hundred looks a second cost about 0.1 % of a CPU. */
+  /** A hundred looks a second cost 0.2 to 0.3 % of a CPU. */
   static final Duration INTERVAL = Duration.ofMillis(10);
 
   private static final long NS_PER_MS = 1_000_000;
@@ -43,19 +43,26 @@ final class PauseMeter implements AutoCloseable {
     long dueNs = startedNs;
     try {
       while (true) {
-        dueNs += INTERVAL.toNanos();
-        time.sleepUntil(dueNs);
-        long nowNs = time.nanoTime();
-        // those that were due in a pause count as well, each with its own delay
-        note(nowNs - dueNs);
-        while (nowNs - dueNs >= INTERVAL.toNanos()) {
-          dueNs += INTERVAL.toNanos();
-          note(nowNs - dueNs);
-        }
+        dueNs = look(dueNs + INTERVAL.toNanos());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * Returns when the last look was due: those in a pause count as well, each with its own delay.
+   */
+  private long look(long firstDueNs) throws InterruptedException {
+    time.sleepUntil(firstDueNs);
+    long nowNs = time.nanoTime();
+    long dueNs = firstDueNs;
+    note(nowNs - dueNs);
+    while (nowNs - dueNs >= INTERVAL.toNanos()) {
+      dueNs += INTERVAL.toNanos();
+      note(nowNs - dueNs);
+    }
+    return dueNs;
   }
 
   private synchronized void note(long delayNs) {
