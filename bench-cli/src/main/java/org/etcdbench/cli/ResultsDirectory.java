@@ -39,7 +39,7 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
    *
    * @throws UsageException if there is no such directory, or no result in it that can be used
    */
-  static ResultsDirectory read(Path directory) {
+  static ResultsDirectory read(Path directory, Summaries summaries) {
     if (!Files.isDirectory(directory)) {
       throw new UsageException(directory + ": no such directory");
     }
@@ -47,7 +47,7 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
       throw new UsageException(
           directory + ": this is one result; a trend needs the directory that holds several");
     }
-    Summaries summaries = new Summaries();
+
     // reading is the CPU's work mostly, so it is shared among them
     List<Entry> entries =
         list(directory).parallelStream().map(path -> entry(path, summaries)).toList();

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.core.result.store.Summaries;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.format.OtavaFiles;
 import org.etcdbench.report.format.TrendHtml;
@@ -103,7 +104,10 @@ final class TrendCommand implements Callable<Integer> {
     }
     SideFiles.checkFile(OTAVA, otava);
     SideFiles.checkFile(HTML, html);
-    ResultsDirectory read = ResultsDirectory.read(directory);
+    boolean service =
+        settings.metrics().stream().anyMatch(metric -> metric.name().startsWith("service."));
+    ResultsDirectory read =
+        ResultsDirectory.read(directory, service ? new Summaries() : Summaries.ofResponseTimes());
     PrintWriter err = spec.commandLine().getErr();
     read.problems().forEach(err::println);
     List<ResultSummary> results = lastOf(read.results());

@@ -92,6 +92,15 @@ class TrendCommandTest {
   }
 
   @Test
+  void hasServiceTimesAlsoAfterATrendWithoutThem() throws IOException {
+    nights(10, 1000);
+    trend().endsWith(ExitCode.OK);
+    assertThat(trend("--metrics", "service.mean", "-o", "json").endsWith(ExitCode.OK).out())
+        .containsPattern("\"unsupported\" ?: 0")
+        .doesNotContainPattern("\"unsupported\" ?: [1-9]");
+  }
+
+  @Test
   void doesNotFailOnAnImprovement() throws IOException {
     nights(20, 1300);
 

@@ -7,23 +7,35 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Stream;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.HdrHistogram.Histogram;
 import org.etcdbench.core.time.Time;
 
-/** Measures how long {@code trend} takes over many results, from Enter to the prompt. */
+/** Measures time and memory of {@code trend} over many results, from Enter to the prompt. */
 public final class TrendBenchmark {
   private static final Instant FIRST = Instant.parse("2000-01-01T02:00:00Z");
-  private static final int ROUNDS = 3;
+  private static final int ROUNDS = 5;
   private static final double NOISE = 0.03;
-  private static final double NS_PER_S = 1e9;
+
+  /** Results that are written with their runs, which are nearly all of their megabytes. */
+  private static final int MOST_WHOLE = 500;
+
+  private static final Pattern RUNS = Pattern.compile("(?s)\n {6}\"runs\": \\[\n.*?\n {6}]");
+  private static final Pattern HISTOGRAM = Pattern.compile("\"HISTF[^\"]+\"");
+  private static final Pattern SCORE =
+      Pattern.compile("(\n {6}\"okPerSec\": |\n {8}\"p\\d+Ns\": )([\\d.]+)");
+  private static final Pattern PEAK = Pattern.compile("VmHWM:\\s+(\\d+) kB");
 
   private final Path launcher;
   private final Path scratch;
   private final PrintWriter out;
+  private final Random random = new Random(1);
+  private final Histogram resolution = new Histogram(3);
 
   private TrendBenchmark(Path launcher, Path scratch, PrintWriter out) {
     this.launcher = launcher;
@@ -31,83 +43,88 @@ public final class TrendBenchmark {
     this.out = out;
   }
 
-  /** The launcher's path, and how many results to make. */
+  /** The launcher's path, the {@code run.json} that results are made like, and how many to make. */
   public static void main(String[] args) throws Exception {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    if (args.length != 2 || !args[1].matches("[1-9]\\d{0,4}")) {
+    if (args.length != 3 || !args[2].matches("[1-9]\\d{0,4}")) {
       System.err.println("trend: give the number of results, 1..99999");
       System.exit(2);
     }
     Path scratch = Files.createTempDirectory("etcd-bench-trend");
     try {
-      new TrendBenchmark(Path.of(args[0]), scratch, out).measure(Integer.parseInt(args[1]));
+      new TrendBenchmark(Path.of(args[0]), scratch, out)
+          .measure(Files.readString(Path.of(args[1])), Integer.parseInt(args[2]));
     } finally {
       Scratch.delete(scratch);
     }
   }
 
-  private void measure(int count) throws IOException, InterruptedException {
-    String template = template();
-    Path results = Files.createDirectory(scratch.resolve("results"));
-    Random random = new Random(1);
-    for (int night = 0; night < count; night++) {
-      write(results, template, night, 1000 * Math.exp(NOISE * random.nextGaussian()));
-    }
-    out.printf(Locale.ROOT, "%d results of %d bytes each%n", count, template.length());
+  private void measure(String template, int count) throws IOException, InterruptedException {
+    int few = Math.min(count, MOST_WHOLE);
+    Path whole = results("whole", template, few);
+    launch(few + " whole results, without summaries", whole);
+    Scratch.delete(whole);
+    String withoutRuns = RUNS.matcher(template).replaceAll("\n      \"runs\": []");
+    Path many = results("many", HISTOGRAM.matcher(withoutRuns).replaceAll("\"\""), count);
+    launch(count + " results less their runs, without summaries", many);
     for (int round = 0; round < ROUNDS; round++) {
-      long before = Time.SYSTEM.nanoTime();
-      launch("trend", results.toString());
-      double seconds = (Time.SYSTEM.nanoTime() - before) / NS_PER_S;
-      out.printf(Locale.ROOT, "  trend  %.2f s%n", seconds);
+      launch(count + " results with summaries", many);
     }
   }
 
-  /** The {@code run.json} of a short run that needs no members. */
-  private String template() throws IOException, InterruptedException {
-    Path one = scratch.resolve("one");
-    List<String> run =
-        new ArrayList<>(List.of("run", "quick", "--driver", "loopback", "--runs", "2"));
-    for (String key :
-        List.of(
-            "load=1/1",
-            "generator-warmup=0s",
-            "warmup.requests=1000",
-            "measurement.requests=2000")) {
-      run.addAll(List.of("-p", key));
+  private Path results(String name, String template, int count)
+      throws IOException, InterruptedException {
+    Path results = scratch.resolve(name);
+    for (int night = 0; night < count; night++) {
+      Instant startedAt = FIRST.plus(Duration.ofDays(night));
+      String id = startedAt.toString().replaceAll("[-:]", "") + "-nightly";
+      String json =
+          template
+              .replaceFirst("\"id\": \"[^\"]+\"", "\"id\": \"" + id + "\"")
+              .replaceFirst("\"startedAt\": \"[^\"]+\"", "\"startedAt\": \"" + startedAt + "\"");
+      Files.writeString(
+          Files.createDirectories(results.resolve(id)).resolve("run.json"),
+          SCORE.matcher(json).replaceAll(this::withNoise));
     }
-    run.addAll(List.of("--out", one.toString()));
-    launch(run.toArray(String[]::new));
-    try (Stream<Path> made = Files.list(one)) {
-      return Files.readString(made.findFirst().orElseThrow().resolve("run.json"));
-    }
+    // the kernel would write them out while they are read
+    new ProcessBuilder("sync", "-f", results.toString()).start().waitFor();
+    return results;
   }
 
-  private static void write(Path results, String template, int night, double okPerSec)
-      throws IOException {
-    Instant startedAt = FIRST.plus(Duration.ofDays(night));
-    String id = startedAt.toString().replaceAll("[-:]", "") + "-quick";
-    String json =
-        template
-            .replaceFirst("\"id\": \"[^\"]+\"", "\"id\": \"" + id + "\"")
-            .replaceFirst("\"startedAt\": \"[^\"]+\"", "\"startedAt\": \"" + startedAt + "\"")
-            .replaceFirst(
-                "\"okPerSec\": [\\d.]+",
-                String.format(Locale.ROOT, "\"okPerSec\": %.3f", okPerSec));
-    Path directory = Files.createDirectory(results.resolve(id));
-    Files.writeString(directory.resolve("run.json"), json);
+  private String withNoise(MatchResult score) {
+    long value =
+        Math.round(Double.parseDouble(score.group(2)) * Math.exp(NOISE * random.nextGaussian()));
+    return score.group(1) + resolution.highestEquivalentValue(value);
   }
 
-  private void launch(String... args) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(launcher.toString()));
-    command.addAll(List.of(args));
+  private void launch(String what, Path results) throws IOException, InterruptedException {
     Path output = scratch.resolve("output");
+    long beforeNs = Time.SYSTEM.nanoTime();
     Process process =
-        new ProcessBuilder(command)
+        new ProcessBuilder(launcher.toString(), "trend", results.toString())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
-    if (process.waitFor() != 0) {
-      throw new IOException(command + " failed:\n" + Files.readString(output));
+    long peakBytes = 0;
+    while (!process.waitFor(20, TimeUnit.MILLISECONDS)) {
+      peakBytes = peakBytes(process).orElse(peakBytes);
+    }
+    double seconds = (Time.SYSTEM.nanoTime() - beforeNs) / 1e9;
+    if (process.exitValue() != 0) {
+      throw new IOException("trend failed:\n" + Files.readString(output));
+    }
+    out.printf(Locale.ROOT, "%6.2f s  %4.0f MB  %s%n", seconds, peakBytes / 1e6, what);
+  }
+
+  /** The most memory that it has had so far; empty if it has just ended. */
+  private static Optional<Long> peakBytes(Process process) {
+    try {
+      return PEAK.matcher(Files.readString(Path.of("/proc/" + process.pid() + "/status")))
+          .results()
+          .findFirst()
+          .map(peak -> 1024 * Long.parseLong(peak.group(1)));
+    } catch (IOException e) {
+      return Optional.empty();
     }
   }
 }

@@ -74,12 +74,14 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   /** Of a trend. */
   public static TrendAnswer of(Trend trend) {
     List<TrendRow> rows = rows(trend);
+    List<TrendSeries> notRecovered = trend.notRecovered();
     Map<Step, List<Part>> steps = new LinkedHashMap<>();
     for (TrendRow row : rows) {
       for (TrendSeries series : row.series()) {
         series
             .latestConfirmed()
-            .ifPresent(change -> add(steps, confirmed(trend, series, change), row, series, change));
+            .ifPresent(
+                change -> add(steps, confirmed(notRecovered, series, change), row, series, change));
         series
             .latestChange()
             .filter(TrendChange::waits)
@@ -113,11 +115,12 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
         .orElse(series.row());
   }
 
-  private static Badge confirmed(Trend trend, TrendSeries series, TrendChange change) {
+  private static Badge confirmed(
+      List<TrendSeries> notRecovered, TrendSeries series, TrendChange change) {
     if (change.meaning() == Meaning.WORSE) {
       return Badge.WORSE;
     }
-    return trend.notRecovered().contains(series) ? Badge.NOT_RECOVERED : Badge.BETTER;
+    return notRecovered.contains(series) ? Badge.NOT_RECOVERED : Badge.BETTER;
   }
 
   private static void add(

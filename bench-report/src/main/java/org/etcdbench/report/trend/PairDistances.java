@@ -40,16 +40,21 @@ final class PairDistances {
    * there are fewer than two points.
    */
   Optional<Candidate> best(int from, int to) {
-    Optional<Candidate> best = Optional.empty();
+    if (to - from < 2) {
+      return Optional.empty();
+    }
+    int bestTau = from + 1;
+    double bestQHat = Double.NEGATIVE_INFINITY;
     for (int tau = from + 1; tau < to; tau++) {
       for (int kappa = tau + 1; kappa <= to; kappa++) {
         double qHat = qHat(from - start, tau - start, kappa - start);
-        if (best.isEmpty() || qHat > best.get().qHat()) {
-          best = Optional.of(new Candidate(tau, qHat));
+        if (qHat > bestQHat) {
+          bestTau = tau;
+          bestQHat = qHat;
         }
       }
     }
-    return best;
+    return Optional.of(new Candidate(bestTau, bestQHat));
   }
 
   /** Of X = [s, τ) and Y = [τ, κ), in places of the window. */

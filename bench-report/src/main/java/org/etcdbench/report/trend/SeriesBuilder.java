@@ -153,13 +153,14 @@ final class SeriesBuilder {
     List<Measured> row = labelled.row();
     TestBed bed = labelled.bed();
     Measured last = row.get(row.size() - 1);
-    List<TrendPoint> points = new ArrayList<>();
+    List<ResultSummary> results = new ArrayList<>();
+    double[] values = new double[row.size()];
     List<TrendEvent> events = new ArrayList<>();
     int invalid = 0;
     int unsupported = 0;
     Measured before = null;
     for (Measured measured : row) {
-      ResultSummary result = measured.result();
+
       OptionalDouble value = measured.value().apply(metric);
       if (!measured.valid()) {
         invalid++;
@@ -168,13 +169,15 @@ final class SeriesBuilder {
       } else {
         if (before != null) {
           for (String text : before.changesTo(measured)) {
-            events.add(new TrendEvent(points.size(), text));
+            events.add(new TrendEvent(results.size(), text));
           }
         }
-        points.add(new TrendPoint(result.id(), result.startedAt(), value.getAsDouble()));
+        values[results.size()] = value.getAsDouble();
+        results.add(measured.result());
         before = measured;
       }
     }
+    List<TrendPoint> points = new SeriesPoints(results, values);
     SeriesAnalysis analysis = SeriesAnalysis.of(points, metric.metric(), settings.limits());
     ResultSummary newestThere = newest.getOrDefault(bed, last.result());
     boolean current = last.result().id().equals(newestThere.id());

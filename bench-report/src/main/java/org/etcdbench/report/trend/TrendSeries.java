@@ -51,7 +51,7 @@ public record TrendSeries(
     Objects.requireNonNull(scenario, "scenario is null");
     Objects.requireNonNull(metric, "metric is null");
     Objects.requireNonNull(bed, "bed is null");
-    points = List.copyOf(points);
+    points = points instanceof SeriesPoints ? points : List.copyOf(points);
     changes = List.copyOf(changes);
     spikes = List.copyOf(spikes);
     events = List.copyOf(events);

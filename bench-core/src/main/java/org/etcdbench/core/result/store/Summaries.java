@@ -44,7 +44,47 @@ public final class Summaries {
   /** To be raised when a summary gets another field. */
   private static final int VERSION = 1;
 
-  private final Map<ByteBuffer, Object> parsed = new ConcurrentHashMap<>();
+  private static final int LATENCY_BYTES = 7 * Long.BYTES;
+
+  /** JSON as a key; a buffer would reckon its hash byte by byte. */
+  private record Text(int checksum, ByteBuffer bytes) {
+    static Text of(ByteBuffer bytes) {
+      CRC32 crc = new CRC32();
+      crc.update(bytes.duplicate());
+      return new Text((int) crc.getValue(), bytes);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Text text && bytes.equals(text.bytes);
+    }
+
+    @Override
+    public int hashCode() {
+      return checksum;
+    }
+  }
+
+  private final Map<Text, Object> parsed = new ConcurrentHashMap<>();
+
+  /** Histograms have few values, and thousands of nights hit the same ones. */
+  private final Map<Long, Long> quantilesNs = new ConcurrentHashMap<>();
+
+  private final boolean allTimes;
+
+  /** With response time, service time and start delay. */
+  public Summaries() {
+    this(true);
+  }
+
+  private Summaries(boolean allTimes) {
+    this.allTimes = allTimes;
+  }
+
+  /** With response time alone, in half the memory. */
+  public static Summaries ofResponseTimes() {
+    return new Summaries(false);
+  }
 
   /**
    * That of the result in a directory.
@@ -159,9 +199,9 @@ public final class Summaries {
               Double.isNaN(perSec) ? null : perSec,
               in.getLong(),
               in.getLong(),
-              Objects.requireNonNull(latency(in)),
-              latency(in),
-              latency(in),
+              Objects.requireNonNull(latency(in, true)),
+              latency(in, allTimes),
+              latency(in, allTimes),
               json(in, Verdict.class)));
     }
     return rows;
@@ -185,8 +225,16 @@ public final class Summaries {
     }
   }
 
-  private static @Nullable LatencySummary latency(ByteBuffer in) {
+  private Long quantileNs(ByteBuffer in) {
+    return quantilesNs.computeIfAbsent(in.getLong(), first -> first);
+  }
+
+  private @Nullable LatencySummary latency(ByteBuffer in, boolean wanted) {
     if (in.get() == 0) {
+      return null;
+    }
+    if (!wanted) {
+      in.position(in.position() + LATENCY_BYTES);
       return null;
     }
     LatencySummary read =
@@ -194,10 +242,10 @@ public final class Summaries {
             in.getLong(),
             in.getLong(),
             in.getLong(),
-            in.getLong(),
-            in.getLong(),
-            in.getLong(),
-            in.getLong());
+            quantileNs(in),
+            quantileNs(in),
+            quantileNs(in),
+            quantileNs(in));
     return read.count() > 0 ? read : new LatencySummary(0, 0, 0, null, null, null, null);
   }
 
@@ -207,12 +255,12 @@ public final class Summaries {
 
   private <T> T json(ByteBuffer in, Class<T> type) throws IOException {
     ByteBuffer text = next(in);
-    Object value = parsed.get(text);
+    Object value = parsed.get(Text.of(text));
     if (value == null) {
       byte[] own = new byte[text.remaining()];
       text.get(own);
       value = RunJson.MAPPER.readValue(own, type);
-      parsed.put(ByteBuffer.wrap(own), value);
+      parsed.put(Text.of(ByteBuffer.wrap(own)), value);
     }
     return type.cast(value);
   }

@@ -1,6 +1,7 @@
 package org.etcdbench.core.result.store;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSummary;
 
@@ -21,11 +21,11 @@ final class UsualFile {
   private static final byte[] USUAL_START =
       ("{\n  \"schemaVersion\": " + BenchResult.SCHEMA_VERSION + ",\n")
           .getBytes(StandardCharsets.UTF_8);
-  private static final String RUNS = "\n      \"runs\": [\n";
-  private static final String END_OF_RUNS = "\n      ]";
+  private static final Mark RUNS = new Mark("\n      \"runs\": [\n");
+  private static final Mark END_OF_RUNS = new Mark("\n      ]");
 
-  /** Each holds a whole file, however many CPUs there are. */
-  private static final Semaphore READERS = new Semaphore(4);
+  /** Read at a time: it stays in the CPU's cache. */
+  static final int PIECE_BYTES = 64 << 10;
 
   private UsualFile() {}
 
@@ -49,27 +49,68 @@ final class UsualFile {
     if (!isUsual(file)) {
       return Optional.empty();
     }
-    READERS.acquireUninterruptibly();
-    try {
-      String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
-      StringBuilder rest = new StringBuilder();
-      int from = 0;
-      for (int runs = bytes.indexOf(RUNS); runs >= 0; runs = bytes.indexOf(RUNS, from)) {
-        rest.append(bytes, from, runs).append(RUNS);
-        from = bytes.indexOf(END_OF_RUNS, runs);
-        if (from < 0) {
-          return Optional.empty();
-        }
-      }
-      rest.append(bytes, from, bytes.length());
-      return Optional.of(
-          RunJson.summary(
-              file,
-              new ByteArrayInputStream(rest.toString().getBytes(StandardCharsets.ISO_8859_1))));
+    try (InputStream in = Files.newInputStream(file)) {
+      return Optional.of(RunJson.summary(file, new ByteArrayInputStream(withoutRuns(in))));
     } catch (IOException e) {
       return Optional.empty();
-    } finally {
-      READERS.release();
+    }
+  }
+
+  /** Of a file that ends within runs, what comes before them. */
+  static byte[] withoutRuns(InputStream in) throws IOException {
+    ByteArrayOutputStream rest = new ByteArrayOutputStream();
+    byte[] piece = new byte[PIECE_BYTES];
+    boolean inRuns = false;
+    int held = 0;
+    while (true) {
+      int length = held + in.readNBytes(piece, held, piece.length - held);
+      int from = 0;
+      for (int at = mark(inRuns).in(piece, 0, length);
+          at < length;
+          at = mark(inRuns).in(piece, from, length)) {
+        rest.write(piece, from, inRuns ? 0 : at - from);
+        rest.write(mark(inRuns).bytes);
+        // the line's end after an opening bracket may be that before the closing one
+        from = at + mark(inRuns).bytes.length - (inRuns ? 0 : 1);
+        inRuns = !inRuns;
+      }
+      boolean last = length < piece.length;
+      // a mark may begin in this piece and end in the next
+      held = last ? 0 : Math.min(RUNS.bytes.length, length - from);
+      rest.write(piece, from, inRuns ? 0 : length - held - from);
+      if (last) {
+        return rest.toByteArray();
+      }
+      System.arraycopy(piece, length - held, piece, 0, held);
+    }
+  }
+
+  private static Mark mark(boolean inRuns) {
+    return inRuns ? END_OF_RUNS : RUNS;
+  }
+
+  /** A text that is found without looking at most bytes (Horspool 1980). */
+  private static final class Mark {
+    private final byte[] bytes;
+    private final int[] skips = new int[1 << Byte.SIZE];
+
+    Mark(String text) {
+      bytes = text.getBytes(StandardCharsets.US_ASCII);
+      Arrays.fill(skips, bytes.length);
+      for (int i = 0; i < bytes.length - 1; i++) {
+        skips[bytes[i]] = bytes.length - 1 - i;
+      }
+    }
+
+    /** Where it first begins in a range; the range's end if nowhere. */
+    int in(byte[] piece, int from, int to) {
+      int last = bytes.length - 1;
+      for (int end = from + last; end < to; end += skips[piece[end] & 0xff]) {
+        if (piece[end] == bytes[last] && Arrays.equals(piece, end - last, end, bytes, 0, last)) {
+          return end - last;
+        }
+      }
+      return to;
     }
   }
 }

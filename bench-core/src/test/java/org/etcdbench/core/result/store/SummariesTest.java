@@ -56,4 +56,14 @@ class SummariesTest {
     Files.createDirectory(cache);
     assertThat(new Summaries().load(directory)).isEqualTo(first);
   }
+
+  @Test
+  void leaveOutTheOtherTimesForWhoeverWantsResponseTimesAlone() throws IOException {
+    ResultSummary slim = Summaries.ofResponseTimes().load(directory);
+    assertThat(slim)
+        .usingRecursiveComparison()
+        .ignoringFields("scenarios.service", "scenarios.startDelay")
+        .isEqualTo(first);
+    assertThat(slim.scenarios()).allMatch(row -> row.recordedService().isEmpty());
+  }
 }

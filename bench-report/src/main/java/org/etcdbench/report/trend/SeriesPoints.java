@@ -1,0 +1,30 @@
+package org.etcdbench.report.trend;
+
+import java.util.AbstractList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.RandomAccess;
+import org.etcdbench.core.result.ResultSummary;
+
+/** The points of a series, which cannot be changed, in a third of the memory that objects take. */
+final class SeriesPoints extends AbstractList<TrendPoint> implements RandomAccess {
+  private final List<ResultSummary> results;
+  private final double[] values;
+
+  /** One value for each result. */
+  SeriesPoints(List<ResultSummary> results, double[] values) {
+    this.results = List.copyOf(results);
+    this.values = Arrays.copyOf(values, results.size());
+  }
+
+  @Override
+  public TrendPoint get(int index) {
+    ResultSummary result = results.get(index);
+    return new TrendPoint(result.id(), result.startedAt(), values[index]);
+  }
+
+  @Override
+  public int size() {
+    return values.length;
+  }
+}
