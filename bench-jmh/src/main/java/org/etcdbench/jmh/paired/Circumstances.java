@@ -11,11 +11,12 @@ final class Circumstances {
         Runtime.getRuntime().availableProcessors() + " CPUs",
         System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version"),
         "medians of "
+            + (options.withinPct.isPresent() ? "up to " : "")
             + options.rounds
             + " rounds of "
-            + options.measureSeconds
+            + options.lengths().measured().toMillis() / 1e3
             + " s after "
-            + options.warmupSeconds
+            + options.lengths().warmup().toMillis() / 1e3
             + " s of warm-up");
   }
 }

@@ -91,18 +91,26 @@ final class DriverPeer implements Peer {
         case Generator.ENDS -> ends.add(Reading.take(bed, process.pid()));
         default -> {
           int at = iterations.size();
-          iterations.add(iteration(begins.get(at), ends.get(at), Answer.parse(line)));
+          iterations.add(iteration(cell, begins.get(at), ends.get(at), Answer.parse(line)));
         }
       }
     }
     return iterations;
   }
 
-  private static Iteration iteration(Reading begin, Reading end, Answer answer) {
+  /**
+   * Between the readings lie also the requests that end before the iteration's window opens, one
+   * for each client, and those that are under way when it closes.
+   */
+  private static Iteration iteration(Cell cell, Reading begin, Reading end, Answer answer) {
     return new Iteration(
         answer.requests(),
         begin.until(
-            end, (double) answer.requests(), answer.okPerSec(), answer.meanNs(), answer.failed()));
+            end,
+            answer.requests() + 2.0 * cell.load().clients() - 1,
+            answer.okPerSec(),
+            answer.meanNs(),
+            answer.failed()));
   }
 
   @Override

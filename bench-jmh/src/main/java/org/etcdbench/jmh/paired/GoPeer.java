@@ -38,7 +38,7 @@ final class GoPeer implements Peer {
       long guess = Math.max(FIRST_GUESS, 10L * cell.load().clients());
       perSec = run(bed, cell, guess).okPerSec();
     }
-    long total = Math.max(cell.load().clients(), (long) (perSec * lengths.both().toSeconds()));
+    long total = Math.max(cell.load().clients(), (long) (perSec * lengths.both().toMillis() / 1e3));
     Sample sample = run(bed, cell, total);
     lastPerSec.put(cell, sample.okPerSec());
     return sample;

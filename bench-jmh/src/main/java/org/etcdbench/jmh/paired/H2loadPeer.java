@@ -10,20 +10,24 @@ import org.etcdbench.core.driver.Endpoint;
 
 /** nghttp2's h2load, one thread, posting a gRPC message from a file. */
 final class H2loadPeer implements Peer {
+  static final String NAME = "h2load";
+
   private static final String BEGINS = "Main benchmark duration is started";
   private static final String ENDS = "Main benchmark duration is over";
 
+  private final String name;
   private final Path binary;
   private final Path scratch;
 
-  H2loadPeer(Path binary, Path scratch) {
+  H2loadPeer(String name, Path binary, Path scratch) {
+    this.name = name;
     this.binary = binary;
     this.scratch = scratch;
   }
 
   @Override
   public String name() {
-    return "h2load";
+    return name;
   }
 
   /** It closes its connections at its end, with one request of each client under way. */
@@ -69,7 +73,7 @@ final class H2loadPeer implements Peer {
   private static Sample sample(Reading begin, Reading end, String printed, Lengths lengths)
       throws IOException {
     H2loadOutput output = H2loadOutput.parse(printed);
-    double requests = output.okPerSec() * lengths.measured().toSeconds();
+    double requests = output.okPerSec() * lengths.measured().toMillis() / 1e3;
     return begin.until(end, requests, output.okPerSec(), output.meanNs(), output.failed());
   }
 
@@ -78,8 +82,8 @@ final class H2loadPeer implements Peer {
     return List.of(
         binary.toString(),
         "-D",
-        Long.toString(lengths.measured().toSeconds()),
-        "--warm-up-time=" + lengths.warmup().toSeconds(),
+        lengths.measured().toMillis() + "ms",
+        "--warm-up-time=" + lengths.warmup().toMillis() + "ms",
         "-t",
         "1",
         "-c",

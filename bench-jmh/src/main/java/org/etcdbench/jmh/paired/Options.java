@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.etcdbench.core.scenario.DriverKind;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,10 @@ final class Options {
 
         --etcd-version V    version of etcd, or its beginning; default: any
         --rounds N          default 3; each has a fresh cluster, and the clients take turns
-        --warmup SECONDS    of each measurement, default 2
+        --within PERCENT    a cell is done from 12 rounds on, when the 95% intervals of its requests/s
+                            and client CPU against h2load reach no further; --rounds is then the most
+        --control true      h2load against itself, in place of our drivers: what the method makes up
+        --warmup SECONDS    of each measurement, default 2; may be a fraction
         --measure SECONDS   of each measurement, default 4
         --drivers A,B       our drivers; default: all that have a network
         --cells A,B         of put|linearizable|serializable:CONNS/CLIENTS; default: all nine
@@ -28,14 +32,16 @@ final class Options {
         --markdown FILE     writes the table there too
       """;
 
-  private static final int MOST_ROUNDS = 50;
+  private static final int MOST_ROUNDS = 200;
   private static final int MOST_SECONDS = 60;
 
   String etcdVersion = "";
   int rounds = 3;
   boolean tls;
-  int warmupSeconds = 2;
-  int measureSeconds = 4;
+  boolean control;
+  OptionalInt withinPct = OptionalInt.empty();
+  private Duration warmup = Duration.ofSeconds(2);
+  private Duration measured = Duration.ofSeconds(4);
   List<DriverKind> drivers =
       DriverKind.ours().stream().filter(kind -> kind != DriverKind.LOOPBACK).toList();
   List<Cell> cells = Cell.ALL;
@@ -61,16 +67,25 @@ final class Options {
       }
       options.set(name, words.next());
     }
+    if (options.h2load == null && (options.control || options.withinPct.isPresent())) {
+      throw new IllegalArgumentException(
+          "--within and --control need h2load: put it on the PATH, or name it with --h2load");
+    }
+    if (options.control) {
+      options.drivers = List.of();
+    }
     return options;
   }
 
   private void set(String name, String value) {
     switch (name) {
       case "--etcd-version" -> etcdVersion = value;
-      case "--tls" -> tls = Boolean.parseBoolean(value);
+      case "--tls" -> tls = flag(name, value);
       case "--rounds" -> rounds = number(name, value, MOST_ROUNDS);
-      case "--warmup" -> warmupSeconds = number(name, value, MOST_SECONDS);
-      case "--measure" -> measureSeconds = number(name, value, MOST_SECONDS);
+      case "--warmup" -> warmup = seconds(name, value);
+      case "--measure" -> measured = seconds(name, value);
+      case "--within" -> withinPct = OptionalInt.of(number(name, value, 100));
+      case "--control" -> control = flag(name, value);
       case "--drivers" -> drivers = list(value).stream().map(DriverKind::parse).toList();
       case "--cells" -> cells = list(value).stream().map(Cell::parse).toList();
       case "--h2load" -> h2load = program(name, value);
@@ -92,6 +107,22 @@ final class Options {
     return number;
   }
 
+  private static boolean flag(String name, String value) {
+    if (!value.matches("(?i)true|false")) {
+      throw new IllegalArgumentException(name + " must be true or false, got: " + value);
+    }
+    return Boolean.parseBoolean(value);
+  }
+
+  private static Duration seconds(String name, String value) {
+    double seconds = value.matches("\\d{1,9}(\\.\\d{1,3})?") ? Double.parseDouble(value) : 0;
+    if (seconds < 0.1 || seconds > MOST_SECONDS) {
+      throw new IllegalArgumentException(
+          name + " must be 0.1.." + MOST_SECONDS + ", got: " + value);
+    }
+    return Duration.ofMillis(Math.round(seconds * 1000));
+  }
+
   private static Path program(String name, String value) {
     Path path = Path.of(value);
     if (!Files.isExecutable(path)) {
@@ -109,7 +140,7 @@ final class Options {
   }
 
   Lengths lengths() {
-    return new Lengths(Duration.ofSeconds(warmupSeconds), Duration.ofSeconds(measureSeconds));
+    return new Lengths(warmup, measured);
   }
 
   Optional<Path> h2loadProgram() {

@@ -52,10 +52,13 @@ public final class PairedBenchmark {
       addPeers(peers, options, scratch);
       err.println("# " + Circumstances.of(options, clusters.etcdOrigin()));
       err.printf(
-          Locale.ROOT, "# This takes about %.0f minutes.%n", seconds(options, peers.size()) / 60);
+          Locale.ROOT,
+          "# This takes %s %.0f minutes.%n",
+          options.withinPct.isPresent() ? "at most" : "about",
+          seconds(options, peers.size()) / 60);
       Samples samples =
           new PairedRun(clusters, Time.SYSTEM, peers, options.lengths(), err)
-              .rounds(options.rounds, options.cells);
+              .rounds(options.rounds, options.cells, options.withinPct);
       PairedTable table = new PairedTable(samples, peers.stream().map(Peer::name).toList());
       Grid grid = table.grid(options.cells);
       out.print(grid.text());
@@ -78,12 +81,17 @@ public final class PairedBenchmark {
     for (DriverKind kind : options.drivers) {
       peers.add(DriverPeer.start(kind));
     }
-    options.h2loadProgram().ifPresent(path -> peers.add(new H2loadPeer(path, scratch)));
+    if (options.control) {
+      peers.add(new H2loadPeer("control", options.h2loadProgram().orElseThrow(), scratch));
+    }
+    options
+        .h2loadProgram()
+        .ifPresent(path -> peers.add(new H2loadPeer(H2loadPeer.NAME, path, scratch)));
     options.goProgram().ifPresent(path -> peers.add(new GoPeer(path)));
   }
 
   private static double seconds(Options options, int peers) {
-    double each = options.lengths().both().toSeconds() + SECONDS_PER_MEASUREMENT;
+    double each = options.lengths().both().toMillis() / 1e3 + SECONDS_PER_MEASUREMENT;
     double round = options.cells.size() * peers * each + SECONDS_PER_ROUND;
     return options.rounds * round + options.drivers.size() * SECONDS_PER_DRIVER;
   }

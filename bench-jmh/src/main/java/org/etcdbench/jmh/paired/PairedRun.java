@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.driver.Endpoint;
@@ -38,19 +39,22 @@ final class PairedRun {
     this.progress = progress;
   }
 
-  Samples rounds(int rounds, List<Cell> cells)
+  Samples rounds(int rounds, List<Cell> cells, OptionalInt withinPct)
       throws ClusterException, IOException, InterruptedException {
-    for (int round = 1; round <= rounds; round++) {
+    List<Cell> open = new ArrayList<>(cells);
+    for (int round = 1; round <= rounds && !open.isEmpty(); round++) {
       try (Bed bed = new Bed(clusters.open(MEMBERS, "round" + round), time)) {
         if (round == 1) {
           prepare(bed);
         }
-        for (int i = 0; i < cells.size(); i++) {
-          for (Peer peer : rotated(round + i)) {
-            measure(bed, round, cells.get(i), peer);
+        for (Cell cell : open) {
+          for (Peer peer : rotated(round + cells.indexOf(cell))) {
+            measure(bed, round, cell, peer);
           }
         }
       }
+      withinPct.ifPresent(
+          pct -> open.removeIf(cell -> samples.within(cell, peers.get(0).name(), pct)));
     }
     return samples;
   }

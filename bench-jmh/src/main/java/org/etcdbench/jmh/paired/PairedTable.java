@@ -39,12 +39,13 @@ final class PairedTable {
   Grid intervals(List<Cell> cells) {
     return new Grid(
         1,
-        List.of(clients.get(0) + " / h2load (95%)", "qps", "client CPU", "members CPU"),
+        List.of(clients.get(0) + " / h2load (95%)", "rounds", "qps", "client CPU", "members CPU"),
         cells.stream()
             .map(
                 cell ->
                     List.of(
                         cell.label(),
+                        Integer.toString(samples.of(cell, clients.get(0)).size()),
                         interval(cell, Sample::okPerSec),
                         interval(cell, Sample::clientCpuNs),
                         interval(cell, Sample::serverCpuNs)))
@@ -52,10 +53,7 @@ final class PairedTable {
   }
 
   private String interval(Cell cell, ToDoubleFunction<Sample> value) {
-    RatioEstimate ratio =
-        RatioEstimate.paired(
-            samples.of(cell, "h2load").stream().mapToDouble(value).toArray(),
-            samples.of(cell, clients.get(0)).stream().mapToDouble(value).toArray());
+    RatioEstimate ratio = samples.toH2load(cell, clients.get(0), value);
     return format("%.2f", ratio.ratio())
         + ratio
             .interval95()

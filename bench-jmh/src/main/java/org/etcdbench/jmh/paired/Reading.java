@@ -16,7 +16,7 @@ record Reading(long clientCpuNs, long serverCpuNs) {
 
   /**
    * A sample of the time from this reading to another. All that the client spent in it is charged
-   * to the requests that it counted.
+   * to the requests that were made in it.
    */
   Sample until(Reading end, double requests, double okPerSec, double meanNs, long failed) {
     return new Sample(

@@ -6,9 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.etcdbench.report.stats.RatioEstimate;
 
 /** All samples: of each cell and client one per round. */
 final class Samples {
+  /** Fewer may lie close together by chance, and would end the measuring too early. */
+  private static final int LEAST_ROUNDS = 12;
+
   private final Map<Cell, Map<String, List<Sample>>> all = new LinkedHashMap<>();
 
   void add(Cell cell, String client, Sample sample) {
@@ -39,6 +44,26 @@ final class Samples {
       ratios[i] = value.applyAsDouble(ours.get(i)) / value.applyAsDouble(theirs.get(i));
     }
     return median(ratios);
+  }
+
+  /** A client's ratio to h2load, round by round. */
+  RatioEstimate toH2load(Cell cell, String client, ToDoubleFunction<Sample> value) {
+    return RatioEstimate.paired(
+        of(cell, H2loadPeer.NAME).stream().mapToDouble(value).toArray(),
+        of(cell, client).stream().mapToDouble(value).toArray());
+  }
+
+  /**
+   * Whether its ratios of requests/s and CPU time are known to so many percent of h2load's figure.
+   * Only the width of the intervals decides, not where they lie (Chow and Robbins 1965).
+   */
+  boolean within(Cell cell, String client, int pct) {
+    return of(cell, client).size() >= LEAST_ROUNDS
+        && Stream.of(
+                toH2load(cell, client, Sample::okPerSec),
+                toH2load(cell, client, Sample::clientCpuNs))
+            .map(ratio -> ratio.interval95().orElseThrow())
+            .allMatch(sure -> (sure.high() - sure.low()) / 2 <= pct / 100.0);
   }
 
   /** Failures in all rounds. */

@@ -55,9 +55,11 @@ class OptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--rounds, 0, '--rounds must be 1..50, got: 0'",
-    "--measure, 61, '--measure must be 1..60, got: 61'",
-    "--warmup, x, '--warmup must be 1..60, got: x'",
+    "--rounds, 0, '--rounds must be 1..200, got: 0'",
+    "--tls, yes, '--tls must be true or false, got: yes'",
+    "--measure, 0.05, '--measure must be 0.1..60, got: 0.05'",
+    "--measure, 61, '--measure must be 0.1..60, got: 61'",
+    "--warmup, x, '--warmup must be 0.1..60, got: x'",
     "--cells, get:1/1, got: 'get:1/1'",
     "--cells, put:3/10, clients must be a multiple of conns",
     "--drivers, curl, no driver 'curl'",
