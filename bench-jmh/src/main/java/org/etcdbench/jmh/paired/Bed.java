@@ -1,6 +1,8 @@
 package org.etcdbench.jmh.paired;
 
 import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
@@ -19,6 +21,8 @@ final class Bed implements AutoCloseable {
 
   /** Keys 0 and on, so that the index that a request is looked up in is not an empty one. */
   private static final int PREFILLED = 10_000;
+
+  private static final Duration SETTLED = Duration.ofMillis(100);
 
   private final Cluster cluster;
   private final Time time;
@@ -75,9 +79,21 @@ final class Bed implements AutoCloseable {
     }
   }
 
-  /** Calls that ended badly on the leader so far. */
+  /**
+   * Calls that ended badly on the leader, once they get no more: what a client left under way when
+   * it went must not count against the next one.
+   */
   long badCalls() throws IOException, InterruptedException {
-    return handled.bad(leader().uri());
+    URI leader = leader().uri();
+    long before;
+    long now = handled.bad(leader);
+    do {
+      before = now;
+      time.sleep(SETTLED);
+      now = handled.bad(leader);
+
+    } while (now != before);
+    return now;
   }
 
   /** CPU time of all members so far. */
