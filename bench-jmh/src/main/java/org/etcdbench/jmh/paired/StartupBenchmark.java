@@ -66,7 +66,7 @@ public final class StartupBenchmark {
         "run quick, no warm-up",
         List.of("-p", "generator-warmup=0s", "-p", "warmup.iterations=0", "-p", "members=1"));
     for (Map.Entry<String, List<String>> run : runs.entrySet()) {
-      List<String> args = new ArrayList<>(List.of("run", "quick"));
+      List<String> args = new ArrayList<>(List.of("run", "quick", "--verbose"));
       args.addAll(run.getValue());
       args.addAll(List.of("--out", scratch.resolve("results").toString()));
       compare(run.getKey(), args);
