@@ -17,6 +17,7 @@ public final class Main {
 
   /** Runs a command and ends with its exit code. */
   public static void main(String[] args) {
+    shortenStart();
     StandardStreams streams = StandardStreams.ofProcess(args);
     // libraries print there
     System.setErr(streams.errStream());
@@ -42,5 +43,12 @@ public final class Main {
       interruption.over(code);
     }
     System.exit(code);
+  }
+
+  /** Spares libraries what they would load for nothing, unless the user says otherwise. */
+  private static void shortenStart() {
+    System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
+    System.getProperties().putIfAbsent("picocli.disable.closures", "true");
+    System.getProperties().putIfAbsent("picocli.converters.excludes", "java.sql.*");
   }
 }

@@ -1,6 +1,5 @@
 package org.etcdbench.core.cluster;
 
-import io.grpc.ManagedChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,8 +9,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.driver.GrpcChannels;
+import org.etcdbench.core.driver.GrpcLoop;
 import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.time.Time;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members that are asked, each over a connection of its own. Safe for use by several threads.
@@ -19,9 +21,15 @@ import org.etcdbench.core.time.Time;
 public final class MemberLinks implements AutoCloseable {
   private final List<MemberLink> links;
   private final AskingOrder order;
+  private final @Nullable GrpcLoop loop;
 
   /** Over these connections, at least one. */
   public MemberLinks(List<MemberLink> links) {
+    this(links, null);
+  }
+
+  private MemberLinks(List<MemberLink> links, @Nullable GrpcLoop loop) {
+    this.loop = loop;
     this.links = List.copyOf(links);
     this.order = new AskingOrder(links.size());
   }
@@ -34,9 +42,7 @@ public final class MemberLinks implements AutoCloseable {
    */
   public static MemberLinks open(
       List<MemberAddress> addresses, Access access, Tokens tokens, Time time) {
-    List<ManagedChannel> channels =
-        MemberChannels.open(
-            addresses.stream().map(MemberAddress::endpoint).toList(), access.tls(), tokens);
+    GrpcLoop loop = new GrpcLoop(new GrpcChannels(access.tls(), tokens));
     Map<String, String> names = new HashMap<>();
     for (MemberAddress address : addresses) {
       if (address.id() != null) {
@@ -45,10 +51,10 @@ public final class MemberLinks implements AutoCloseable {
     }
     MemberLink.Caller caller = new MemberLink.Caller(access, tokens, time, names);
     List<MemberLink> links = new ArrayList<>();
-    for (int i = 0; i < channels.size(); i++) {
-      links.add(new MemberLink(addresses.get(i), channels.get(i), caller));
+    for (MemberAddress address : addresses) {
+      links.add(new MemberLink(address, loop.open(address.endpoint()), caller));
     }
-    return new MemberLinks(links);
+    return new MemberLinks(links, loop);
   }
 
   /** All of them, in the order in which they were named. */
@@ -131,5 +137,8 @@ public final class MemberLinks implements AutoCloseable {
   @Override
   public void close() {
     links.forEach(MemberLink::close);
+    if (loop != null) {
+      loop.close();
+    }
   }
 }

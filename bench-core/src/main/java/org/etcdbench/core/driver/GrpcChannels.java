@@ -24,6 +24,10 @@ public final class GrpcChannels {
 
   /** A channel that connects when it is used first. */
   public ManagedChannel open(Endpoint endpoint) {
+    return builder(endpoint).build();
+  }
+
+  NettyChannelBuilder builder(Endpoint endpoint) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forAddress(endpoint.uri().getHost(), endpoint.uri().getPort())
             .directExecutor()
@@ -31,9 +35,9 @@ public final class GrpcChannels {
             .proxyDetector(address -> null)
             .intercept(header);
     if (!endpoint.secured()) {
-      return builder.usePlaintext().build();
+      return builder.usePlaintext();
     }
     tls.serverName().ifPresent(builder::overrideAuthority);
-    return builder.sslContext(context.context()).build();
+    return builder.sslContext(context.context());
   }
 }

@@ -56,12 +56,10 @@ final class LeanDriver implements Driver {
     this.settings = settings;
     this.tls = new TlsOnDemand(settings.access().tls());
     this.maxStreams = maxStreams;
-    IoHandlerFactory io =
-        Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
 
     // its threads are those for which Netty keeps buffers and objects at hand
     this.group =
-        new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("lean-loop", true), io);
+        new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("lean-loop", true), io());
     this.loops =
         Stream.generate(group::next)
             .limit(count)
@@ -77,7 +75,11 @@ final class LeanDriver implements Driver {
         + (loops == 1 ? " event loop" : " event loops at most");
   }
 
-  private static Class<? extends Channel> channelType() {
+  static IoHandlerFactory io() {
+    return Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+  }
+
+  static Class<? extends Channel> channelType() {
     return Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
   }
 
