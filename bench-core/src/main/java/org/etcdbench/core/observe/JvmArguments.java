@@ -6,13 +6,19 @@ import org.etcdbench.core.access.Secrets;
 
 /** What may be told of a Java runtime's arguments. */
 final class JvmArguments {
-  /** What the launcher says of where things are, and of what Java itself writes. */
+  /**
+   * What the launcher says of where things are, what Java itself writes, and how it compiles code
+   * that carries no load.
+   */
   private static final List<String> OURS =
       List.of(
           "-Detcdbench.",
           "-XX:SharedArchiveFile=",
           "-XX:AOTCache=",
           "-XX:-UsePerfData",
+          "-XX:CompileCommand=quiet",
+          "-XX:CompileCommand=dontinline,sun.net.www.*::*",
+          "-XX:CompileCommand=dontinline,sun.nio.ch.NioSocketImpl::*",
           "-Xlog:disable",
           "-Xlog:all=warning:stderr",
           "-Xlog:cds*=off",

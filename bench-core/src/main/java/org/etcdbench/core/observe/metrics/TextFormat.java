@@ -2,6 +2,7 @@ package org.etcdbench.core.observe.metrics;
 
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Reads Prometheus' text format 0.0.4, as its documentation "Exposition formats" describes it.
@@ -11,6 +12,8 @@ import java.util.function.Consumer;
 final class TextFormat {
   private static final Set<String> TYPES =
       Set.of("counter", "gauge", "histogram", "summary", "untyped");
+
+  private static final Pattern BLANKS = Pattern.compile("[ \t]+");
 
   private TextFormat() {}
 
@@ -91,7 +94,7 @@ final class TextFormat {
     if (!line.startsWith("# TYPE ")) {
       return;
     }
-    String[] words = line.split("[ \t]+", -1);
+    String[] words = BLANKS.split(line, -1);
     if (words.length != 4 || !TYPES.contains(words[3])) {
       throw new PageFormatException(number, line, "not a type");
     }
