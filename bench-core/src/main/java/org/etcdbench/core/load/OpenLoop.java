@@ -176,13 +176,13 @@ final class OpenLoop implements WindowedLoop {
     OpenWindow window = windows.now(nowNs);
     boolean more = handOver(nowNs);
     window.sampleIfDue(nowNs, lanes);
-    // a little early, if it is awake anyway
-    if (nowNs >= nextLookNs - LOOK_NS / 4) {
+
+    if (nowNs >= nextLookNs) {
       Optional<StopReason> stop = limits.agreed().apply(reasonToStop(nowNs));
       if (stop.isPresent()) {
         return stop;
       }
-      nextLookNs = Math.max(nowNs, nextLookNs) + LOOK_NS;
+      nextLookNs = nowNs + LOOK_NS;
     }
     if (!more) {
       time.sleepUntil(
