@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.scenario.PeerDelay;
@@ -210,7 +211,11 @@ public final class Relay implements AutoCloseable {
       doorkeeper.execute(
           () -> {
             boolean passes = who.passes(asked);
-            loop.execute(() -> judged(caller, asked, passes));
+            try {
+              loop.execute(() -> judged(caller, asked, passes));
+            } catch (RejectedExecutionException e) {
+              // the relay was closed meanwhile, and the caller with it
+            }
           });
     }
 
