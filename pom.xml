@@ -41,6 +41,11 @@
     <repository.url>https://example.org/etcd-bench</repository.url>
     <maven.compiler.release>17</maven.compiler.release>
     <skipTests>false</skipTests>
+    <!-- the first tier; the profiles system and timing select the others -->
+    <tests.tier>first</tests.tier>
+    <tests.tags>!system &amp; !timing</tests.tags>
+    <!-- integration tests wait about half of the time, so each CPU gets two, each in its own process -->
+    <tests.forks>2C</tests.forks>
     <!-- short lives: what the second compiler costs never comes back -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -355,8 +360,9 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <!-- nothing in these measures time, so they may share the machine; some wait -->
-            <forkCount>3</forkCount>
+            <groups>${tests.tags}</groups>
+            <!-- unit tests mostly compute, so each CPU gets one process -->
+            <forkCount>1C</forkCount>
             <argLine>${tests.jvm}</argLine>
           </configuration>
         </plugin>
@@ -366,42 +372,20 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <groups>${tests.tags}</groups>
+            <forkCount>${tests.forks}</forkCount>
+            <argLine>${tests.jvm}</argLine>
+            <runOrder>alphabetical</runOrder>
+            <systemPropertyVariables>
+              <tests.tier>${tests.tier}</tests.tier>
+              <!-- ends a test that hangs; no test is meant to come near it -->
+              <junit.jupiter.execution.timeout.default>3m</junit.jupiter.execution.timeout.default>
+            </systemPropertyVariables>
           </configuration>
           <executions>
             <execution>
-              <!-- mostly these wait: for members to start, to be found dead, to come back -->
-              <id>side-by-side</id>
               <goals>
                 <goal>integration-test</goal>
-              </goals>
-              <configuration>
-                <excludedGroups>measures</excludedGroups>
-                <forkCount>5</forkCount>
-                <argLine>${tests.jvm}</argLine>
-                <runOrder>alphabetical</runOrder>
-                <properties>
-                  <!-- tests of classes that ask for it with @Execution(CONCURRENT) -->
-                  <configurationParameters>
-                    junit.jupiter.execution.parallel.enabled = true
-                    junit.jupiter.execution.parallel.config.strategy = fixed
-                    junit.jupiter.execution.parallel.config.fixed.parallelism = 3
-                  </configurationParameters>
-                </properties>
-              </configuration>
-            </execution>
-            <execution>
-              <!-- their figures need the machine for themselves -->
-              <id>alone</id>
-              <goals>
-                <goal>integration-test</goal>
-              </goals>
-              <configuration>
-                <groups>measures</groups>
-              </configuration>
-            </execution>
-            <execution>
-              <id>verify</id>
-              <goals>
                 <goal>verify</goal>
               </goals>
             </execution>
@@ -520,6 +504,30 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- tests with Docker, Slurm, a browser, packages and other etcd versions, and slow tests -->
+      <id>system</id>
+      <properties>
+        <tests.tier>system</tests.tier>
+        <tests.tags>(system | versions) &amp; !timing</tests.tags>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- checks of timing accuracy: one at a time, and with the JIT compilers that users have -->
+      <id>timing</id>
+      <properties>
+        <tests.tier>timing</tests.tier>
+        <tests.tags>timing</tests.tags>
+        <tests.forks>1</tests.forks>
+        <tests.jvm>-XX:+UseParallelGC</tests.jvm>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+      </properties>
+    </profile>
     <profile>
       <!-- for whoever wants the program and has changed nothing of it: no tests, no gates -->
       <id>quick</id>

@@ -15,6 +15,8 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- the Slurm test starts four generators, which need the whole machine -->
+    <tests.forks>1</tests.forks>
   </properties>
 
   <dependencies>

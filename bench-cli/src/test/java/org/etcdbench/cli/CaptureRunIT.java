@@ -9,16 +9,15 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.data.Percentage;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.tier.TimingTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A profile that is run, captured while it runs, and run again as it was captured. */
 @Timeout(150)
-@Execution(ExecutionMode.CONCURRENT)
 class CaptureRunIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -43,42 +42,60 @@ class CaptureRunIT {
 
   @Test
   void givesTheMixBackAndRunsIt() throws Exception {
-    Path known = Files.writeString(directory.resolve("known.yaml"), KNOWN);
-    Path captured = directory.resolve("captured.yaml");
     try (LocalMember member = LocalMember.start(directory.resolve("work"))) {
-      String[] load = {
-        "run",
-        known.toString(),
-        "--endpoints",
-        member.url(),
-        "--yes",
-        "--stop-if",
-        "never",
-        "--out",
-        directory.resolve("known").toString()
-      };
-      try (Child running = Child.start(directory, load)) {
-        // these are written by the load alone, the others before it
-        Child.await("the load", () -> keysOf(member, "/users/") == 50, LIMIT);
+      Path captured = captureTheKnownMix(member);
 
-        CliRun.run(
-                "capture",
-                "--endpoints",
-                member.url(),
-                "--time",
-                "6s",
-                "--out",
-                captured.toString())
-            .endsWith(ExitCode.OK);
-
-        running.signal("TERM");
-        assertThat(running.exitWithin(LIMIT)).as(running.err()).isEqualTo(ExitCode.INTERRUPTED);
-      }
-      requireKnownMix(Files.readString(captured));
+      assertThat(captured)
+          .content()
+          .contains("key-size: 16, key-space: 100, value-size: 870 }")
+          .contains("key-size: 12, key-space: 50, value-size: 100 }")
+          .contains("keys: leases, operation: txn", "keys: users, operation: put")
+          .contains(
+              "keys: pods, operation: put", "keys: pods, operation: delete", "operation: range");
       assertThat(CliRun.run("run", captured.toString(), "--dry-run").endsWith(ExitCode.OK).out())
           .startsWith("captured: 1 scenarios x 5 runs");
       runsAgain(captured, member.url());
     }
+  }
+
+  /**
+   * The load runs before and after the capture, so a stall at either end shifts the rates. {@code
+   * CaptureIT} checks them with a load that lies within the capture.
+   */
+  @Test
+  @TimingTest
+  void givesTheRatesOfTheMixBack() throws Exception {
+    try (LocalMember member = LocalMember.start(directory.resolve("work"))) {
+      requireKnownRates(Files.readString(captureTheKnownMix(member)));
+    }
+  }
+
+  private Path captureTheKnownMix(LocalMember member) throws Exception {
+    Path known = Files.writeString(directory.resolve("known.yaml"), KNOWN);
+    Path captured = directory.resolve("captured.yaml");
+    String[] load = {
+      "run",
+      known.toString(),
+      "--endpoints",
+      member.url(),
+      "--yes",
+      "--stop-if",
+      "never",
+      "--out",
+      directory.resolve("known").toString()
+    };
+    try (Child running = Child.start(directory, load)) {
+      // these are written by the load alone, the others before it
+      Await.until("the load", () -> keysOf(member, "/users/") == 50, LIMIT);
+
+      CliRun.run(
+              "capture", "--endpoints", member.url(), "--time", "6s", "--out", captured.toString())
+          .endsWith(ExitCode.OK);
+
+      running.signal("TERM");
+      assertThat(running.exitWithin(LIMIT)).as(running.err()).isEqualTo(ExitCode.INTERRUPTED);
+    }
+    return captured;
   }
 
   private static int keysOf(LocalMember member, String part) {
@@ -89,11 +106,7 @@ class CaptureRunIT {
     }
   }
 
-  /** A busy machine sends less, but of all alike. */
-  private static void requireKnownMix(String profile) {
-    assertThat(profile)
-        .contains("key-size: 16, key-space: 100, value-size: 870 }")
-        .contains("key-size: 12, key-space: 50, value-size: 100 }");
+  private static void requireKnownRates(String profile) {
     double puts = rate(profile, "keys: users, operation: put");
     assertThat(rate(profile, "keys: leases, operation: txn") / puts)
         .isCloseTo(2, Percentage.withPercentage(5));
@@ -136,7 +149,7 @@ class CaptureRunIT {
             "measurement.time=3s",
             "--out",
             results.toString())
-        .measures();
+        .measures(results);
 
     List<String> rows = Files.readAllLines(Repo.list(results).get(0).resolve("results.csv"));
     assertThat(rows).anyMatch(row -> row.contains("txn")).anyMatch(row -> row.contains("put"));

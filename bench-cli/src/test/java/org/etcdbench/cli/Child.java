@@ -12,13 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.JavaProcess;
-import org.etcdbench.core.time.Time;
 
 /** The command line in a process of its own, as its users have it. */
 final class Child implements AutoCloseable {
-  private static final Duration POLL = Duration.ofMillis(50);
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final Process process;
   private final boolean leadsGroup;
@@ -113,41 +111,27 @@ final class Child implements AutoCloseable {
   }
 
   private void await(String what, BooleanSupplier condition) throws InterruptedException {
-    await(
+    Await.until(
         what + "; stderr so far:\n" + err(),
         () -> {
           assertThat(process.isAlive()).as("it runs; stderr:%n%s", err()).isTrue();
           return condition.getAsBoolean();
-        },
-        LIMIT);
-  }
-
-  /** Waits for a condition, and fails if it does not come true. */
-  static void await(String what, BooleanSupplier condition, Duration limit)
-      throws InterruptedException {
-    long startedNs = Time.SYSTEM.nanoTime();
-    while (!condition.getAsBoolean()) {
-      assertThat(Time.SYSTEM.nanoTime() - startedNs)
-          .as("waiting for %s", what)
-          .isLessThan(limit.toNanos());
-      Time.SYSTEM.sleep(POLL);
-    }
+        });
   }
 
   /** Sends a signal to this process alone. */
   void signal(String name) throws IOException, InterruptedException {
-    kill("-" + name, Long.toString(process.pid()));
+    kill(name, process.pid());
   }
 
   /** Sends SIGINT to its whole group, its members included, as Ctrl-C in a terminal does. */
   void pressCtrlC() throws IOException, InterruptedException {
-    kill("-INT", "--", "-" + process.pid());
+    kill("INT", -process.pid());
   }
 
-  private static void kill(String... args) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("kill"));
-    command.addAll(List.of(args));
-    Process kill = new ProcessBuilder(command).start();
+  private static void kill(String name, long id) throws IOException, InterruptedException {
+    // the shell's own kill: the program of that name is not part of a minimal system
+    Process kill = new ProcessBuilder("sh", "-c", "kill -s " + name + " -- " + id).start();
     assertThat(kill.waitFor()).as("exit code of kill").isZero();
   }
 

@@ -3,9 +3,16 @@ package org.etcdbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.BusyMachine;
+import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -43,9 +50,24 @@ record CliRun(int code, String out, String err) {
         code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
-  /** Checks that it measured; whether figures of a busy machine may be used is no matter. */
-  CliRun measures() {
-    return code == ExitCode.INVALID ? this : endsWith(ExitCode.OK);
+  /**
+   * Checks that it measured and saved a result in this directory. Exit code 13 passes only if a
+   * busy machine explains every finding that makes the result invalid.
+   */
+  CliRun measures(Path results) {
+    try {
+      // a directory's name begins with its time, and the folder may hold other files
+      Path newest =
+          Repo.list(results).stream()
+              .filter(path -> Files.exists(path.resolve(ResultStore.RUN_JSON)))
+              .reduce((earlier, later) -> later)
+              .orElseThrow(() -> new AssertionError("no result; stderr:\n" + err));
+      BenchResult result = ResultStore.load(newest);
+      result.scenarios().forEach(BusyMachine::isTheOnlyExcuseOf);
+      return endsWith(result.valid() ? ExitCode.OK : ExitCode.INVALID);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Checks the exit code and hands on the call; what it printed explains a failure. */

@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,19 +12,20 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.RawEtcd;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster that one command starts, others use, and one ends. */
 @Timeout(value = 150, unit = TimeUnit.SECONDS)
-@Execution(ExecutionMode.CONCURRENT)
 class ClusterIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -80,16 +82,24 @@ class ClusterIT {
     assertThat(cluster("down").endsWith(ExitCode.OK).out()).contains("nothing was done");
   }
 
-  private void usesWhatItWasTold(String out) {
+  private void usesWhatItWasTold(String out) throws Exception {
     Matcher endpoints = Pattern.compile("run quick --endpoints (\\S+)").matcher(out);
     assertThat(endpoints.find()).isTrue();
+    String first = endpoints.group(1).substring(0, endpoints.group(1).indexOf(','));
+    // after these two, raft index and database size stay the same, so that tables can be compared
+    try (RawEtcd raw = new RawEtcd(Endpoint.of(URI.create(first)))) {
+      raw.awaitClusterVersion();
+    }
+    CliRun defrag = cluster("defrag", "-w", "json").endsWith(ExitCode.OK);
+    assertThat(defrag.out()).contains("\"complete\": true");
+    assertThat(defrag.err()).contains(", the leader\n").endsWith(" is done\n");
+
     String named = cluster("status", "--endpoints", endpoints.group(1)).endsWith(ExitCode.OK).out();
     CliRun status = cluster("status").endsWith(ExitCode.OK);
     assertThat(status.out()).isEqualTo(named).hasLineCount(7);
     assertThat(status.err()).isEmpty();
     assertThat(cluster("status", "--name", "default").endsWith(ExitCode.OK).out()).isEqualTo(named);
 
-    String first = endpoints.group(1).substring(0, endpoints.group(1).indexOf(','));
     assertThat(cluster("status", "--endpoints", first).endsWith(ExitCode.OK).out()).hasLineCount(5);
     assertThat(
             cluster("status", "--endpoints", first, "--cluster-members")
@@ -99,9 +109,6 @@ class ClusterIT {
     assertThat(cluster("health").endsWith(ExitCode.OK).out()).hasLineCount(7);
     assertThat(cluster("hashkv").endsWith(ExitCode.OK).out()).contains("\nequal: all members");
     assertThat(cluster("alarms").endsWith(ExitCode.OK).out()).isEqualTo("no alarm is active\n");
-    CliRun defrag = cluster("defrag", "-w", "json").endsWith(ExitCode.OK);
-    assertThat(defrag.out()).contains("\"complete\": true");
-    assertThat(defrag.err()).contains(", the leader\n").endsWith(" is done\n");
   }
 
   private void refusesASecondOne() throws Exception {
@@ -164,9 +171,8 @@ class ClusterIT {
   @Test
   void staysInTheForegroundUntilItIsInterrupted() throws Exception {
     try (Child up = up("--foreground", "--members", "1")) {
-      Child.await("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);
-      // on a busy disk a member may be silent for longer than a command waits
-      Child.await("its health", () -> cluster("health").code() == ExitCode.OK, LIMIT);
+      Await.until("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);
+      cluster("health").endsWith(ExitCode.OK);
 
       up.signal("INT");
 
@@ -186,7 +192,7 @@ class ClusterIT {
   @Test
   void endsInTheForegroundWhenAnotherCommandEndsItsCluster() throws Exception {
     try (Child up = up("--foreground", "--members", "1")) {
-      Child.await("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);
+      Await.until("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);
 
       cluster("down").endsWith(ExitCode.OK);
 
@@ -198,12 +204,12 @@ class ClusterIT {
   @Test
   void endsItsMembersWhenItIsKilledInTheForeground() throws Exception {
     try (Child up = up("--foreground", "--members", "1")) {
-      Child.await("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);
+      Await.until("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);
 
       up.signal("KILL");
 
       up.exitWithin(LIMIT);
-      Child.await("its member's end", () -> Child.processesOf(work()).isEmpty(), LIMIT);
+      Await.until("its member's end", () -> Child.processesOf(work()).isEmpty(), LIMIT);
     }
     // what is left of it is no more than files, which this removes
     assertThat(cluster("down").endsWith(ExitCode.OK).out()).contains("Stopped cluster");
@@ -222,9 +228,10 @@ class ClusterIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"INT", "TERM"})
+  @SystemTest
   void leavesNothingWhenItIsInterruptedWhileItStarts(String signal) throws Exception {
     try (Child up = up(etcdThatNeverServes(), "--members", "5")) {
-      Child.await("a member", () -> !Child.processesOf(work()).isEmpty(), LIMIT);
+      Await.until("a member", () -> !Child.processesOf(work()).isEmpty(), LIMIT);
 
       up.signal(signal);
 

@@ -60,11 +60,11 @@ class ConventionsTest {
 
   @Test
   void quietPrintsTheAnswerAloneAndVerboseEachStep() {
-    CliRun quiet = shortRun("-q run").measures();
+    CliRun quiet = shortRun("-q run").measures(directory);
 
     assertThat(quiet.out()).contains("requests/s");
     assertThat(quiet.err()).isEmpty();
-    assertThat(shortRun("run -v").measures().err()).contains("Iteration");
+    assertThat(shortRun("run -v").measures(directory).err()).contains("Iteration");
     shortRun("run -q -v").endsWith(ExitCode.USAGE);
   }
 

@@ -16,6 +16,7 @@ import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberEvents;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs against members in containers. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@SystemTest
 class DockerRunIT {
   private static String image;
 
@@ -70,7 +72,7 @@ class DockerRunIT {
             "-p",
             "member-cpus=0.5");
 
-    CliRun run = CliRun.run(args.toArray(String[]::new)).measures();
+    CliRun run = CliRun.run(args.toArray(String[]::new)).measures(directory.resolve("results"));
 
     BenchResult kept = ResultStore.load(Repo.list(directory.resolve("results")).get(0));
     assertThat(kept.scenarios())
@@ -110,7 +112,7 @@ class DockerRunIT {
             "-p",
             "measurement.requests=100");
 
-    CliRun run = CliRun.run(args.toArray(String[]::new)).measures();
+    CliRun run = CliRun.run(args.toArray(String[]::new)).measures(directory.resolve("results"));
 
     Path result = Repo.list(directory.resolve("results")).get(0);
     assertThat(run.out()).contains("TLS with client certificates, users and passwords");

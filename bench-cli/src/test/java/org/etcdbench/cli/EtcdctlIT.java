@@ -17,14 +17,16 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.binary.EtcdctlForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Our tables beside those that etcdctl prints of the same members. */
 @Timeout(value = 150, unit = TimeUnit.SECONDS)
+@SystemTest
 class EtcdctlIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path workRoot;
@@ -32,7 +34,7 @@ class EtcdctlIT {
   private String endpoints = "";
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void printsTheCellsThatEtcdctlPrints(String version) throws Exception {
     Path etcdctl = EtcdctlForTests.find();
     try (LocalClusters clusters =
@@ -40,6 +42,7 @@ class EtcdctlIT {
                 EtcdForTests.settings(EtcdForTests.version(version), workRoot), Time.SYSTEM);
         Cluster cluster = clusters.open(3, "tables");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
+      raw.awaitClusterVersion();
       for (int i = 0; i < 20; i++) {
         raw.put("key" + i, "x".repeat(100_000));
       }

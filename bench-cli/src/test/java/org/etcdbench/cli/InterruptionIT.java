@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.etcdbench.core.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +17,7 @@ class InterruptionIT {
 
   private Child start(String... leftovers) throws Exception {
     Child child = Child.start(StaysWhenInterrupted.class, directory, Map.of(), leftovers);
-    Child.await("it", () -> child.err().contains(StaysWhenInterrupted.READY), LIMIT);
+    Await.until("it", () -> child.err().contains(StaysWhenInterrupted.READY), LIMIT);
     return child;
   }
 

@@ -14,16 +14,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The launcher on a built copy of the program, and the archive that it makes for faster starts. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
-@Execution(ExecutionMode.CONCURRENT)
 class LauncherIT {
   private static final String PREPARING = "# Preparing faster starts, once ...\n";
   private static final String FROM_ARCHIVE = "org.etcdbench.cli.Main source: shared objects file";
@@ -100,6 +98,7 @@ class LauncherIT {
 
   /** One after the other, as making an archive takes long. */
   @Test
+  @SystemTest
   void preparesFasterStartsOnceUsesThemAndTriesAnewWhenAJarIsNewer() throws Exception {
     Started first = start();
     assertThat(first.err()).isEqualTo(PREPARING);
@@ -153,6 +152,7 @@ class LauncherIT {
   }
 
   @Test
+  @SystemTest
   void startsFromADirectoryWithBlanksInItsName() throws Exception {
     home = Files.move(home, directory.resolve("home with blanks"));
 

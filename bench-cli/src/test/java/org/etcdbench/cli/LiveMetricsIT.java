@@ -4,36 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.Await;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.observe.Prometheus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.time.Time;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Prometheus reads a run, and the member that it loads. */
 @Timeout(180)
+@SystemTest
 class LiveMetricsIT {
   @TempDir private Path directory;
 
   @Test
   void prometheusHasWhatTheResultHasAndAnswersEachQueryOfTheDashboard() throws Exception {
-    String served;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      served = "127.0.0.1:" + free.getLocalPort();
-    }
+    String served = "127.0.0.1:" + FreePorts.next();
     try (LocalClusters clusters = EtcdForTests.clusters("live");
         Cluster cluster = clusters.open(1, "live");
         Prometheus prometheus =
@@ -44,9 +41,7 @@ class LiveMetricsIT {
                     cluster.endpoints().get(0).uri(),
                     "bench",
                     URI.create("http://" + served)))) {
-      while (prometheus.query("up == 1").isEmpty()) {
-        Time.SYSTEM.sleep(Duration.ofMillis(100));
-      }
+      Await.until("the first scrape", () -> !prometheus.query("up == 1").isEmpty());
       Path profile =
           Files.writeString(
               directory.resolve("live.yaml"),
@@ -62,7 +57,7 @@ class LiveMetricsIT {
               served,
               "--out",
               directory.toString())
-          .measures();
+          .measures(directory);
 
       assertThat(ResultStore.load(directory.resolve("latest")).scenarios().subList(1, 3))
           .allSatisfy(

@@ -23,7 +23,7 @@ class MixAnswerTest {
             directory.resolve("mix.yaml"),
             "{ runs: 1, driver: loopback, generator-warmup: 0s, warmup: { iterations: 0 }, scenarios:"
                 + " [{ mix: [{ operation: put, rate: 100 }, { operation: list-all, rate: 5 }], phases: [{ time: 1s }] }] }");
-    CliRun.runBare("run", profile.toString(), "--out", directory.toString()).measures();
+    CliRun.runBare("run", profile.toString(), "--out", directory.toString()).measures(directory);
     File json = directory.resolve("latest/run.json").toFile();
     JsonNode result = new ObjectMapper().readTree(json);
     ((ArrayNode) result.at("/scenarios/0/verdict/findings"))

@@ -20,6 +20,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +159,7 @@ class NightlyTest {
 
   @Test
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
+  @SystemTest
   void fiveNightsMakeTheBaselineAndTheSixthIsHeldAgainstThem() throws Exception {
     Path results = directory.resolve("results");
     assertThat(night()).isZero();

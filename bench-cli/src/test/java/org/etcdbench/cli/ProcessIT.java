@@ -10,23 +10,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a run leaves when it is told to end, or is ended, in the middle of an iteration. */
 @Timeout(value = 150, unit = TimeUnit.SECONDS)
-@Execution(ExecutionMode.CONCURRENT)
 class ProcessIT {
   private static final Duration END = Duration.ofSeconds(15);
 
@@ -61,6 +60,7 @@ class ProcessIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"INT", "TERM"})
+  @SystemTest
   void keepsWhatItMeasuredAndCleansUpWhenToldToEnd(String signal) throws Exception {
     try (Child child = start()) {
       child.awaitIteration(2);
@@ -112,7 +112,7 @@ class ProcessIT {
   @Test
   void leavesNoResultWhenToldToEndBeforeAnythingWasMeasured() throws Exception {
     try (Child child = start("-p", "generator-warmup=5m")) {
-      Child.await(
+      Await.until(
           "its members",
           () -> child.err().contains("# Warming up") && !Child.processesOf(work).isEmpty(),
           Duration.ofSeconds(60));
@@ -129,6 +129,7 @@ class ProcessIT {
   }
 
   @Test
+  @SystemTest
   void canBeReportedWhileItRunsAndAfterItWasKilled() throws Exception {
     try (Child child = start()) {
       child.awaitIteration(2);
@@ -137,7 +138,7 @@ class ProcessIT {
       child.signal("KILL");
 
       child.exitWithin(END);
-      Child.await("the members' end", () -> Child.processesOf(work).isEmpty(), END);
+      Await.until("the members' end", () -> Child.processesOf(work).isEmpty(), END);
       partialAfterItsFirstRun();
       assertThat(Repo.names(work)).hasSize(2).contains(".etcd-bench.lock");
       theNextRunRemovesWhatWasLeft();
@@ -164,7 +165,7 @@ class ProcessIT {
             work.toString(),
             "--out",
             directory.resolve("next").toString())
-        .measures();
+        .measures(directory.resolve("next"));
     assertThat(Repo.names(work)).containsExactly(".etcd-bench.lock");
   }
 
@@ -176,7 +177,7 @@ class ProcessIT {
       child.signal("KILL");
 
       child.exitWithin(END);
-      Child.await("the members' end", () -> Child.processesOf(work).isEmpty(), END);
+      Await.until("the members' end", () -> Child.processesOf(work).isEmpty(), END);
       assertThat(Repo.names(result())).doesNotContain("run.json");
       CliRun report = CliRun.run("report", result().toString()).endsWith(ExitCode.USAGE);
       assertThat(report.err()).contains(result().toString(), "no result");

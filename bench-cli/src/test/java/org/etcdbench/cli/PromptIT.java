@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.JavaProcess;
-import org.junit.jupiter.api.Assumptions;
+import org.etcdbench.core.tier.Components;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,11 +24,8 @@ class PromptIT {
   @TempDir private Path directory;
 
   @BeforeAll
-  static void haveScript() throws Exception {
-    boolean works =
-        Path.of("/usr/bin/script").toFile().canExecute()
-            && new ProcessBuilder("script", "--version").start().waitFor() == 0;
-    Assumptions.assumeTrue(works, "util-linux's script is not here");
+  static void haveScript() {
+    Components.program("script");
   }
 
   /** A console that is being read does not notice that its reader is interrupted. */

@@ -3,8 +3,6 @@ package org.etcdbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.etcdbench.core.Await;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.RawEtcd;
@@ -24,6 +24,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,7 @@ class RunIT {
         warmup: { iterations: 1, requests: 20 }
         measurement: { iterations: 1, requests: 100 }
         key-space: 50
+        stop-if: never
         scenarios: [%s]
         """
             .formatted(String.join(", ", scenarios)));
@@ -70,7 +72,7 @@ class RunIT {
             "{ operation: put, target: [leader, all] }",
             "{ operation: range, consistency: [linearizable, serializable] }");
 
-    CliRun run = run("--work-dir", work.toString()).measures();
+    CliRun run = run("--work-dir", work.toString()).measures(results);
 
     BenchResult kept = ResultStore.load(result());
     assertThat(kept.scenarios())
@@ -98,7 +100,7 @@ class RunIT {
     try (LocalMember member = LocalMember.start(work)) {
       member.put(THEIRS);
 
-      CliRun run = run("--endpoints", member.url()).measures();
+      CliRun run = run("--endpoints", member.url()).measures(results);
 
       assertThat(member.keys()).containsExactly(THEIRS);
       assertThat(run.out()).contains("existing members at " + member.url());
@@ -113,6 +115,7 @@ class RunIT {
   }
 
   @Test
+  @SystemTest
   void measuresSecuredMembersAndKeepsTheirCertificatesButNoPassword() throws IOException {
     CliRun run =
         run(
@@ -124,7 +127,7 @@ class RunIT {
                 "lean,jetcd",
                 "-p",
                 "members=3")
-            .measures();
+            .measures(results);
 
     assertThat(run.out())
         .contains("local members on loopback, TLS with client certificates, users and passwords");
@@ -165,7 +168,7 @@ class RunIT {
                   password.toString(),
                   "--driver",
                   "lean,jetcd")
-              .measures();
+              .measures(results);
 
       assertThat(raw.count()).isZero();
       assertThat(ResultStore.load(result()).scenarios())
@@ -182,8 +185,8 @@ class RunIT {
 
   @Test
   void measuresAMemberThatListensOnIpv6AloneWithBothDrivers() throws Exception {
-    String url = "http://[::1]:" + freePort();
-    String peer = "http://[::1]:" + freePort();
+    String url = "http://[::1]:" + FreePorts.next();
+    String peer = "http://[::1]:" + FreePorts.next();
     Process member =
         new ProcessBuilder(
                 EtcdForTests.any().path().toString(),
@@ -197,12 +200,12 @@ class RunIT {
             .redirectOutput(directory.resolve("member.log").toFile())
             .start();
     try {
-      Child.await(
+      Await.until(
           "the member",
           () -> CliRun.run("cluster", "health", "--endpoints", url).code() == ExitCode.OK,
           Duration.ofSeconds(30));
 
-      run("--endpoints", url, "--driver", "lean,jetcd").measures();
+      run("--endpoints", url, "--driver", "lean,jetcd").measures(results);
 
       assertThat(ResultStore.load(result()).scenarios())
           .hasSize(2)
@@ -220,7 +223,7 @@ class RunIT {
     try (LocalMember member = LocalMember.start(work)) {
       member.put(THEIRS);
 
-      run("--endpoints", member.url(), "--keep").measures();
+      run("--endpoints", member.url(), "--keep").measures(results);
 
       String prefix = "/etcd-bench/" + result().getFileName() + "-";
       assertThat(member.keys()).contains(THEIRS);
@@ -233,7 +236,7 @@ class RunIT {
 
   @Test
   void namesTheEndpointThatDoesNotAnswer() throws IOException {
-    String url = "http://127.0.0.1:" + freePort();
+    String url = "http://127.0.0.1:" + FreePorts.next();
 
     CliRun run = run("--endpoints", url).endsWith(ExitCode.FAILED);
 
@@ -260,12 +263,6 @@ class RunIT {
     assertThat(run.out()).isEmpty();
     assertThat(result().resolve("members/warmup-1/m1.log")).content().contains("bogus");
     assertThat(Repo.names(work)).containsExactly(".etcd-bench.lock");
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private CliRun run(String... more) {

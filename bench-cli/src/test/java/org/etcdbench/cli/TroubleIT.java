@@ -12,6 +12,7 @@ import java.io.Writer;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -25,23 +26,27 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a report says of runs in which real members met trouble. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-@Execution(ExecutionMode.CONCURRENT)
 class TroubleIT {
   /** Enough to see trouble by, and little work for the machine. */
   private static final String SOME = "conns: 3, rate: 300";
+
+  /**
+   * A run notices a silent member within 2.5 s and takes it for lost after 6.5 s at the earliest.
+   * This is in the middle.
+   */
+  private static final Duration PAUSE = Duration.ofMillis(4500);
 
   private static final String SMALL_QUOTA = "--quota-backend-bytes=" + (24 << 20);
 
@@ -76,9 +81,9 @@ class TroubleIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
-  void namesALeaderThatStoodStillForThreeSecondsWithWhatMembersLogged(String version)
-      throws Exception {
+  @EachEtcdVersion
+  @SystemTest
+  void namesALeaderThatWasPausedWithWhatMembersLogged(String version) throws Exception {
     Path profile = profile(3, "", "time: 8s", 256, "load: 3/6");
 
     Said said = run(this::pauseTheLeader, args(profile, version));
@@ -108,7 +113,8 @@ class TroubleIT {
             .orElseThrow();
     EtcdProcesses.pause(leader);
     CompletableFuture.runAsync(
-            () -> resume(leader), CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS))
+            () -> EtcdProcesses.resume(leader),
+            CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS))
         .get();
     return null;
   }
@@ -119,16 +125,9 @@ class TroubleIT {
     }
   }
 
-  private static void resume(ProcessHandle member) {
-    try {
-      EtcdProcesses.resume(member);
-    } catch (IOException | InterruptedException e) {
-      throw new AssertionError(e);
-    }
-  }
-
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
+  @SystemTest
   void namesLargeRangesThatOthersAskedForMeanwhile(String version) throws Exception {
     // etcd's own limit of 100 ms is passed by such a range on a slow machine only
     Path profile = profile(1, "--experimental-warning-apply-duration=10ms", "time: 7s", 256, SOME);

@@ -14,6 +14,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.WorkerResults;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -93,7 +94,8 @@ class WorkersIT {
             "2/3",
             "3/3");
 
-    assertThat(ends.get(0).measures().err()).contains("WARNING: 2 of 3 workers send m1-put");
+    assertThat(ends.get(0).measures(directory.resolve("results")).err())
+        .contains("WARNING: 2 of 3 workers send m1-put");
     assertThat(ends.get(2).endsWith(ExitCode.OK).out()).isEmpty();
     List<ScenarioResult> rows = result().scenarios();
     assertThat(rows).allSatisfy(row -> assertThat(row.errors()).isZero());
@@ -107,7 +109,8 @@ class WorkersIT {
   }
 
   @Test
-  void aCapacityIsJudgedByTheRequestsOfAll() throws IOException {
+  @SystemTest
+  void bothWorkersSendTheLoadOfACapacityCheck() throws IOException {
     together(
             "capacity --quick --at-least 100 --max-rate 100 --slo p50<0.001ms",
             "{ operation: put, load: 2/2 }",

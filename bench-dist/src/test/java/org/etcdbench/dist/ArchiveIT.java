@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.result.BusyMachine;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The archive, unpacked and used where there is no checkout. */
 @Timeout(300)
+@SystemTest
 class ArchiveIT {
   @TempDir private static Path directory;
 
@@ -58,6 +62,8 @@ class ArchiveIT {
     assertThat(printed)
         .contains("jetcd compared with lean", "Details: etcd-bench report")
         .doesNotContain("errors", "NoClassDef");
+    assertThat(ResultStore.load(directory.resolve("results/latest")).scenarios())
+        .allSatisfy(BusyMachine::isTheOnlyExcuseOf);
   }
 
   @Test

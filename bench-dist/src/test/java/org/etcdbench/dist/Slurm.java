@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.Assumptions;
+import org.etcdbench.core.tier.Components;
 
 /** A real Slurm of four nodes, w1 to w4, which listen on loopback alone. */
 final class Slurm implements AutoCloseable {
@@ -17,13 +17,12 @@ final class Slurm implements AutoCloseable {
   private final Path directory;
   private final List<Process> daemons = new ArrayList<>();
 
-  /** Starts it; a test is skipped where it is not installed. */
+  /** Starts the controller and the nodes. */
   Slurm(Path directory) throws IOException {
     boolean installed =
         Files.isExecutable(Path.of("/usr/sbin/slurmd"))
             && Files.isExecutable(Path.of("/usr/sbin/slurmctld"));
-    Assumptions.assumeTrue(
-        installed || System.getenv("ETCD_BENCH_TEST_SLURM") != null, "Slurm is not installed");
+    Components.require(installed, "Slurm is not installed");
     this.directory = directory;
     String host =
         Files.readString(Path.of("/proc/sys/kernel/hostname")).strip().replaceFirst("\\..*", "");

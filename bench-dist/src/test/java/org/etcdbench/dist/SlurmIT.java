@@ -12,15 +12,15 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script of {@code workers --slurm}, on a real Slurm. */
-@Tag("measures")
 @Timeout(180)
+@SystemTest
 class SlurmIT {
   private static final int EACH = 1600;
 

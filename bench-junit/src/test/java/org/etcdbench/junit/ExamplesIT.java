@@ -15,6 +15,7 @@ import org.etcdbench.api.Bench;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Members;
 import org.etcdbench.api.Result;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExamplesIT {
   @TempDir private Path folder;
 
+  @SystemTest
   @Test
   void aCounterCostsLessThanTwentyWrites(Bench bench, Members members) {
     try (Client client = Client.builder().endpoints(members.endpoints()).build()) {
@@ -42,6 +44,7 @@ class ExamplesIT {
     }
   }
 
+  @SystemTest
   @Test
   void sizesTakeTurnsAndTheResultIsKept() {
     Result result =

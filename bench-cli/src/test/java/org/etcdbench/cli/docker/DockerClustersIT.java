@@ -24,16 +24,15 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ClusterProviderContract;
 import org.etcdbench.core.cluster.local.PortTakenException;
 import org.etcdbench.core.cluster.local.Ports;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Containers on a real engine. */
-@Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class DockerClustersIT extends ClusterProviderContract {
   private static Engine engine;
   private static String image;

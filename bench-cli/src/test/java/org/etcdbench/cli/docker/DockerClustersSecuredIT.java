@@ -18,6 +18,7 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.local.LocalSecurity;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Containers on a real engine whose members let in users with a certificate only. What that cannot
  * change is seen without.
  */
+@SystemTest
 class DockerClustersSecuredIT {
   private static Engine engine;
   private static String image;

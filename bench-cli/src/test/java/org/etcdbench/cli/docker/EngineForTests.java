@@ -18,18 +18,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
+import org.etcdbench.core.tier.Components;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assumptions;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The engine that tests run on, and images made there from the etcd that all tests run: none is
- * pulled. Tests are skipped where no engine is, unless {@code ETCD_BENCH_TEST_DOCKER} is {@code
- * required}.
+ * pulled.
  */
 public final class EngineForTests {
-  private static final Logger log = LoggerFactory.getLogger(EngineForTests.class);
   private static final String REPOSITORY = "etcd-bench-test";
   private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
   private static final int PLAIN = 0100644;
@@ -38,21 +34,16 @@ public final class EngineForTests {
 
   private EngineForTests() {}
 
-  /** The engine; the test is skipped if there is none. */
+  /** The engine; see {@link Components#missing} for a machine without one. */
   static Engine connect() {
     try {
       return Engine.connect(System.getenv());
     } catch (ClusterException e) {
-      if ("required".equals(System.getenv("ETCD_BENCH_TEST_DOCKER"))) {
-        throw new AssertionError("an engine is required: " + e.getMessage(), e);
-      }
-      log.warn("Tests of members in containers are skipped: {}", e.getMessage());
-      Assumptions.abort(e.getMessage());
-      throw new AssertionError(e);
+      throw Components.missing("no Docker engine responds: " + e.getMessage());
     }
   }
 
-  /** The name of an image with an etcd; the test is skipped if there is no engine. */
+  /** The name of an image with an etcd. */
   public static String etcdImage() throws Exception {
     EtcdBinary etcd = EtcdForTests.any();
     try (Engine engine = connect()) {
@@ -60,7 +51,7 @@ public final class EngineForTests {
     }
   }
 
-  /** The name of an image without an etcd; the test is skipped if there is no engine. */
+  /** The name of an image without an etcd. */
   static String imageWithoutEtcd() throws Exception {
     try (Engine engine = connect()) {
       return image(engine.client(), "none", null);

@@ -25,14 +25,13 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.etcdbench.core.tier.Components;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A headless Chromium with one tab, spoken to by its DevTools protocol. It can reach nothing but
- * loopback. Tests are skipped where there is none, unless {@code ETCD_BENCH_TEST_CHROMIUM} is
- * {@code required}.
+ * loopback.
  */
 final class Chromium implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Chromium.class);
@@ -56,7 +55,7 @@ final class Chromium implements AutoCloseable {
   }
 
   /**
-   * Starts one; the test is skipped if there is none.
+   * Starts one; see {@link Components#missing} for a machine without one.
    *
    * @param directory for its profile
    */
@@ -107,17 +106,8 @@ final class Chromium implements AutoCloseable {
         .flatMap(directory -> NAMES.stream().map(name -> Path.of(directory, name)))
         .filter(Files::isExecutable)
         .findFirst()
-        .orElseGet(Chromium::none);
-  }
-
-  private static Path none() {
-    String reason = "no Chromium on the PATH (" + String.join(", ", NAMES) + ")";
-    if ("required".equals(System.getenv("ETCD_BENCH_TEST_CHROMIUM"))) {
-      throw new AssertionError("a browser is required: " + reason);
-    }
-    log.warn("Tests of the page in a browser are skipped: {}", reason);
-    Assumptions.abort(reason);
-    throw new AssertionError(reason);
+        .orElseThrow(
+            () -> Components.missing("no Chromium on the PATH (" + String.join(", ", NAMES) + ")"));
   }
 
   private static String address(Process process) throws IOException {

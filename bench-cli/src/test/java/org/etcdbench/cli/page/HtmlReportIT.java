@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.report.format.ReportFormats;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page in a real browser: what it shows, what it asks for, and what is left of it. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@SystemTest
 class HtmlReportIT {
   /** What Jenkins serves artifacts with. */
   private static final String JENKINS =

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.etcdbench.core.tier.Components;
 
 /** Makes keys and certificates as operators do: with openssl. */
 public final class OpenSsl {
@@ -15,7 +16,7 @@ public final class OpenSsl {
 
   /** Runs it in this directory. */
   public static void run(Path directory, String... args) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("openssl"));
+    List<String> command = new ArrayList<>(List.of(Components.program("openssl").toString()));
     command.addAll(List.of(args));
     Process process =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,7 @@ class RateSearchTest {
 
   @ParameterizedTest
   @CsvSource({"QUICK,1.10", "STANDARD,1.05"})
+  @SystemTest
   void findsTheKnownCapacityOfAQueueWithinItsWidth(Effort effort, double width) {
     List<Found> all = searches(effort, NO_STALLS, 0);
 
@@ -77,6 +79,7 @@ class RateSearchTest {
 
   @ParameterizedTest
   @CsvSource({"QUICK", "STANDARD"})
+  @SystemTest
   void leavesOpenWhatFewStallsCannotDecide(Effort effort) {
     List<Found> all = searches(effort, 20, 0);
 

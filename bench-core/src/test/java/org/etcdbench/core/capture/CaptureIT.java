@@ -26,21 +26,18 @@ import org.etcdbench.core.cluster.reading.MemberData;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Real members under a load whose requests are counted. The load begins when clients are watched,
  * and ends the watch when it is over, so that no figure depends on how fast the machine is.
  */
 @Timeout(120)
-@Execution(ExecutionMode.CONCURRENT)
 class CaptureIT {
   private static final Percentage TOLERANCE = Percentage.withPercentage(5);
   private static final Duration LONG = Duration.ofMinutes(2);
@@ -98,7 +95,7 @@ class CaptureIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void givesTheRatesAndSizesOfAKnownLoadBack(String version) throws Exception {
     try (LocalClusters clusters =
             LocalClusters.prepare(

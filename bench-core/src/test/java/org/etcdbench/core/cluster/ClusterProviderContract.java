@@ -11,11 +11,10 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
@@ -26,8 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What every provider promises that starts members of ours, wherever they run. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 public abstract class ClusterProviderContract {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
-  private static final Duration POLL = Duration.ofMillis(20);
 
   /** A new provider; several may be open at a time. */
   protected abstract ClusterProvider provider() throws Exception;
@@ -82,7 +79,7 @@ public abstract class ClusterProviderContract {
 
       assertThat(cluster.logs()).containsOnlyKeys("m1");
       Path growing = cluster.logs().get("m1");
-      await("its log is seen", () -> contains(growing, "starting an etcd server"));
+      Await.until("its log is seen", () -> contains(growing, "starting an etcd server"));
       cluster.keepLogs(logs);
       cluster.keepLogs(logs);
     }
@@ -135,14 +132,14 @@ public abstract class ClusterProviderContract {
       MemberControl members = cluster.memberControl().orElseThrow();
 
       members.pause("m2");
-      await("m2 is silent", () -> answering(cluster).equals(List.of("m1", "m3")));
+      Await.until("m2 is silent", () -> answering(cluster).equals(List.of("m1", "m3")));
       // it may have led
-      await("the others have a leader", () -> led(cluster, "m2"));
+      Await.until("the others have a leader", () -> led(cluster, "m2"));
       assertThat(cluster.gone()).isEmpty();
       requireService(cluster, List.of(cluster.endpoints().get(0)));
 
       members.resume("m2");
-      await("m2 answers again", () -> answering(cluster).size() == 3);
+      Await.until("m2 answers again", () -> answering(cluster).size() == 3);
       requireService(cluster, cluster.endpoints());
 
       members.pause("m2");
@@ -186,7 +183,7 @@ public abstract class ClusterProviderContract {
       members.kill("m1");
 
       requireGone(cluster, "m1");
-      await("a new leader", () -> led(cluster, "m1"));
+      Await.until("a new leader", () -> led(cluster, "m1"));
       requireService(cluster, cluster.endpoints().subList(1, 3));
     }
   }
@@ -221,16 +218,6 @@ public abstract class ClusterProviderContract {
       return true;
     } catch (IOException e) {
       return false;
-    }
-  }
-
-  private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-    long startedNs = Time.SYSTEM.nanoTime();
-    while (!condition.getAsBoolean()) {
-      assertThat(Time.SYSTEM.nanoTime() - startedNs)
-          .as("waiting until %s", what)
-          .isLessThan(LIMIT.toNanos());
-      Time.SYSTEM.sleep(POLL);
     }
   }
 }

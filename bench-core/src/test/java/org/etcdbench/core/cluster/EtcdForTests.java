@@ -17,8 +17,8 @@ import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.scenario.PeerDelay;
+import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.time.Time;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
@@ -37,13 +37,15 @@ public final class EtcdForTests {
     return find("");
   }
 
-  /** An etcd of this version ({@code 3.5}); a test is skipped where there is none. */
+  /**
+   * An etcd of this version ({@code 3.5}); a missing one fails the test in CI and skips it
+   * elsewhere.
+   */
   public static EtcdBinary version(String version) throws InterruptedException {
     try {
       return find(version);
     } catch (EtcdNotFoundException e) {
-      Assumptions.abort("etcd " + version + " cannot be had here: " + e.getMessage());
-      throw new AssertionError(e);
+      throw Components.missing("etcd " + version + " is not available: " + e.getMessage());
     }
   }
 

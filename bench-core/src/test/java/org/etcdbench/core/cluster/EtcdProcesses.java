@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class EtcdProcesses {
   }
 
   /** Stops a process from running, with all its threads, until {@link #resume}. */
-  public static void pause(ProcessHandle process) throws IOException, InterruptedException {
+  public static void pause(ProcessHandle process) {
     signal("STOP", process);
     // the signal is on its way when it has been sent, and a busy thread may still answer
     Path threads = Path.of("/proc", Long.toString(process.pid()), "task");
@@ -54,7 +55,7 @@ public final class EtcdProcesses {
     }
   }
 
-  private static boolean allStopped(Path threads) throws IOException {
+  private static boolean allStopped(Path threads) {
     try (Stream<Path> each = Files.list(threads)) {
       for (Path thread : each.toList()) {
         String stat = Files.readString(thread.resolve("stat"));
@@ -64,20 +65,24 @@ public final class EtcdProcesses {
         }
       }
       return true;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
   /** Lets a process run again. */
-  public static void resume(ProcessHandle process) throws IOException, InterruptedException {
+  public static void resume(ProcessHandle process) {
     signal("CONT", process);
   }
 
-  private static void signal(String name, ProcessHandle process)
-      throws IOException, InterruptedException {
-    int code =
-        new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor();
-    if (code != 0) {
-      throw new AssertionError("SIG" + name + " could not be sent to " + process.pid());
+  private static void signal(String name, ProcessHandle process) {
+    try {
+      Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start();
+      if (kill.onExit().join().exitValue() != 0) {
+        throw new AssertionError("SIG" + name + " could not be sent to " + process.pid());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

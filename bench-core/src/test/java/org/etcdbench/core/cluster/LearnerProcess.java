@@ -6,13 +6,12 @@ import io.etcd.jetcd.api.MemberAddRequest;
 import io.etcd.jetcd.api.MemberAddResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.driver.Endpoint;
@@ -35,7 +34,7 @@ public final class LearnerProcess implements AutoCloseable {
   /** Adds it and waits until it tells its status. */
   public static LearnerProcess join(EtcdBinary etcd, Path directory, Endpoint member)
       throws Exception {
-    int[] ports = freePorts();
+    int[] ports = {FreePorts.next(), FreePorts.next()};
     String peer = "http://127.0.0.1:" + ports[1];
     String client = "http://127.0.0.1:" + ports[0];
     String cluster = add(member, peer);
@@ -56,14 +55,6 @@ public final class LearnerProcess implements AutoCloseable {
     LearnerProcess learner = new LearnerProcess(process, new Endpoint(NAME, URI.create(client)));
     learner.awaitStatus();
     return learner;
-  }
-
-  private static int[] freePorts() throws Exception {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket one = new ServerSocket(0, 1, loopback);
-        ServerSocket two = new ServerSocket(0, 1, loopback)) {
-      return new int[] {one.getLocalPort(), two.getLocalPort()};
-    }
   }
 
   /** What it must be told of the cluster. */

@@ -1,5 +1,7 @@
 package org.etcdbench.core.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
@@ -38,6 +40,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.access.Tls;
@@ -298,14 +301,44 @@ public final class RawEtcd implements AutoCloseable {
         - counter("etcd_debugging_lease_revoked_total");
   }
 
-  private long counter(String name) throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(endpoint.uri().resolve("/metrics")).build();
-    String metrics =
-        HttpClient.newBuilder()
-            .sslContext(access.tls().sslContext())
-            .build()
-            .send(request, HttpResponse.BodyHandlers.ofString())
-            .body();
+  /** Waits until a member other than the named one, which is not asked, is the leader. */
+  public static void awaitAnotherLeader(List<Endpoint> members, String leader)
+      throws InterruptedException {
+    List<RawEtcd> others =
+        members.stream().filter(one -> !one.member().equals(leader)).map(RawEtcd::new).toList();
+    try {
+      Await.until("another leader than " + leader, () -> others.stream().anyMatch(RawEtcd::leads));
+    } finally {
+      others.forEach(RawEtcd::close);
+    }
+  }
+
+  /**
+   * Waits until the cluster version is this member's own. A new cluster writes it up to four
+   * seconds after it starts, which changes the raft index.
+   */
+  public void awaitClusterVersion() throws IOException, InterruptedException {
+    Await.until(
+        "the cluster version",
+        () -> {
+          JsonNode versions = new ObjectMapper().readTree(page("/version"));
+          String minor = versions.path("etcdserver").asText().replaceFirst("\\d+$", "");
+          return versions.path("etcdcluster").asText().startsWith(minor);
+        });
+  }
+
+  private String page(String path) throws IOException, InterruptedException {
+    HttpRequest request = HttpRequest.newBuilder(endpoint.uri().resolve(path)).build();
+    return HttpClient.newBuilder()
+        .sslContext(access.tls().sslContext())
+        .build()
+        .send(request, HttpResponse.BodyHandlers.ofString())
+        .body();
+  }
+
+  /** The value of a counter, named with its labels as the metrics page has them. */
+  public long counter(String name) throws IOException, InterruptedException {
+    String metrics = page("/metrics");
     String counter = name + " ";
     return metrics
         .lines()

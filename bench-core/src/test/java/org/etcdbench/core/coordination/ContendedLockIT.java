@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.coordination.CoordinatedLoad.Measured;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Operation;
-import org.junit.jupiter.api.Tag;
+import org.etcdbench.core.tier.TimingTest;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,11 +19,30 @@ import org.junit.jupiter.api.Test;
  * and some reads however many wait: the rate of one lock follows from that. That holds of a line
  * that takes longer than the 100 ms after which members turn to a new watcher of a past revision.
  */
-@Tag("measures")
 class ContendedLockIT {
   private static final IterationLength LENGTH = new IterationLength.Time(Duration.ofSeconds(3));
 
   @Test
+  void aHandoverWakesOneClientHoweverManyWait() throws Exception {
+    int handovers = 120;
+    try (LocalClusters clusters = EtcdForTests.clusters("ContendedLockIT");
+        Cluster cluster = clusters.open(1, "counted");
+        RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
+      CoordinatedLoad load = new CoordinatedLoad(cluster, DriverKind.LEAN, Duration.ofMinutes(1));
+
+      Measured measured = load.run(Operation.LOCK, 40, 1, new IterationLength.Requests(handovers));
+
+      assertThat(measured.broken()).isEmpty();
+      long releases = raw.counter("etcd_mvcc_delete_total");
+      assertThat(releases).isGreaterThanOrEqualTo(handovers);
+      // if all waiters watched the holder, each release would send 39 events
+      assertThat(raw.counter("etcd_debugging_mvcc_events_total")).isLessThanOrEqualTo(releases);
+    }
+  }
+
+  /** {@link #aHandoverWakesOneClientHoweverManyWait} counts the work instead of timing it. */
+  @Test
+  @TimingTest
   void isHandedOverAsOftenHoweverManyWait() throws Exception {
     try (LocalClusters clusters = EtcdForTests.clusters("ContendedLockIT");
         Cluster cluster = clusters.open(3, "contended")) {

@@ -14,6 +14,7 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.tier.TimingTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -90,12 +91,24 @@ class CoordinatedDriverIT {
   @ParameterizedTest
   @EnumSource(names = {"LEAN", "JETCD"})
   void waitsForALeaseToEndWhoseHolderHasDied(DriverKind driver) throws Exception {
+    assertThat(takeoverMs(driver)).isGreaterThanOrEqualTo(2000.0);
+  }
+
+  /** {@link #waitsForALeaseToEndWhoseHolderHasDied} checks the lower bound. */
+  @TimingTest
+  @ParameterizedTest
+  @EnumSource(names = {"LEAN", "JETCD"})
+  void takesOverSoonAfterTheLeaseHasEnded(DriverKind driver) throws Exception {
+    // etcd looks for leases that have ended every half second
+    assertThat(takeoverMs(driver)).isBetween(2000.0, 4500.0);
+  }
+
+  private static double takeoverMs(DriverKind driver) throws Exception {
     Measured measured =
         new CoordinatedLoad(cluster, driver, SHORTEST).run(Operation.TAKEOVER, 3, 1, requests(3));
 
     assertAllIsWell(measured);
-    // etcd looks for leases that have ended every half second; the rest is for a busy machine
-    assertThat(measured.medianMs()).isBetween(2000.0, 4500.0);
+    return measured.medianMs();
   }
 
   @Test

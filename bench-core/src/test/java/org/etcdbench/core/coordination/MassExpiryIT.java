@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.RawEtcd;
@@ -18,21 +19,20 @@ import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.tier.TimingTest;
+import org.etcdbench.core.time.ManualTime;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Many leases that end at once. etcd ends up to 500 of them every half second; of the one that
- * distributions have, members can do that on a disk like that of any machine.
- */
-@Tag("measures")
+/** Many leases that end at once. etcd ends up to 500 of them every half second. */
 class MassExpiryIT {
   private static final Duration TTL = Duration.ofSeconds(3);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static LocalClusters clusters;
   private static Cluster cluster;
@@ -41,7 +41,7 @@ class MassExpiryIT {
   @BeforeAll
   static void open() throws Exception {
     LocalSettings settings =
-        EtcdForTests.settings(EtcdForTests.version("3.4"), EtcdForTests.workRoot("MassExpiryIT"));
+        EtcdForTests.settings(EtcdForTests.any(), EtcdForTests.workRoot("MassExpiryIT"));
     clusters = LocalClusters.prepare(settings, Time.SYSTEM);
     cluster = clusters.open(3, "expiry");
     String name = cluster.control().leadership().leader();
@@ -90,10 +90,8 @@ class MassExpiryIT {
           // there are more to be had
         }
         expiry.letGo();
-        long fromNs = Time.SYSTEM.nanoTime();
-        while (expiry.left() > 0 && Time.SYSTEM.nanoTime() - fromNs < PATIENCE.toNanos()) {
-          Time.SYSTEM.sleep(Duration.ofMillis(20));
-        }
+        Await.until(
+            "the end of all leases", () -> seen.lateNs.size() + seen.failures.size() >= count);
         assertThat(expiry.left()).isZero();
         assertThat(broken.sentence()).isEmpty();
       }
@@ -103,7 +101,58 @@ class MassExpiryIT {
     return seen;
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"LEAN", "JETCD"})
+  void seesEachLeaseEndOnce(DriverKind kind) throws Exception {
+    assertThat(end(20, kind).atNs).hasSize(20);
+  }
+
   @Test
+  void reportsALeaseThatEndsBeforeItsTime() throws Exception {
+    Seen seen = new Seen();
+    BrokenPromises broken = new BrokenPromises();
+
+    revokeTheOnlyLease("/early/", Duration.ofMinutes(59), seen, broken);
+
+    assertThat(broken.sentence()).contains("a lease of 3600 s ended 3540.0 s after it was renewed");
+    assertThat(seen.lateNs).containsExactly(0L);
+  }
+
+  @Test
+  void measuresHowLongAfterItsTimeALeaseEnds() throws Exception {
+    Seen seen = new Seen();
+    BrokenPromises broken = new BrokenPromises();
+
+    revokeTheOnlyLease("/late/", Duration.ofMinutes(62), seen, broken);
+
+    assertThat(broken.sentence()).isEmpty();
+    assertThat(seen.lateNs).containsExactly(Duration.ofMinutes(2).toNanos());
+  }
+
+  /** Revokes a lease of one hour when a manual clock shows this time since its last renewal. */
+  private static void revokeTheOnlyLease(
+      String prefix, Duration after, Seen seen, BrokenPromises broken) throws Exception {
+    ManualTime time = new ManualTime();
+    try (RawEtcd raw = new RawEtcd(leader);
+        Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Duration.ofSeconds(10)));
+        Connection connection = driver.connect(leader);
+        Coordinator other = connection.coordinator();
+        MassExpiry expiry =
+            new MassExpiry(
+                connection.coordinator(), Duration.ofHours(1), prefix, seen, broken, time)) {
+      expiry.holdMore(1);
+      expiry.letGo();
+      time.advance(after);
+
+      other.revoke(raw.under(prefix).get(0).getLease()).get();
+
+      Await.until("the deletion of its key", () -> !seen.lateNs.isEmpty());
+    }
+  }
+
+  /** {@link #measuresHowLongAfterItsTimeALeaseEnds} checks the figures on a manual clock. */
+  @Test
+  @TimingTest
   void takesASecondForAThousandLeases() throws Exception {
     List<Long> atNs = new ArrayList<>(end(2500, DriverKind.LEAN).atNs);
 
@@ -112,7 +161,9 @@ class MassExpiryIT {
     assertThat(seconds).isBetween(1.7, 6.0);
   }
 
+  /** {@link #seesEachLeaseEndOnce} checks the count. */
   @Test
+  @TimingTest
   void isSeenThroughJetcdToo() throws Exception {
     Seen seen = end(100, DriverKind.JETCD);
 

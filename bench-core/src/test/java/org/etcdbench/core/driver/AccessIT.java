@@ -30,6 +30,7 @@ import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.RequestSamples;
@@ -42,11 +43,10 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who is let into real members, who is not, and what those are told who are not. */
 @ParameterizedClass(name = "etcd {0}")
-@ValueSource(strings = {"3.4", "3.5"})
+@EachEtcdVersion
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AccessIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -27,6 +27,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.tier.EtcdVersions;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.RequestSamples;
@@ -66,7 +67,7 @@ abstract class EtcdDriverContract extends DriverContract {
 
   /** A contract below this one may have its own. */
   static List<String> versions() {
-    return List.of("3.4", "3.5");
+    return EtcdVersions.ofThisTier();
   }
 
   @BeforeParameterizedClassInvocation

@@ -20,6 +20,7 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.RequestSamples;
 import org.junit.jupiter.api.AfterAll;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** How much the lean driver carries, and how little it needs for that, with one real member. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTest
 class LeanDriverLimitsIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final byte[] KEY = "lean-key".getBytes(StandardCharsets.UTF_8);

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -13,16 +11,20 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.workload.RequestSamples;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What is the same with and without TLS, and so seen without. */
+@Tag(EachEtcdVersion.TAG)
 abstract class OpenEtcdDriverContract extends EtcdDriverContract {
   @Test
   void isReadyOnlyWhenTheMemberHasServedARequest() throws Exception {
@@ -77,10 +79,7 @@ abstract class OpenEtcdDriverContract extends EtcdDriverContract {
 
   @Test
   void cannotConnectToAClosedPort() throws Exception {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
+    int port = FreePorts.next();
     Endpoint nobody = new Endpoint("m9", URI.create("http://127.0.0.1:" + port));
     try (Driver driver = driver(TIMEOUT);
         Connection connection = driver.connect(nobody)) {

@@ -6,12 +6,13 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.tier.EtcdVersions;
 
 /** What TLS, tokens and their loss can change; who is let into which version is seen elsewhere. */
 abstract class SecuredEtcdDriverContract extends EtcdDriverContract {
 
   static List<String> versions() {
-    return List.of("3.5");
+    return List.of(EtcdVersions.DEFAULT);
   }
 
   @Override

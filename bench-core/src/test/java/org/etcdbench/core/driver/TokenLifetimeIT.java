@@ -16,13 +16,15 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of requests when the tokens of their user grow old. */
+@SystemTest
 class TokenLifetimeIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final List<DriverKind> DRIVERS = List.of(DriverKind.LEAN, DriverKind.JETCD);
@@ -77,7 +79,7 @@ class TokenLifetimeIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void keepsATokenByUseAndGetsAnotherForAMemberThatForgotIt(String version) throws Exception {
     try (LocalClusters brief = clusters(version, "--auth-token-ttl=" + TTL.toSeconds())) {
       withBothDrivers(kind -> keepsATokenByUse(brief, kind));

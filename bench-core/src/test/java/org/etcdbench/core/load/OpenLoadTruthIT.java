@@ -7,12 +7,15 @@ import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
-import org.junit.jupiter.api.Tag;
+import org.etcdbench.core.tier.TimingTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A stall of the server is seen as long as it is, by each driver over a real network. */
-@Tag("measures")
+/**
+ * A stall of the server is seen as long as it is, by each driver over a real network. {@link
+ * OpenLoopTest} checks the same in simulated time.
+ */
+@TimingTest
 class OpenLoadTruthIT {
   private static final Duration LENGTH = Duration.ofSeconds(3);
   private static final Duration FROM = Duration.ofSeconds(1);

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -21,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.cluster.binary.PackagesForTests;
 import org.etcdbench.core.time.Time;
 
@@ -62,10 +61,7 @@ public final class Prometheus implements AutoCloseable {
                     .formatted(page.getAuthority(), name)));
     Files.createDirectories(directory);
     Path file = Files.writeString(directory.resolve("prometheus.yml"), config);
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     Process process =
         new ProcessBuilder(
                 program.toString(),

@@ -26,11 +26,11 @@ import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
 class RunObserverIT {
@@ -39,7 +39,7 @@ class RunObserverIT {
   private static final String APPLY = "etcd_server_apply_duration_seconds{";
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void seesWhatMembersDid(String version) throws Exception {
     try (LocalClusters clusters =
             LocalClusters.prepare(
@@ -83,7 +83,7 @@ class RunObserverIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void seesWhenMembersCompactedHistory(String version) throws Exception {
     try (LocalClusters clusters =
             LocalClusters.prepare(

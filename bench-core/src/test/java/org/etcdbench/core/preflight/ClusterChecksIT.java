@@ -21,16 +21,14 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
+import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real members, well and unwell. */
-@Execution(ExecutionMode.CONCURRENT)
 class ClusterChecksIT {
   private static final Duration WATCH = Duration.ofSeconds(1);
   private static final long MIB = 1 << 20;
@@ -73,7 +71,7 @@ class ClusterChecksIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void findsAHealthyClusterFit(String version) throws Exception {
     try (LocalClusters clusters = clusters(version);
         Cluster cluster = clusters.open(3, "well")) {
@@ -119,6 +117,7 @@ class ClusterChecksIT {
 
   /** One version will do: who is let into which is seen elsewhere. */
   @Test
+  @SystemTest
   void looksIntoASecuredClusterAndNamesWhatAUserMayNot() throws Exception {
     LocalSecurity security = new LocalSecurity(true, true, workRoot.resolve("tls"));
     try (LocalClusters clusters =
@@ -149,6 +148,7 @@ class ClusterChecksIT {
 
   /** One version will do: that no answer comes does not depend on it, and waiting takes long. */
   @Test
+  @SystemTest
   void isNotHinderedByAMemberThatWasKilledOrStopped() throws Exception {
     try (LocalClusters clusters = clusters("3.4");
         Cluster cluster = clusters.open(3, "hurt")) {
@@ -182,6 +182,7 @@ class ClusterChecksIT {
   }
 
   @Test
+  @SystemTest
   void failsAnAlarmAndADatabaseThatIsNearlyFull() throws Exception {
     try (LocalClusters clusters = clusters("3.4", "--quota-backend-bytes=" + 16 * MIB);
         Cluster cluster = clusters.open(1, "full");

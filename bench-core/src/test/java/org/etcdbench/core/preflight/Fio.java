@@ -2,23 +2,12 @@ package org.etcdbench.core.preflight;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Flexible I/O tester, where it is installed: what etcd's documents measure disks with. */
 record Fio(Path program) {
-
-  static Optional<Fio> installed() {
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-        .map(entry -> Path.of(entry).resolve("fio"))
-        .filter(Files::isExecutable)
-        .findFirst()
-        .map(Fio::new);
-  }
 
   /** What it says of syncs. */
   record Syncs(int count, long p50Ns, long p99Ns) {}

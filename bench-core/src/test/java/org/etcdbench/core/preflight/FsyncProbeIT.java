@@ -6,15 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.tier.Components;
+import org.etcdbench.core.tier.TimingTest;
+import org.etcdbench.core.time.ManualTime;
 import org.etcdbench.core.time.Time;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("measures")
 class FsyncProbeIT {
   /** The disk is shared with whatever else runs: the same thing measured twice differs by this. */
   private static final double TWICE_MEASURED = 3;
@@ -23,10 +24,25 @@ class FsyncProbeIT {
   private Path directory;
 
   @Test
+  void reportsTheTimeOfEachSyncAloneAndStopsAtItsLimit() throws Exception {
+    ManualTime time = new ManualTime();
+    // the probe reads the clock three times for each write, once of them right after the sync
+    Time stepping = new ActingTime(time, () -> time.advance(Duration.ofMillis(100)));
+
+    FsyncProbe.Finding found = new FsyncProbe(stepping).measure(directory);
+
+    assertThat(found.writes()).isEqualTo(100);
+    assertThat(List.of(found.p50Ns(), found.p99Ns(), found.maxNs())).containsOnly(100_000_000L);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  /**
+   * {@link #reportsTheTimeOfEachSyncAloneAndStopsAtItsLimit} checks the figures on a manual clock.
+   */
+  @Test
+  @TimingTest
   void findsWhatFioFinds() throws Exception {
-    Optional<Fio> installed = Fio.installed();
-    Assumptions.assumeTrue(installed.isPresent(), "fio is not installed: nothing to compare with");
-    Fio.Syncs fio = installed.orElseThrow().measure(directory);
+    Fio.Syncs fio = new Fio(Components.program("fio")).measure(directory);
 
     FsyncProbe.Finding ours = new FsyncProbe(Time.SYSTEM).measure(directory);
 
@@ -36,7 +52,17 @@ class FsyncProbeIT {
 
   @Test
   void endsWhenItIsInterruptedWhileItSyncsAndLeavesNothing() throws Exception {
-    FsyncProbe probe = new FsyncProbe(new InterruptsBeforeASync());
+    AtomicInteger readings = new AtomicInteger();
+    // the third reading comes right before the first sync
+    FsyncProbe probe =
+        new FsyncProbe(
+            new ActingTime(
+                Time.SYSTEM,
+                () -> {
+                  if (readings.incrementAndGet() == 3) {
+                    Thread.currentThread().interrupt();
+                  }
+                }));
 
     assertThatThrownBy(() -> probe.measure(directory)).isInstanceOf(InterruptedException.class);
 
@@ -44,21 +70,17 @@ class FsyncProbeIT {
     assertThat(directory).isEmptyDirectory();
   }
 
-  /** Interrupts its reader when that looks at the clock for the third time: before the sync. */
-  private static final class InterruptsBeforeASync implements Time {
-    private int readings;
-
+  /** A clock that runs an action before each reading. */
+  private record ActingTime(Time time, Runnable action) implements Time {
     @Override
     public long nanoTime() {
-      if (++readings == 3) {
-        Thread.currentThread().interrupt();
-      }
-      return SYSTEM.nanoTime();
+      action.run();
+      return time.nanoTime();
     }
 
     @Override
     public Instant now() {
-      return SYSTEM.now();
+      return time.now();
     }
 
     @Override

@@ -46,6 +46,7 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,7 @@ class BenchmarkIT {
 
   /** Each test has windows of its own: what it counts is not what the others did. */
   @Test
+  @SystemTest
   void hasTheTestsOfARepetitionShareACluster() throws Exception {
     List<Scenario> scenarios =
         List.of(
@@ -138,6 +140,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @SystemTest
   void givesFreshMembersToTheTestAfterOneThatLostAMember() throws Exception {
     List<Scenario> scenarios = List.of(put(3, "m1", SOME), put(3, "all", SOME));
     try (LocalClusters local = clusters();
@@ -163,6 +166,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @SystemTest
   void sendsWithEachDriverExactlyWhatTheScheduleAsksFor() throws Exception {
     List<Scenario> scenarios =
         Stream.of(DriverKind.LEAN, DriverKind.JETCD).map(BenchmarkIT::openPuts).toList();

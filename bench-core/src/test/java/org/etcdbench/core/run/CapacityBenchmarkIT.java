@@ -22,22 +22,28 @@ import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A question about one rate, to a real member. */
+/** A question about one rate, to real members. */
 @Timeout(180)
-@Execution(ExecutionMode.CONCURRENT)
+@SystemTest
 class CapacityBenchmarkIT {
   private static final IterationLength SECOND = new IterationLength.Time(Duration.ofSeconds(1));
+
+  /**
+   * After a failed trial, the search waits until the median is within 25% of its earlier value.
+   * With this delay in every write, other tests' load on the machine cannot prevent that.
+   */
+  private static final PeerDelay FAR = new PeerDelay(Duration.ofMillis(100), Duration.ZERO);
 
   @TempDir(factory = EtcdForTests.TempDirs.class)
   Path workRoot;
@@ -45,7 +51,7 @@ class CapacityBenchmarkIT {
   private CapacityResult ask(double perSec, String target) throws Exception {
     Scenario test =
         new Scenario(
-            1,
+            3,
             DriverKind.LEAN,
             Operation.PUT,
             null,
@@ -66,7 +72,9 @@ class CapacityBenchmarkIT {
           }
         };
     try (LocalClusters clusters =
-        LocalClusters.prepare(EtcdForTests.settings(EtcdForTests.any(), workRoot), Time.SYSTEM)) {
+        LocalClusters.prepare(
+            EtcdForTests.apart(EtcdForTests.settings(EtcdForTests.any(), workRoot), FAR),
+            Time.SYSTEM)) {
       Benchmark.End end =
           new CapacityBenchmark(
                   plan,

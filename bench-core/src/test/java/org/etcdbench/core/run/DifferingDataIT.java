@@ -18,14 +18,16 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member whose disk has changed a value that all of them had agreed on. */
 @Timeout(180)
+@SystemTest
 class DifferingDataIT {
   private static final String VALUE = "what-all-members-agreed-on";
   private static final String ROTTEN = "what-one-disk-made-of-that";
@@ -34,7 +36,7 @@ class DifferingDataIT {
   Path workRoot;
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void voidsARunOnMembersThatHoldDifferentData(String version) throws Exception {
     try (OwnMembers members = OwnMembers.of(version, workRoot, "http")) {
       members.start(workRoot, 0, 1, 2);

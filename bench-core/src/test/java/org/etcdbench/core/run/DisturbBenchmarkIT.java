@@ -36,17 +36,15 @@ import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Real members that join, change places and die while writes go on. */
 @Timeout(180)
-@Execution(ExecutionMode.CONCURRENT)
 class DisturbBenchmarkIT {
   private static final IterationLength SECOND = new IterationLength.Time(Duration.ofSeconds(1));
 
@@ -87,6 +85,7 @@ class DisturbBenchmarkIT {
   }
 
   @Test
+  @SystemTest
   void aMemberJoinsAndTheLeaderIsKilledWithoutALostWrite() throws Exception {
     try (LocalClusters clusters = clusters("--snapshot-count=100")) {
       BenchResult result =
@@ -116,6 +115,7 @@ class DisturbBenchmarkIT {
   }
 
   @Test
+  @SystemTest
   void doesNotCallLostWhatAMemberThatIsCutOffHasYetToHearOf() throws Exception {
     PeerDelay least = new PeerDelay(Duration.ofNanos(100_000), Duration.ZERO);
     try (LocalClusters clusters =

@@ -2,15 +2,15 @@ package org.etcdbench.core.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executors;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
@@ -25,6 +25,7 @@ import org.etcdbench.core.observe.probe.LatencyLimit;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
+import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.core.scenario.ClosedLoad;
@@ -49,20 +50,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** How much load a cluster gets that others use, and when that ends for their sake. */
 @Timeout(120)
 class ExistingClusterLoadIT {
-  private static final Executor AFTER_A_MOMENT =
-      CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
-
-  /** Longer than an election takes, and shorter than what makes a member lost. */
-  private static final Executor AFTER_AN_ELECTION =
-      CompletableFuture.delayedExecutor(2500, TimeUnit.MILLISECONDS);
-
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private static Path workRoot;
 
   private static LocalClusters local;
   private static Cluster cluster;
-
-  private CompletableFuture<?> paused = CompletableFuture.completedFuture(null);
 
   @BeforeAll
   static void startTheirMembers() throws Exception {
@@ -96,12 +88,20 @@ class ExistingClusterLoadIT {
   }
 
   private static Benchmark.End run(
-      Duration length, Duration generatorWarmup, int runs, StopRules stopRules, Runnable action) {
-    return run(puts(length), generatorWarmup, runs, stopRules, action);
+      Duration length,
+      Duration generatorWarmup,
+      int runs,
+      StopRules stopRules,
+      RunListener listener) {
+    return run(puts(length), generatorWarmup, runs, stopRules, listener);
   }
 
   private static Benchmark.End run(
-      Scenario scenario, Duration generatorWarmup, int runs, StopRules stopRules, Runnable action) {
+      Scenario scenario,
+      Duration generatorWarmup,
+      int runs,
+      StopRules stopRules,
+      RunListener listener) {
     Plan plan =
         new Plan(
             Plans.SOURCE,
@@ -127,7 +127,7 @@ class ExistingClusterLoadIT {
             Access.OPEN,
             new FactsFromMetrics(Access.OPEN, Time.SYSTEM),
             Time.SYSTEM);
-    return new Benchmark(plan, "it", theirs, "0", Time.SYSTEM, new RecordingListener(action)).run();
+    return new Benchmark(plan, "it", theirs, "0", Time.SYSTEM, listener).run();
   }
 
   private static RunResult onlyRun(Benchmark.End end) {
@@ -136,45 +136,54 @@ class ExistingClusterLoadIT {
     return end.result().scenarios().get(0).runs().get(0);
   }
 
-  /** Pauses a member that leads, or one that does not, after a moment; and lets it go on again. */
-  private void pauseFor(boolean leader, Executor untilThen) {
-    paused =
-        CompletableFuture.supplyAsync(() -> member(leader), AFTER_A_MOMENT)
-            .thenApply(member -> signal(member, true))
-            .thenApplyAsync(member -> signal(member, false), untilThen);
-  }
-
-  private static ProcessHandle member(boolean leader) {
-    return cluster.endpoints().stream()
-        .filter(endpoint -> leads(endpoint) == leader)
-        .map(endpoint -> EtcdProcesses.member(workRoot, endpoint.member()))
-        .findFirst()
-        .orElseThrow();
-  }
-
   private static boolean leads(Endpoint member) {
     try (RawEtcd raw = new RawEtcd(member)) {
       return raw.leads();
     }
   }
 
-  private static ProcessHandle signal(ProcessHandle member, boolean pause) {
-    try {
-      if (pause) {
-        EtcdProcesses.pause(member);
-      } else {
-        EtcdProcesses.resume(member);
+  private static String member(boolean leader) {
+    return cluster.endpoints().stream()
+        .filter(endpoint -> leads(endpoint) == leader)
+        .findFirst()
+        .orElseThrow()
+        .member();
+  }
+
+  /** Runs an action once the measured load has written, so that the run has a result to keep. */
+  private static class DuringTheLoad implements RunListener {
+    private final Callable<?> action;
+    private CompletableFuture<?> done =
+        CompletableFuture.failedFuture(new AssertionError("no load"));
+
+    DuringTheLoad(Callable<?> action) {
+      this.action = action;
+    }
+
+    @Override
+    public void iterationStarted(Scenario scenario, IterationResult.Kind kind, int index) {
+      long before = cluster.control().revision();
+      done = CompletableFuture.runAsync(() -> act(before), task -> new Thread(task).start());
+    }
+
+    private void act(long revisionBefore) {
+      try {
+        Await.until("the load", () -> cluster.control().revision() > revisionBefore + 10);
+        action.call();
+      } catch (Exception e) {
+        throw new AssertionError(e);
       }
-      return member;
-    } catch (IOException | InterruptedException e) {
-      throw new AssertionError(e);
+    }
+
+    void requireDone() {
+      done.join();
     }
   }
 
-  /** The next test wants all members. */
+  /** The next test needs all members. */
   @AfterEach
-  void letEveryMemberGoOn() {
-    paused.join();
+  void resumeAllMembers() {
+    EtcdProcesses.etcds(workRoot).forEach(EtcdProcesses::resume);
   }
 
   @Test
@@ -183,7 +192,12 @@ class ExistingClusterLoadIT {
       long before = raw.revision();
 
       Benchmark.End end =
-          run(Duration.ofSeconds(2), Duration.ofSeconds(1), 1, StopRules.NEVER, () -> {});
+          run(
+              Duration.ofSeconds(2),
+              Duration.ofSeconds(1),
+              1,
+              StopRules.NEVER,
+              new RunListener() {});
 
       assertThat(end.failed()).isEmpty();
       long shown = onlyRun(end).ok().count();
@@ -195,13 +209,17 @@ class ExistingClusterLoadIT {
 
   @Test
   void endsWhenOtherClientsWaitTooLong() {
-    Benchmark.End end =
-        run(
-            Duration.ofSeconds(20),
-            Duration.ZERO,
-            3,
-            StopRules.DEFAULT,
-            () -> pauseFor(false, AFTER_AN_ELECTION));
+    ProcessHandle follower = EtcdProcesses.member(workRoot, member(false));
+    DuringTheLoad listener =
+        new DuringTheLoad(Executors.callable(() -> EtcdProcesses.pause(follower))) {
+          @Override
+          public void iterationEnded(Scenario scenario, IterationResult iteration) {
+            requireDone();
+            EtcdProcesses.resume(follower);
+          }
+        };
+
+    Benchmark.End end = run(Duration.ofSeconds(20), Duration.ZERO, 3, StopRules.DEFAULT, listener);
 
     assertThat(end.result().status()).isEqualTo(Status.FAILED);
     assertThat(end.failed())
@@ -226,9 +244,9 @@ class ExistingClusterLoadIT {
   @Test
   void countsItsSeparateReadsAmongThoseThatMembersServed() throws Exception {
     StopRules patient = new StopRules(true, List.of(LatencyLimit.parse("max>9s")));
-    Scenario reads = scenario(Operation.RANGE, Consistency.SERIALIZABLE, Duration.ofSeconds(2));
+    Scenario reads = scenario(Operation.RANGE, Consistency.SERIALIZABLE, Duration.ofSeconds(4));
 
-    RunResult run = onlyRun(run(reads, Duration.ZERO, 1, patient, () -> {}));
+    RunResult run = onlyRun(run(reads, Duration.ZERO, 1, patient, new RunListener() {}));
 
     ServerCount counted = run.observations().orElseThrow().countedByServer().orElseThrow();
     assertThat(counted.client()).isGreaterThan(run.ok().count());
@@ -243,13 +261,19 @@ class ExistingClusterLoadIT {
     StopRules unlessElected =
         new StopRules(true, List.of(new LatencyLimit(LatencyLimit.MAX, Duration.ofMinutes(1))));
 
-    Benchmark.End end =
-        run(
-            Duration.ofSeconds(30),
-            Duration.ZERO,
-            2,
-            unlessElected,
-            () -> pauseFor(true, AFTER_AN_ELECTION));
+    String leader = member(true);
+    DuringTheLoad listener =
+        new DuringTheLoad(
+            () -> {
+              ProcessHandle process = EtcdProcesses.member(workRoot, leader);
+              EtcdProcesses.pause(process);
+              RawEtcd.awaitAnotherLeader(cluster.endpoints(), leader);
+              EtcdProcesses.resume(process);
+              return null;
+            });
+
+    Benchmark.End end = run(Duration.ofSeconds(30), Duration.ZERO, 2, unlessElected, listener);
+    listener.requireDone();
 
     Optional<String> failed = end.failed();
     assertThat(failed)

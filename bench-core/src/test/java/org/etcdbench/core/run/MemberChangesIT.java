@@ -3,8 +3,6 @@ package org.etcdbench.core.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,10 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.Await;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
+import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.observe.RunObserver;
 import org.etcdbench.core.observe.RunObserver.Observed;
@@ -47,8 +48,8 @@ class MemberChangesIT {
 
     Restartable(String version) throws IOException, InterruptedException {
       etcd = EtcdForTests.version(version).path().toString();
-      client = "http://127.0.0.1:" + freePort();
-      peer = "http://127.0.0.1:" + freePort();
+      client = "http://127.0.0.1:" + FreePorts.next();
+      peer = "http://127.0.0.1:" + FreePorts.next();
     }
 
     Process start() throws IOException {
@@ -67,12 +68,6 @@ class MemberChangesIT {
     }
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
-    }
-  }
-
   @Test
   void voidsARunInWhichAMemberWasKilledAndStartedAgain() throws Exception {
     Restartable member = new Restartable("3.5");
@@ -80,7 +75,7 @@ class MemberChangesIT {
     Scraper scraper = new Scraper(Time.SYSTEM, List.of(target), Access.OPEN.tls().sslContext());
     Process first = member.start();
     try {
-      awaitPage(scraper);
+      Await.until("its metrics", scraper::scrape);
       assertThat(MemberChecks.of(scraper.metrics(), List.of())).isEmpty();
     } finally {
       end(first);
@@ -88,7 +83,7 @@ class MemberChangesIT {
     assertThat(scraper.scrape()).isFalse();
     Process second = member.start();
     try {
-      awaitPage(scraper);
+      Await.until("its metrics", scraper::scrape);
     } finally {
       end(second);
     }
@@ -101,14 +96,6 @@ class MemberChangesIT {
   private static void end(Process process) throws InterruptedException {
     process.destroyForcibly();
     assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-  }
-
-  private static void awaitPage(Scraper scraper) throws InterruptedException {
-    long deadlineNs = Time.SYSTEM.nanoTime() + LIMIT.toNanos();
-    while (!scraper.scrape()) {
-      assertThat(deadlineNs - Time.SYSTEM.nanoTime()).isPositive();
-      Time.SYSTEM.sleep(Duration.ofMillis(50));
-    }
   }
 
   @Test
@@ -125,7 +112,7 @@ class MemberChangesIT {
       ProcessHandle process = EtcdProcesses.member(workRoot, leader);
       EtcdProcesses.pause(process);
       try {
-        awaitAnotherLeader(cluster, leader);
+        RawEtcd.awaitAnotherLeader(cluster.endpoints(), leader);
       } finally {
         EtcdProcesses.resume(process);
       }
@@ -140,15 +127,6 @@ class MemberChangesIT {
                 assertThat(finding.code()).isEqualTo(Code.LEADER_CHANGED);
                 assertThat(finding.message()).contains("etcd_server_leader_changes_seen_total");
               });
-    }
-  }
-
-  private static void awaitAnotherLeader(Cluster cluster, String paused) throws Exception {
-    long deadlineNs = Time.SYSTEM.nanoTime() + LIMIT.toNanos();
-    while (cluster.control().statuses().stream()
-        .noneMatch(status -> status.leader() && !status.name().equals(paused))) {
-      assertThat(deadlineNs - Time.SYSTEM.nanoTime()).isPositive();
-      Time.SYSTEM.sleep(Duration.ofMillis(50));
     }
   }
 }

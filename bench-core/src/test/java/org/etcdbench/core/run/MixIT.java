@@ -15,6 +15,7 @@ import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mixes on real members. */
 @Timeout(120)
+@SystemTest
 class MixIT {
   private static final String PROFILE =
       """

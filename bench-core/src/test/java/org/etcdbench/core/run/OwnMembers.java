@@ -3,8 +3,6 @@ package org.etcdbench.core.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.etcdbench.core.Await;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.cluster.EtcdForTests;
@@ -44,28 +44,23 @@ final class OwnMembers implements AutoCloseable {
   /**
    * Members that are not started yet.
    *
-   * @param version etcd's; a test is skipped where there is none
+   * @param version of etcd
    * @param root where their data and logs are
    * @param peers how they reach each other: {@code http}; or {@code unix}, by sockets in the
    *     directory that each is started in, so that those in another one are out of reach
    */
   static OwnMembers of(String version, Path root, String peers) throws Exception {
-    List<ServerSocket> ports = new ArrayList<>();
+
     List<Member> members = new ArrayList<>();
-    // all at once, so that none is given twice
-    for (int i = 0; i < 2 * COUNT; i++) {
-      ports.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-    }
+
     for (int i = 0; i < COUNT; i++) {
       members.add(
           new Member(
               "m" + (i + 1),
-              "http://127.0.0.1:" + ports.get(2 * i).getLocalPort(),
-              peers + "://127.0.0.1:" + ports.get(2 * i + 1).getLocalPort()));
+              "http://127.0.0.1:" + FreePorts.next(),
+              peers + "://127.0.0.1:" + FreePorts.next()));
     }
-    for (ServerSocket port : ports) {
-      port.close();
-    }
+
     return new OwnMembers(EtcdForTests.version(version).path().toString(), root, members);
   }
 
@@ -128,11 +123,7 @@ final class OwnMembers implements AutoCloseable {
   /** Waits until what members say of themselves is as wished. */
   static void await(ControlPlane control, Predicate<List<MemberStatus>> wished)
       throws InterruptedException {
-    long deadlineNs = Time.SYSTEM.nanoTime() + LIMIT.toNanos();
-    while (!wished.test(control.statuses())) {
-      assertThat(deadlineNs - Time.SYSTEM.nanoTime()).isPositive();
-      Time.SYSTEM.sleep(Duration.ofMillis(50));
-    }
+    Await.until("the members' status", () -> wished.test(control.statuses()));
   }
 
   /** The same members as somebody's, under whose keys we write our own. */

@@ -27,6 +27,7 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Our differences of members' counters against those of a real Prometheus. */
 @Timeout(180)
+@SystemTest
 class PrometheusIT {
   private static final String PUTS = "etcd_mvcc_put_total";
   private static final String FSYNC = "etcd_disk_wal_fsync_duration_seconds";

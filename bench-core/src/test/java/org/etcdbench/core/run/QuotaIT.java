@@ -19,17 +19,15 @@ import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs whose members have little room for their data, or none. */
 @Timeout(180)
-@Execution(ExecutionMode.CONCURRENT)
 class QuotaIT extends RunsOnExistingMembers {
   private static final long MIB = 1 << 20;
   private static final String QUOTA = "--quota-backend-bytes=";
@@ -131,6 +129,7 @@ class QuotaIT extends RunsOnExistingMembers {
 
   @ParameterizedTest
   @CsvSource({"3.4, 1000, false", "3.5, 200, true", "3.5, 1000, true"})
+  @SystemTest
   void doesNotFillAVerySmallDatabase(String version, int valueBytes, boolean growth)
       throws Exception {
     try (LocalClusters local = local(version, QUOTA + 4 * MIB);

@@ -5,15 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KeyValue;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.RawEtcd;
@@ -23,6 +19,7 @@ import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
+import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.member.DataHashes;
 import org.etcdbench.core.scenario.ClosedLoad;
@@ -34,10 +31,6 @@ import org.junit.jupiter.api.Timeout;
 /** What whole runs do to members that are not ours, and what becomes of runs that meet trouble. */
 @Timeout(180)
 class SafetyIT extends RunsOnExistingMembers {
-  private static final Executor AFTER_A_MOMENT =
-      CompletableFuture.delayedExecutor(700, TimeUnit.MILLISECONDS);
-  private static final Executor AFTER_THREE_SECONDS_MORE =
-      CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS);
 
   private static Map<ByteString, Long> revisions(RawEtcd member) {
     Map<ByteString, Long> revisions = new TreeMap<>(ByteString.unsignedLexicographicalComparator());
@@ -113,20 +106,24 @@ class SafetyIT extends RunsOnExistingMembers {
   }
 
   @Test
-  void namesAMemberThatStoodStillForThreeSeconds() throws Exception {
-    List<Throwable> failures = new ArrayList<>();
+  void namesAMemberThatMissedOneStatusRequest() throws Exception {
     try (LocalClusters local = local("3.5");
         WatchedClusters clusters = new WatchedClusters(local, members -> {})) {
+      clusters.onStatuses(
+          statuses ->
+              statuses.stream()
+                  .filter(status -> !status.answered())
+                  .forEach(
+                      status ->
+                          EtcdProcesses.resume(EtcdProcesses.member(workRoot, status.name()))));
       RecordingListener listener =
-          new RecordingListener(
-              () -> AFTER_A_MOMENT.execute(() -> pauseAFollower(clusters, failures)));
+          new RecordingListener(() -> EtcdProcesses.pause(follower(clusters.last())));
       Scenario scenario =
           puts(3, 100, new IterationLength.Time(Duration.ofSeconds(6)), new ClosedLoad(3, 3));
 
       BenchResult result = run(scenario, clusters, 1, listener).result();
       RunResult run = onlyRun(result);
 
-      assertThat(failures).isEmpty();
       Cause cause = result.scenarios().get(0).foundCause().orElseThrow();
       assertThat(cause.kind()).isEqualTo(Cause.Kind.MEMBER);
       assertThat(cause.text()).contains("did not answer from ");
@@ -141,21 +138,12 @@ class SafetyIT extends RunsOnExistingMembers {
     }
   }
 
-  private void pauseAFollower(WatchedClusters clusters, List<Throwable> failures) {
-    try {
-      String leader = clusters.last().control().leadership().leader();
-      ProcessHandle follower = EtcdProcesses.member(workRoot, leader.equals("m2") ? "m3" : "m2");
-      EtcdProcesses.pause(follower);
-      AFTER_THREE_SECONDS_MORE.execute(
-          () -> {
-            try {
-              EtcdProcesses.resume(follower);
-            } catch (Exception | AssertionError e) {
-              failures.add(e);
-            }
-          });
-    } catch (Exception | AssertionError e) {
-      failures.add(e);
-    }
+  private ProcessHandle follower(Cluster cluster) {
+    MemberStatus follower =
+        cluster.control().statuses().stream()
+            .filter(status -> !status.leader())
+            .findFirst()
+            .orElseThrow();
+    return EtcdProcesses.member(workRoot, follower.name());
   }
 }

@@ -30,11 +30,13 @@ import org.etcdbench.core.load.LoadLoop;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workers.Hello;
@@ -44,12 +46,10 @@ import org.etcdbench.core.workers.Team;
 import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Workers that meet at a real member, and send to a server whose delays are known. */
-@Tag("measures")
 @Timeout(120)
 class SharedScheduleIT {
   private static LocalClusters clusters;
@@ -83,28 +83,24 @@ class SharedScheduleIT {
   }
 
   @Test
-  void twoWorkersHaveTheHistogramsOfOne() throws Exception {
-    Plan plan =
-        Profiles.parse(
-            "p",
-            "{ generator-warmup: 0s, scenarios: [{ operation: put, conns: 2, rate: 1000, arrival: poisson }] }",
-            List.of(),
-            MemberNames.ours());
+  void twoWorkersSendTheRequestsOfOneSecondBySecond() throws Exception {
+    Plan plan = plan(100);
+
     LoopResult one = measure(plan.scenarios().get(0), Optional.empty());
-    Future<?> second =
-        beside(
-            () -> {
-              try (Crew crew = crew("two", 1, "1")) {
-                new FurtherWorker(crew, List.of(), Access.OPEN, Time.SYSTEM).run(plan);
-                return true;
-              }
-            });
-    LoopResult two;
-    try (Crew crew = crew("two", 0, "1")) {
-      two = measure(plan.scenarios().get(0), Optional.of(crew));
-      crew.dismiss(Optional.empty());
-    }
-    second.get();
+    LoopResult two = measureWithTwoWorkers(plan, "counts");
+
+    assertThat(bySecond(two)).hasSize(3).isEqualTo(bySecond(one));
+    assertThat(two.windowNs()).isEqualTo(one.windowNs());
+  }
+
+  /** {@link #twoWorkersSendTheRequestsOfOneSecondBySecond} checks the counts. */
+  @Test
+  @TimingTest
+  void twoWorkersHaveTheHistogramsOfOne() throws Exception {
+    Plan plan = plan(1000);
+
+    LoopResult one = measure(plan.scenarios().get(0), Optional.empty());
+    LoopResult two = measureWithTwoWorkers(plan, "times");
 
     assertThat(bySecond(two)).hasSize(3).isEqualTo(bySecond(one));
     assertThat(two.windowNs()).isEqualTo(one.windowNs());
@@ -116,6 +112,34 @@ class SharedScheduleIT {
               one.recording().outcomes().get(0).response().percentileNs(percent),
               withinPercentage(2));
     }
+  }
+
+  private static Plan plan(int perSec) throws ProfileException {
+    return Profiles.parse(
+        "p",
+        "{ generator-warmup: 0s, scenarios: [{ operation: put, conns: 2, rate: %d, arrival: poisson }] }"
+            .formatted(perSec),
+        List.of(),
+        MemberNames.ours());
+  }
+
+  private static LoopResult measureWithTwoWorkers(Plan plan, String name) throws Exception {
+    Future<?> second =
+        beside(
+            () -> {
+              try (Crew crew = crew(name, 1, "1")) {
+                new FurtherWorker(crew, List.of(), Access.OPEN, Time.SYSTEM).run(plan);
+                return true;
+              }
+            });
+    LoopResult two;
+    try (Crew crew = crew(name, 0, "1")) {
+      two = measure(plan.scenarios().get(0), Optional.of(crew));
+      crew.dismiss(Optional.empty());
+    }
+    second.get();
+
+    return two;
   }
 
   private static List<Long> bySecond(LoopResult result) {

@@ -7,23 +7,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.cluster.LateWrites;
+import org.etcdbench.core.cluster.Leadership;
 import org.etcdbench.core.cluster.MemberControl;
 import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.MemberStatus;
 
 /** Clusters of another provider, shown to a test while they are open and before they are closed. */
 final class WatchedClusters implements ClusterProvider {
   private final ClusterProvider clusters;
   private final Consumer<Cluster> beforeClose;
   private volatile Cluster last;
+  private volatile Consumer<List<MemberStatus>> onStatuses = statuses -> {};
   private int closed;
 
   WatchedClusters(ClusterProvider clusters, Consumer<Cluster> beforeClose) {
@@ -39,6 +43,11 @@ final class WatchedClusters implements ClusterProvider {
   /** How many were shown and closed. */
   int closed() {
     return closed;
+  }
+
+  /** Calls this with each answer that a run gets when it asks the members for their status. */
+  void onStatuses(Consumer<List<MemberStatus>> action) {
+    onStatuses = action;
   }
 
   @Override
@@ -93,7 +102,7 @@ final class WatchedClusters implements ClusterProvider {
 
     @Override
     public ControlPlane control() {
-      return cluster.control();
+      return new WatchedControl(cluster.control(), onStatuses);
     }
 
     @Override
@@ -154,6 +163,38 @@ final class WatchedClusters implements ClusterProvider {
       } finally {
         cluster.close();
       }
+    }
+  }
+
+  private record WatchedControl(ControlPlane control, Consumer<List<MemberStatus>> onStatuses)
+      implements ControlPlane {
+    @Override
+    public List<MemberStatus> statuses() {
+      List<MemberStatus> statuses = control.statuses();
+      onStatuses.accept(statuses);
+      return statuses;
+    }
+
+    @Override
+    public Leadership leadership() throws ClusterException {
+      return control.leadership();
+    }
+
+    @Override
+    public void prefill(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
+        throws ClusterException {
+      control.prefill(count, keys, values);
+    }
+
+    @Override
+    public void writeHistory(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
+        throws ClusterException {
+      control.writeHistory(count, keys, values);
+    }
+
+    @Override
+    public void clear(String prefix) throws ClusterException {
+      control.clear(prefix);
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * How often the gate is wrong, by simulation: 5 runs a side that differ by 4 % from each other,
  * where 5 % is tolerated. The figures that {@code docs/design/statistics.md} names.
  */
+@SystemTest
 class OperatingPointsTest {
   private static final int NIGHTS = 4000;
   private static final int RUNS = 5;

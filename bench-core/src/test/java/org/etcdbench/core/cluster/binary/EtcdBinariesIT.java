@@ -12,21 +12,21 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.etcdbench.core.tier.Components;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fetches real packages with the machine's own apt. */
+@SystemTest
 class EtcdBinariesIT {
   /** Which the machine's own release has, whichever that is. */
   private static final BinaryRequest NEAREST = new BinaryRequest(null, "3");
 
   @BeforeAll
   static void needsApt() {
-    Assumptions.assumeFalse(
-        new Commands(System.getenv()).findAll("apt-get").isEmpty(),
-        "apt-get is not on the PATH: the distribution's packages cannot be fetched here");
+    Components.program("apt-get");
   }
 
   @Test

@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
+import org.etcdbench.core.tier.Components;
 
 /**
  * etcd's own command line, against which our tables are held: from the PATH, or the distribution's
@@ -19,7 +19,7 @@ public final class EtcdctlForTests {
 
   private EtcdctlForTests() {}
 
-  /** An executable etcdctl; a test is skipped where there is none. */
+  /** An executable etcdctl; see {@link Components#missing} for a machine without one. */
   public static synchronized Path find() throws IOException, InterruptedException {
     Map<String, String> environment = System.getenv();
     Commands commands = new Commands(environment);
@@ -31,8 +31,7 @@ public final class EtcdctlForTests {
       }
       return Files.isExecutable(cached) ? cached : unpack(commands, cached);
     } catch (UnavailableException e) {
-      Assumptions.abort("etcdctl cannot be had here: " + e.reason());
-      throw new AssertionError(e);
+      throw Components.missing("etcdctl is not available: " + e.reason());
     }
   }
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
+import org.etcdbench.core.tier.Components;
 
 /** Programs that tests compare with, on the PATH or unpacked once from the distribution. */
 public final class PackagesForTests {
@@ -15,7 +15,7 @@ public final class PackagesForTests {
   private PackagesForTests() {}
 
   /**
-   * The program of this name; a test is skipped, with the reason, where it cannot be had.
+   * The program of this name; see {@link Components#missing} for a machine without it.
    *
    * @param packageName the distribution's package that has it in {@code usr/bin}
    */
@@ -39,9 +39,8 @@ public final class PackagesForTests {
       }
       return program;
     } catch (UnavailableException e) {
-      Assumptions.abort(
-          name + " cannot be had here, from the package " + packageName + ": " + e.reason());
-      throw new AssertionError(e);
+      throw Components.missing(
+          name + " is not available from the package " + packageName + ": " + e.reason());
     }
   }
 

@@ -7,10 +7,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.time.Time;
@@ -53,7 +53,9 @@ class CpuLimitsIT {
       try {
         limits.hold("a");
         // what starts it becomes it, so its id is known before its limit holds
-        await(() -> CpuQuotas.here().of(member.pid()).filter(q -> q.isOf(0.2)).isPresent());
+        Await.until(
+            "the quota",
+            () -> CpuQuotas.here().of(member.pid()).filter(q -> q.isOf(0.2)).isPresent());
       } finally {
         member.destroyForcibly().waitFor();
         limits.release("a");
@@ -77,7 +79,7 @@ class CpuLimitsIT {
       owner.destroyForcibly().waitFor();
 
       member.onExit().get(10, TimeUnit.SECONDS);
-      await(() -> groupsOf(owner.pid()).isEmpty());
+      Await.until("the removal of its control groups", () -> groupsOf(owner.pid()).isEmpty());
     } finally {
       owner.destroyForcibly();
     }
@@ -100,17 +102,5 @@ class CpuLimitsIT {
             () -> CpuLimits.prepare(new CpuShare.Cpus(1_000_000), 1, Time.SYSTEM).close())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("member-cpus must be <= ");
-  }
-
-  private interface Condition {
-    boolean holds() throws Exception;
-  }
-
-  private static void await(Condition condition) throws Exception {
-    long endNs = Time.SYSTEM.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-    while (!condition.holds()) {
-      assertThat(Time.SYSTEM.nanoTime()).as("10 s have passed").isLessThan(endNs);
-      Time.SYSTEM.sleep(Duration.ofMillis(10));
-    }
   }
 }

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.Cluster;
@@ -32,6 +33,8 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.FactsFromMetrics;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,7 +43,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody else's members: real ones, which the tests hold and the product is only told of. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -199,9 +201,7 @@ class ExistingClustersIT {
   @Test
   void namesAnEndpointWhereNobodyListens() throws Exception {
     List<URI> urls = new ArrayList<>(urls(cluster));
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      urls.add(URI.create("http://127.0.0.1:" + socket.getLocalPort()));
-    }
+    urls.add(URI.create("http://127.0.0.1:" + FreePorts.next()));
     ExistingClusters clusters = existing(urls);
 
     fails(clusters::size, "not every endpoint answers", urls.get(3).toString(), "refused");
@@ -210,6 +210,7 @@ class ExistingClustersIT {
   }
 
   @Test
+  @SystemTest
   void namesAnEndpointThatAcceptsAndSaysNothing() throws Exception {
     try (ServerSocket socket = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       URI silent = URI.create("http://127.0.0.1:" + socket.getLocalPort());
@@ -255,7 +256,7 @@ class ExistingClustersIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void refusesAClusterThatLostItsMajority(
       String version, @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot)
       throws Exception {
@@ -305,7 +306,7 @@ class ExistingClustersIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void refusesAMemberThatIsDownAndThatNoEndpointNames(
       String version, @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot)
       throws Exception {
@@ -398,6 +399,7 @@ class ExistingClustersIT {
   }
 
   @Test
+  @SystemTest
   void refusesMixedVersionsUnlessTheyAreAllowed(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     Path either =
@@ -441,6 +443,7 @@ class ExistingClustersIT {
 
   /** The worst that can happen to a chore: the member that is asked first connected, and stalls. */
   @Test
+  @SystemTest
   void removesItsKeysSoonThoughTheLeaderStandsStill(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     try (LocalClusters clusters = secondCluster(workRoot, EtcdForTests.any().path());

@@ -31,6 +31,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Workload;
@@ -79,6 +80,7 @@ class LeftoverKeysIT {
 
   @ParameterizedTest
   @EnumSource(names = {"LEAN", "JETCD"})
+  @SystemTest
   void deletesWhatAPausedMemberWritesWhenItGoesOn(DriverKind kind) throws Exception {
     Endpoint follower = follower();
     ProcessHandle process = EtcdProcesses.member(EtcdForTests.workRoot(NAME), follower.member());
@@ -93,7 +95,7 @@ class LeftoverKeysIT {
         send(connection, new Workload(Scenarios.put(3, 1), opened.keyPrefix()));
         opened.lateWrites().expect();
       } finally {
-        resumed = CompletableFuture.runAsync(() -> resume(process), SOON);
+        resumed = CompletableFuture.runAsync(() -> EtcdProcesses.resume(process), SOON);
       }
 
       assertThat(opened.tidy()).isEmpty();
@@ -120,14 +122,6 @@ class LeftoverKeysIT {
       Request request = workload.newRequest();
       workload.fill(request, i);
       connection.loop().execute(() -> connection.submit(request, new Unheeded()));
-    }
-  }
-
-  private static void resume(ProcessHandle process) {
-    try {
-      EtcdProcesses.resume(process);
-    } catch (Exception e) {
-      throw new AssertionError(e);
     }
   }
 

@@ -9,16 +9,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What becomes of members and their data when the process that started them is no more. */
-@Execution(ExecutionMode.CONCURRENT)
 class KilledParentIT {
 
   @ParameterizedTest
@@ -39,6 +37,7 @@ class KilledParentIT {
 
   @ParameterizedTest
   @EnumSource
+  @SystemTest
   void endsGracefullyWithoutATrace(
       DeathGuard guard, @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot)
       throws Exception {
@@ -55,6 +54,7 @@ class KilledParentIT {
   }
 
   @Test
+  @SystemTest
   void leavesDataThatTheNextOneRemovesUnlessSomebodyHoldsIt(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     try (HoldingProcess killed = HoldingProcess.start(workRoot, DeathGuard.PIPE, 1, Map.of());
@@ -84,6 +84,7 @@ class KilledParentIT {
   }
 
   @Test
+  @SystemTest
   void keepsItsDataAlthoughItHoldsAnotherDirectoryUnderTheSameRoot(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     LocalSettings settings = EtcdForTests.settings(EtcdForTests.any(), workRoot);
@@ -98,6 +99,7 @@ class KilledParentIT {
   }
 
   @Test
+  @SystemTest
   void keepsItsEnvironmentFromTheMembers(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     // with any of these etcd would refuse to start

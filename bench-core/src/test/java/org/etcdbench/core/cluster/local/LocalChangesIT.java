@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterChanges;
 import org.etcdbench.core.cluster.ClusterException;
@@ -14,29 +15,22 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.PeerDelay;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What whoever runs a cluster does to it, done to real members on loopback. */
 @Timeout(120)
-@Execution(ExecutionMode.CONCURRENT)
 class LocalChangesIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   @TempDir(factory = EtcdForTests.TempDirs.class)
   Path workRoot;
 
   private static void await(Cluster cluster, Predicate<List<MemberStatus>> wished)
       throws InterruptedException {
-    long deadlineNs = Time.SYSTEM.nanoTime() + LIMIT.toNanos();
-    while (!wished.test(cluster.control().statuses())) {
-      assertThat(deadlineNs - Time.SYSTEM.nanoTime()).isPositive();
-      Time.SYSTEM.sleep(Duration.ofMillis(50));
-    }
+    Await.until("the members' status", () -> wished.test(cluster.control().statuses()));
   }
 
   private static boolean leads(List<MemberStatus> statuses, String member) {
@@ -44,6 +38,7 @@ class LocalChangesIT {
   }
 
   @Test
+  @SystemTest
   void stopsAndStartsAMemberHandsOverAndTakesOneOut() throws Exception {
     try (LocalClusters clusters =
             LocalClusters.prepare(

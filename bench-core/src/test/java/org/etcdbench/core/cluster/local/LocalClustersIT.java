@@ -27,19 +27,18 @@ import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.PeerDelay;
+import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real members on loopback. */
-@Execution(ExecutionMode.CONCURRENT)
 class LocalClustersIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   Path workRoot;
@@ -109,7 +108,8 @@ class LocalClustersIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
+  @SystemTest
   void takesOtherPortsWhenOneIsTaken(String version) throws Exception {
     LocalSettings settings = EtcdForTests.settings(EtcdForTests.version(version), workRoot);
     try (ServerSocket client = occupy();
@@ -129,6 +129,7 @@ class LocalClustersIT {
   }
 
   @Test
+  @SystemTest
   void givesUpAfterThreeTriesAndLeavesNothing() throws Exception {
     try (ServerSocket taken = occupy()) {
       List<Integer> counts = new ArrayList<>();

@@ -13,13 +13,12 @@ import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.PeerDelayResult;
 import org.etcdbench.core.scenario.PeerDelay;
+import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What members that are kept apart take longer for, against others that are side by side. */
-@Tag("measures")
 class PeerDelayIT {
   private static final double TEN_MS = 10e6;
   private static final int REQUESTS = 150;
@@ -29,6 +28,25 @@ class PeerDelayIT {
   Path workRoot;
 
   @Test
+  void noRequestThatNeedsAMajorityIsFasterThanTheRoundTrip() throws Exception {
+    PeerDelay delay = new PeerDelay(Duration.ofMillis(10), Duration.ZERO);
+    LocalSettings settings =
+        EtcdForTests.apart(EtcdForTests.settings(EtcdForTests.any(), workRoot), delay);
+    try (LocalClusters far = LocalClusters.prepare(settings, Time.SYSTEM);
+        Cluster apart = far.open(3, "far");
+        RawEtcd leader = new RawEtcd(leader(apart))) {
+      for (int i = 0; i < 20; i++) {
+        assertThat(timeNs(leader, member -> member.put("key", "value")))
+            .isGreaterThanOrEqualTo((long) TEN_MS);
+        assertThat(timeNs(leader, member -> member.get("key")))
+            .isGreaterThanOrEqualTo((long) TEN_MS);
+      }
+    }
+  }
+
+  /** {@link #noRequestThatNeedsAMajorityIsFasterThanTheRoundTrip} checks the lower bound. */
+  @Test
+  @TimingTest
   void addsARoundTripToWhatNeedsAMajority() throws Exception {
     LocalSettings side = EtcdForTests.settings(EtcdForTests.version("3.5"), workRoot);
     PeerDelay delay = new PeerDelay(Duration.ofMillis(10), Duration.ZERO);

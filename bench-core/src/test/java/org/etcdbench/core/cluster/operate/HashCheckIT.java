@@ -32,12 +32,13 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.result.member.DataHashes;
 import org.etcdbench.core.result.member.MemberHash;
+import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** In which order real members are asked for their hashes, and at which revision. */
 @Timeout(180)
@@ -78,7 +79,7 @@ class HashCheckIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void asksOneAfterTheOtherAndTheLeaderLast(String version) throws Exception {
     try (LocalClusters clusters = clusters(version);
         Cluster cluster = clusters.open(3, "turns");
@@ -119,7 +120,7 @@ class HashCheckIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void asksAgainAtALaterOrTheLatestRevisionIfTheFirstWasCompacted(String version) throws Exception {
     try (LocalClusters clusters = clusters(version);
         Cluster cluster = clusters.open(3, "compacted");
@@ -153,6 +154,7 @@ class HashCheckIT {
   }
 
   @Test
+  @SystemTest
   void doesNotCompareHashesAtTheLatestRevisionWhileSomebodyWrites() throws Exception {
     try (LocalClusters clusters = clusters("3.4");
         Cluster cluster = clusters.open(3, "written");

@@ -31,10 +31,10 @@ import org.etcdbench.core.result.member.DefragStep.Outcome;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHash;
 import org.etcdbench.core.result.member.MemberHealth;
+import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real members, asked and told what an operator asks and tells them. */
 class OperatorIT {
@@ -75,7 +75,7 @@ class OperatorIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void findsAllWellWhereAllIs(String version) throws Exception {
     try (LocalClusters clusters = clusters(version);
         Cluster cluster = clusters.open(3, "well");
@@ -111,7 +111,7 @@ class OperatorIT {
 
   /** It serves no reads through the leader, which is no reason to leave the others as they are. */
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void isNotHinderedByALearner(String version) throws Exception {
     try (LocalClusters clusters = clusters(version);
         Cluster cluster = clusters.open(1, "with-learner");
@@ -161,7 +161,7 @@ class OperatorIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void hidesNoMemberBehindOneThatIsDown(String version) throws Exception {
     try (LocalClusters clusters = clusters(version);
         Cluster cluster = clusters.open(3, "down")) {
@@ -204,7 +204,7 @@ class OperatorIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void findsAllMembersThroughOne(String version) throws Exception {
     try (LocalClusters clusters = clusters(version);
         Cluster cluster = clusters.open(3, "all");
@@ -218,7 +218,7 @@ class OperatorIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void hidesNoMemberBehindAnUrlThatCannotBeUsed(String version) throws Exception {
     try (LocalClusters clusters = clusters(version, "--advertise-client-urls=unix://localhost:1");
         Cluster cluster = clusters.open(3, "unix");
@@ -235,7 +235,7 @@ class OperatorIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void doesNotCompareTheDataOfTwoClusters(String version) throws Exception {
     try (LocalClusters clusters = clusters(version);
         Cluster one = clusters.open(1, "one");
@@ -250,7 +250,7 @@ class OperatorIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void listsAnAlarmThatAFullDatabaseRaisedAndTakesItBack(String version) throws Exception {
     try (LocalClusters clusters = clusters(version, "--quota-backend-bytes=1000000");
         Cluster cluster = clusters.open(3, "full");
@@ -290,7 +290,7 @@ class OperatorIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void defragmentsFollowersFirstAndTheLeaderLast(
       String version, @TempDir(factory = EtcdForTests.TempDirs.class) Path logs) throws Exception {
     try (LocalClusters clusters = clusters(version);

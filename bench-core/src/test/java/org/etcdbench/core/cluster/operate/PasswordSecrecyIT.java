@@ -19,6 +19,7 @@ import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A password goes to the members that the user named, and to no address that these tell. */
+@SystemTest
 class PasswordSecrecyIT {
   private static final String PASSWORD = "of bench, and nobody else's";
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,7 @@ class RelayTest {
   void open() throws IOException {
     relay = Relay.start(new PeerDelay(ROUND_TRIP, Duration.ZERO), Time.SYSTEM);
     member = new ServerSocket(0, 50, LOOPBACK);
-    port = freePort();
+    port = FreePorts.next();
     passage = relay.open(List.of(new Relay.Way(port, member.getLocalPort())));
   }
 
@@ -46,12 +47,6 @@ class RelayTest {
     passage.close();
     relay.close();
     member.close();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
-      return free.getLocalPort();
-    }
   }
 
   @Test
@@ -181,7 +176,7 @@ class RelayTest {
 
   @Test
   void refusesAPortThatIsTaken() throws IOException {
-    int free = freePort();
+    int free = FreePorts.next();
     assertThatThrownBy(
             () ->
                 relay.open(

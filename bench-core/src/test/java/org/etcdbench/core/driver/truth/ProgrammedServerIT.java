@@ -1,6 +1,7 @@
 package org.etcdbench.core.driver.truth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
@@ -20,16 +21,15 @@ import io.netty.handler.codec.http2.Http2Error;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server as grpc-java's plain client sees it, which no code of ours has touched. */
-@Tag("measures")
 class ProgrammedServerIT {
   private static final long LIMIT_SECONDS = 20;
   private static final ByteString KEY = ByteString.copyFromUtf8("key");
@@ -128,10 +127,27 @@ class ProgrammedServerIT {
   }
 
   @ParameterizedTest
+  @ValueSource(longs = {100, 1000, 20000})
+  void answersNeverEarly(long delayUs) throws Exception {
+    heldFor(delayUs, 10);
+  }
+
+  /** {@link #answersNeverEarly} checks the lower bound. */
+  @TimingTest
+  @ParameterizedTest
   @CsvSource({"100,500", "1000,500", "3000,200", "20000,50"})
-  void answersNeverEarlyAndLateOnlyWhenTheMachineIsBusy(long delayUs, int requests)
-      throws Exception {
+  void answersWithinMicrosecondsOfTheDelay(long delayUs, int requests) throws Exception {
+    Truth truth = heldFor(delayUs, requests);
+
+    // a timer would be late always, by more than this
+    assertThat(bestTenthNs(truth.exchanges().stream().mapToLong(Exchange::lateNs)))
+        .isLessThan(40_000);
+  }
+
+  /** Sends requests one by one, and checks that the server held each for at least the delay. */
+  private Truth heldFor(long delayUs, int requests) throws Exception {
     server.use(Programs.constant(Duration.ofNanos(delayUs * 1000)));
+
     for (int i = 0; i < requests; i++) {
       put();
     }
@@ -141,11 +157,9 @@ class ProgrammedServerIT {
     assertThat(truth.exchanges())
         .hasSize(requests)
         .allMatch(exchange -> exchange.heldNs() >= delayUs * 1000);
-    // a timer would be late always, by more than this
-    assertThat(bestTenthNs(truth.exchanges().stream().mapToLong(Exchange::lateNs)))
-        .isLessThan(40_000);
     assertThat(truth.held().getTotalCount()).isEqualTo(requests);
     assertThat(truth.held().getMinValue()).isGreaterThan(delayUs * 990);
+    return truth;
   }
 
   private static long bestTenthNs(LongStream values) {
@@ -188,37 +202,35 @@ class ProgrammedServerIT {
 
   @Test
   void answersInTheOrderOfItsDelaysAndNotOfTheRequests() throws Exception {
-    server.use(
-        arrival ->
-            arrival.after(
-                Duration.ofMillis(100 * (3 - arrival.number())).toNanos(), new Reply.Answer()));
-    KVGrpc.KVFutureStub kv = KVGrpc.newFutureStub(channel);
-    List<ListenableFuture<PutResponse>> calls =
-        Stream.generate(() -> kv.put(putOf(KEY))).limit(3).toList();
-    for (ListenableFuture<PutResponse> call : calls) {
-      call.get(LIMIT_SECONDS, TimeUnit.SECONDS);
-    }
+    server.use(Programs.first(1, Programs.constant(Duration.ofHours(1)), Programs.prompt()));
+    ListenableFuture<PutResponse> first = putThatIsRead();
 
-    assertThat(server.truth().exchanges()).extracting(Exchange::number).containsExactly(2L, 1L, 0L);
+    put();
+
+    assertThat(first).isNotDone();
+    assertThat(server.truth().exchanges()).extracting(Exchange::number).containsExactly(1L);
+  }
+
+  /** Sends a program's first request, and returns when the server has read it. */
+  private ListenableFuture<PutResponse> putThatIsRead() throws Exception {
+    ListenableFuture<PutResponse> call = KVGrpc.newFutureStub(channel).put(putOf(KEY));
+    Await.until("the request", () -> server.truth().requests() == 1);
+    return call;
   }
 
   @Test
   void answersTogetherWhatItHeldDuringAStall() throws Exception {
-    Duration from = Duration.ofMillis(20);
-    server.use(Programs.prompt().stalled(from, Duration.ofMillis(200)));
-    List<Exchange> held = new ArrayList<>();
-    while (held.isEmpty()) {
-      put();
-      server.truth().exchanges().stream()
-          .filter(exchange -> exchange.dueNs() != exchange.readNs())
-          .forEach(held::add);
-    }
+    // the stall begins with the first request, whose answer is due within it
+    server.use(
+        Programs.constant(Duration.ofMillis(100))
+            .stalled(Duration.ofMillis(20), Duration.ofMillis(200)));
 
-    long firstReadNs = server.truth().exchanges().get(0).readNs();
-    assertThat(held).hasSize(1);
-    assertThat(held.get(0).readNs() - firstReadNs).isBetween(20_000_000L, 220_000_000L);
-    assertThat(held.get(0).dueNs() - firstReadNs).isEqualTo(220_000_000L);
-    assertThat(held.get(0).lateNs()).isNotNegative();
+    put();
+
+    assertThat(server.truth().exchanges())
+        .singleElement()
+        .satisfies(held -> assertThat(held.dueNs() - held.readNs()).isEqualTo(220_000_000L))
+        .satisfies(held -> assertThat(held.lateNs()).isNotNegative());
   }
 
   @ParameterizedTest
@@ -273,22 +285,22 @@ class ProgrammedServerIT {
   @Test
   void answersNeverWhenItIsSilent() throws Exception {
     server.use(Programs.reply(new Reply.Silence()));
-    Status status =
-        failure(() -> kv().withDeadlineAfter(300, TimeUnit.MILLISECONDS).put(putOf(KEY)));
 
-    assertThat(status.getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
-    assertThat(server.truth().requests()).isEqualTo(1);
+    ListenableFuture<PutResponse> call = putThatIsRead();
+
+    assertThatThrownBy(() -> call.get(300, TimeUnit.MILLISECONDS))
+        .isInstanceOf(TimeoutException.class);
     assertThat(server.truth().exchanges()).isEmpty();
   }
 
   @Test
   void countsWhatTheClientGaveUp() throws Exception {
-    server.use(Programs.constant(Duration.ofMillis(400)));
-    Status status =
-        failure(() -> kv().withDeadlineAfter(100, TimeUnit.MILLISECONDS).put(putOf(KEY)));
+    server.use(Programs.first(1, Programs.constant(Duration.ofSeconds(3)), Programs.prompt()));
+
+    putThatIsRead().cancel(true);
     put();
 
-    assertThat(status.getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED);
+    Await.until("the time of the answer", () -> server.truth().abandoned() > 0);
     Truth truth = server.truth();
     assertThat(truth.requests()).isEqualTo(2);
     assertThat(truth.abandoned()).isEqualTo(1);

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -17,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.zip.GZIPOutputStream;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading.Counter;
@@ -191,10 +191,7 @@ class ScraperTest {
 
   @Test
   void countsAClosedPortAsAFailure() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     Scraper closed = scraperOf("http://127.0.0.1:" + port + "/metrics");
 
     assertThat(closed.scrape()).isFalse();

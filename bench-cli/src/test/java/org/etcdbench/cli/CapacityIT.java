@@ -1,0 +1,56 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.core.result.store.ResultStore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code capacity} on a member that it starts. */
+class CapacityIT {
+  @TempDir(factory = EtcdForTests.TempDirs.class)
+  private Path directory;
+
+  @Test
+  void confirmsALowRateAndSavesAResultThatReportPrintsAgain() throws IOException {
+    Path results = directory.resolve("results");
+    Path junit = directory.resolve("capacity.xml");
+    Path profile =
+        Files.writeString(
+            directory.resolve("put.yaml"),
+            "{ members: 1, generator-warmup: 0s, scenarios: [{ operation: put, load: 2/2 }] }");
+
+    // too few requests for their start delay to be judged, which a busy machine would fail
+    CliRun run =
+        CliRun.run(
+                "capacity",
+                profile.toString(),
+                "--quick",
+                "--at-least",
+                "4",
+                "--slo",
+                "put.p50<5s",
+                "--junit",
+                junit.toString(),
+                "--work-dir",
+                directory.resolve("work").toString(),
+                "--out",
+                results.toString())
+            .endsWith(ExitCode.OK);
+
+    Path saved = Repo.list(results).get(0);
+    assertThat(ResultStore.load(saved).searches())
+        .extracting(CapacityResult::askedVerdict)
+        .containsExactly(TrialVerdict.HOLDS);
+    assertThat(run.out()).contains("1 member holds 4/s");
+    assertThat(junit).content().contains("<testcase").doesNotContain("<failure");
+    assertThat(CliRun.run("report", saved.toString()).endsWith(ExitCode.OK).out())
+        .startsWith(run.out());
+  }
+}
