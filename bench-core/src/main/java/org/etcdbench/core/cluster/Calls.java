@@ -1,7 +1,5 @@
 package org.etcdbench.core.cluster;
 
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.AuthenticateRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.AbstractStub;
 import java.time.Duration;
@@ -71,12 +69,12 @@ final class Calls implements AutoCloseable {
   }
 
   private String token(Credentials user) throws ClusterException {
-    AuthenticateRequest request =
-        AuthenticateRequest.newBuilder().setName(user.user()).setPassword(user.password()).build();
-    return first(
-            "authenticate user " + user.user(),
-            channel -> within(SMALL, AuthGrpc.newBlockingStub(channel)).authenticate(request))
-        .getToken();
+    String what = "authenticate user " + user.user();
+    try {
+      return members.first(what, member -> member.logIn(user)).getToken();
+    } catch (InterruptedException e) {
+      throw interrupted(what, e);
+    }
   }
 
   /**
@@ -94,9 +92,13 @@ final class Calls implements AutoCloseable {
     try {
       return members.first(what, member -> member.blocking(call::run));
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClusterException("cannot " + what + ": interrupted", e);
+      throw interrupted(what, e);
     }
+  }
+
+  private static ClusterException interrupted(String what, InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return new ClusterException("cannot " + what + ": interrupted", cause);
   }
 
   @Override

@@ -67,8 +67,8 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   }
 
   /**
-   * Lets the members know the user, if there is one. A member that does not answer is waited for
-   * five seconds, then the next one is asked.
+   * Lets the members know the user, if there is one. A member that does not respond at all gets
+   * five seconds, and one that is slow to check the password gets 30. Then the next one is asked.
    *
    * @throws ClusterException if none lets it in
    */

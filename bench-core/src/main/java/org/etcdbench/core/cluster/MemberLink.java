@@ -6,6 +6,9 @@ import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmResponse;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthenticateRequest;
+import io.etcd.jetcd.api.AuthenticateResponse;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.CompactionResponse;
@@ -45,6 +48,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.driver.AccessFailures;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.Tokens;
@@ -130,6 +134,31 @@ public final class MemberLink implements AutoCloseable {
     return timed(
         () -> maintenance(limit).status(StatusRequest.getDefaultInstance()),
         StatusResponse::getHeader);
+  }
+
+  /**
+   * Asks for a user's token. Checking a password runs bcrypt, which can take a busy member much
+   * longer than other calls. A member that responds to a status request therefore gets {@link
+   * Calls#LARGE} for the login, and only a silent one is given up after {@link #ASKED}.
+   */
+  // the login's own result is the one that matters
+  @SuppressWarnings("FutureReturnValueIgnored")
+  CompletableFuture<Answer<AuthenticateResponse>> logIn(Credentials user) {
+    AuthenticateRequest request =
+        AuthenticateRequest.newBuilder().setName(user.user()).setPassword(user.password()).build();
+    CompletableFuture<Answer<AuthenticateResponse>> login =
+        timed(
+            () -> Calls.within(Calls.LARGE, AuthGrpc.newFutureStub(channel)).authenticate(request),
+            response -> ResponseHeader.getDefaultInstance());
+    status()
+        .thenAccept(
+            status -> {
+              if (status instanceof Answer.Refused<StatusResponse> refused && refused.late()) {
+                login.complete(
+                    new Answer.Refused<>(refused.reason(), refused.code(), refused.tookNs()));
+              }
+            });
+    return login;
   }
 
   /** A linearizable read: it needs the leader and a majority. */

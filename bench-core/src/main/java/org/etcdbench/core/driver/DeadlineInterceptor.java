@@ -9,7 +9,7 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import java.time.Duration;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeadlineInterceptor implements ClientInterceptor {
   private final long timeoutNs;
+  private final long connectTimeoutNs;
+  private final Future<?> ready;
 
-  DeadlineInterceptor(Duration timeout) {
-    this.timeoutNs = timeout.toNanos();
+  /** For one connection, whose calls get the connect timeout until {@code ready} is done. */
+  DeadlineInterceptor(DriverSettings settings, Future<?> ready) {
+    this.timeoutNs = settings.timeout().toNanos();
+    this.connectTimeoutNs = settings.connectTimeout().toNanos();
+    this.ready = ready;
   }
 
   @Override
@@ -31,8 +36,9 @@ final class DeadlineInterceptor implements ClientInterceptor {
     if (!method.getType().serverSendsOneMessage()) {
       return next.newCall(method, direct);
     }
+    long limitNs = ready.isDone() ? timeoutNs : connectTimeoutNs;
     ClientCall<Q, R> call =
-        next.newCall(method, direct.withDeadlineAfter(timeoutNs, TimeUnit.NANOSECONDS));
+        next.newCall(method, direct.withDeadlineAfter(limitNs, TimeUnit.NANOSECONDS));
     return new SimpleForwardingClientCall<>(call) {
       @Override
       public void start(Listener<R> listener, Metadata headers) {

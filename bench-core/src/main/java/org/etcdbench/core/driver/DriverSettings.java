@@ -12,6 +12,9 @@ import org.etcdbench.core.access.Access;
  * @param tokens what requests of the user carry
  */
 public record DriverSettings(Duration timeout, Access access, Tokens tokens) {
+  /** As long as Netty waits for a TLS handshake. */
+  private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
   /** Checks the bound. */
   public DriverSettings {
     Objects.requireNonNull(access, "access is null");
@@ -24,5 +27,13 @@ public record DriverSettings(Duration timeout, Access access, Tokens tokens) {
   /** For members that let everybody in. */
   public DriverSettings(Duration timeout) {
     this(timeout, Access.OPEN, Tokens.NONE);
+  }
+
+  /**
+   * The deadline for a new connection and its first request. These include a TLS handshake and
+   * loading classes, so a short request timeout must not limit them.
+   */
+  Duration connectTimeout() {
+    return timeout.compareTo(MIN_CONNECT_TIMEOUT) < 0 ? MIN_CONNECT_TIMEOUT : timeout;
   }
 }

@@ -39,7 +39,7 @@ final class JetcdConnection implements Connection {
   private final DriverSettings settings;
   private final KV kv;
   private final Executor elsewhere;
-  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private final CompletableFuture<Void> ready;
 
   /**
    * A connection.
@@ -48,8 +48,15 @@ final class JetcdConnection implements Connection {
    * @param client for this connection alone
    * @param settings those of the driver
    * @param elsewhere runs what must not run in its caller's thread
+   * @param ready is completed when the first request has ended
    */
-  JetcdConnection(Endpoint endpoint, Client client, DriverSettings settings, Executor elsewhere) {
+  JetcdConnection(
+      Endpoint endpoint,
+      Client client,
+      DriverSettings settings,
+      Executor elsewhere,
+      CompletableFuture<Void> ready) {
+    this.ready = ready;
     this.endpoint = endpoint;
     this.client = client;
     this.settings = settings;

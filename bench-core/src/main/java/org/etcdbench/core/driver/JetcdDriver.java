@@ -2,6 +2,7 @@ package org.etcdbench.core.driver;
 
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -31,9 +32,9 @@ final class JetcdDriver implements Driver {
 
   @Override
   public Connection connect(Endpoint endpoint) {
-    Client client =
-        builder(endpoint).interceptor(new DeadlineInterceptor(settings.timeout())).build();
-    return new JetcdConnection(endpoint, client, settings, elsewhere);
+    CompletableFuture<Void> ready = new CompletableFuture<>();
+    Client client = builder(endpoint).interceptor(new DeadlineInterceptor(settings, ready)).build();
+    return new JetcdConnection(endpoint, client, settings, elsewhere, ready);
   }
 
   /** Watchers of the library; they have no deadline. */

@@ -56,7 +56,7 @@ final class LeanConnection implements Connection {
   }
 
   private void open() {
-    channel.open();
+    channel.open(settings.connectTimeout());
     channel.submit(new Probe(1));
   }
 
@@ -71,6 +71,7 @@ final class LeanConnection implements Connection {
 
     @Override
     protected void succeeded(boolean found) {
+      channel.opened();
       ready.complete(null);
     }
 
@@ -81,6 +82,7 @@ final class LeanConnection implements Connection {
         tryAgain(token);
         return;
       }
+      channel.opened();
       ready.completeExceptionally(
           new ConnectFailedException(
               endpoint, AccessFailures.reason(endpoint, settings.access(), status)));

@@ -11,6 +11,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -21,7 +22,6 @@ import org.etcdbench.core.time.Time;
 public final class ClockProbe {
   private static final Duration SPAN = Duration.ofMillis(1_100);
   private static final Duration PAUSE = Duration.ofMillis(15);
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final HttpClient client;
   private final Time time;
@@ -66,9 +66,10 @@ public final class ClockProbe {
    */
   public Offset measure(URI url) throws IOException, InterruptedException {
     HttpRequest request =
-        HttpRequest.newBuilder(url.resolve("/version")).timeout(TIMEOUT).GET().build();
-    long startNs = time.nanoTime();
+        HttpRequest.newBuilder(url.resolve("/version")).timeout(MemberLink.ASKED).GET().build();
     Offset offset = ask(request);
+    // the first request opens the connection, which may take longer than the whole span
+    long startNs = time.nanoTime();
     while (time.nanoTime() - startNs < SPAN.toNanos()) {
       time.sleep(PAUSE);
       offset =

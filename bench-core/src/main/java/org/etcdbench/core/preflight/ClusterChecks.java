@@ -18,6 +18,7 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.CaughtUp;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.GrpcControlPlane;
+import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
@@ -41,8 +42,6 @@ public final class ClusterChecks {
 
   /** What all keys of ours begin with. */
   private static final String PREFIX = "/etcd-bench/";
-
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   private final List<URI> urls;
   private final Access access;
@@ -194,10 +193,10 @@ public final class ClusterChecks {
             .sslContext(access.tls().sslContext())
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
-            .connectTimeout(PATIENCE)
+            .connectTimeout(MemberLink.ASKED)
             .build();
     List<Check> checks = new ArrayList<>();
-    DriverSettings settings = new DriverSettings(PATIENCE, access, control.tokens());
+    DriverSettings settings = new DriverSettings(RoundTripProbe.TIMEOUT, access, control.tokens());
     try (Driver driver = Drivers.open(DriverKind.LEAN, settings)) {
       MemberChecks members = new MemberChecks(driver, client, time);
       for (Endpoint member : look.answering()) {

@@ -19,7 +19,11 @@ public final class MemberChecks {
   /** etcd itself warns of a peer whose clock is further off. */
   public static final Duration CLOCK_LIMIT = Duration.ofSeconds(1);
 
+  /** The default of etcdctl's {@code --dial-timeout}. */
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
+
   private static final double NS_PER_MS = 1e6;
+  private static final double NS_PER_S = 1e9;
 
   private final RoundTripProbe roundTrips;
   private final ClockProbe clocks;
@@ -39,20 +43,31 @@ public final class MemberChecks {
     }
   }
 
-  static Check roundTrip(Endpoint member, RoundTripProbe.Finding finding) {
+  static Check roundTrip(Endpoint member, RoundTripProbe.Measured measured) {
+    RoundTripProbe.Finding finding = measured.roundTrip();
+    boolean slowToConnect = measured.connectNs() > CONNECT_LIMIT.toNanos();
     return roundTrip(
         member,
-        finding.p50Ns() <= ROUND_TRIP_LIMIT_NS ? Verdict.PASS : Verdict.WARN,
+        finding.p50Ns() <= ROUND_TRIP_LIMIT_NS && !slowToConnect ? Verdict.PASS : Verdict.WARN,
         "p50 "
             + SortedTimes.text(finding.p50Ns())
             + ", p99 "
             + SortedTimes.text(finding.p99Ns())
-            + " for its cheapest answer");
+            + " for its cheapest answer"
+            + (slowToConnect
+                ? String.format(
+                    Locale.ROOT, "; connecting took %.1f s", measured.connectNs() / NS_PER_S)
+                : ""));
   }
 
   private static Check roundTrip(Endpoint member, Verdict verdict, String found) {
     return new Check(
-        Topic.ROUND_TRIP, member.member(), verdict, found, "p50 <= 10 ms", MachineChecks.OURS);
+        Topic.ROUND_TRIP,
+        member.member(),
+        verdict,
+        found,
+        "p50 <= 10 ms, connect <= 2 s",
+        MachineChecks.OURS);
   }
 
   /** How far the member's clock is from ours; takes a bit more than a second. */

@@ -20,6 +20,12 @@ import org.etcdbench.core.workload.Request;
  * there, one at a time, over a connection as load would use. What the network takes is less.
  */
 public final class RoundTripProbe {
+  /** The default request timeout of a run: a member that a run can use does not fail here. */
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** Ends the measurement of a slow member, whose batches would take minutes to fill. */
+  private static final Duration LIMIT = Duration.ofSeconds(7);
+
   /** Our own code is compiled while it runs, so what it costs falls at first. */
   private static final Duration WARM_UP = Duration.ofSeconds(1);
 
@@ -31,7 +37,9 @@ public final class RoundTripProbe {
   /** Medians of two batches that differ by no more show no trend. */
   private static final double STEADY = 0.1;
 
-  private static final long PATIENCE_SECONDS = 10;
+  /** Twice {@link #TIMEOUT}, so that the driver's more precise failure comes first. */
+  private static final long PATIENCE_SECONDS = 2 * TIMEOUT.toSeconds();
+
   private static final byte[] ABSENT = "/etcd-bench/preflight".getBytes(StandardCharsets.US_ASCII);
 
   private final Driver driver;
@@ -51,6 +59,9 @@ public final class RoundTripProbe {
    */
   public record Finding(long p50Ns, long p99Ns) {}
 
+  /** The round trip, and how long the connection and its first request took. */
+  record Measured(long connectNs, Finding roundTrip) {}
+
   /** A member that did not answer. */
   static final class NoAnswerException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -64,24 +75,30 @@ public final class RoundTripProbe {
    * Asks a member for a second, and on until the median of some hundred answers is no longer
    * falling or rising, for a few seconds at most; what the last of them took is what is found.
    */
-  Finding measure(Endpoint endpoint) throws NoAnswerException, InterruptedException {
+  Measured measure(Endpoint endpoint) throws NoAnswerException, InterruptedException {
     try (Connection connection = driver.connect(endpoint)) {
+      long connectingNs = time.nanoTime();
       await(connection.ready().toCompletableFuture());
       Request request = Request.serializableRange(ABSENT);
       long startedNs = time.nanoTime();
-      SortedTimes last = batch(connection, request);
+      SortedTimes last = batch(connection, request, startedNs);
       while (time.nanoTime() - startedNs < WARM_UP.toNanos()) {
-        last = batch(connection, request);
+        last = batch(connection, request, startedNs);
       }
-      for (int i = 0; i < MOST_BATCHES; i++) {
-        SortedTimes next = batch(connection, request);
+      for (int i = 0; i < MOST_BATCHES && !overdue(startedNs); i++) {
+        SortedTimes next = batch(connection, request, startedNs);
+        if (overdue(startedNs) && next.count() < last.count()) {
+          // a batch that the limit cut short says less than the one before it
+          break;
+        }
         boolean steady = steady(last.percentileNs(50), next.percentileNs(50));
         last = next;
         if (steady) {
           break;
         }
       }
-      return new Finding(last.percentileNs(50), last.percentileNs(99));
+      return new Measured(
+          startedNs - connectingNs, new Finding(last.percentileNs(50), last.percentileNs(99)));
     }
   }
 
@@ -89,16 +106,21 @@ public final class RoundTripProbe {
     return Math.abs(nextP50Ns - p50Ns) <= STEADY * Math.max(p50Ns, nextP50Ns);
   }
 
-  /** As many as are wanted, or as the time for them allows. */
-  private SortedTimes batch(Connection connection, Request request)
+  private boolean overdue(long startedNs) {
+    return time.nanoTime() - startedNs >= LIMIT.toNanos();
+  }
+
+  /** At least one request, and as many more as are wanted or the time allows. */
+  private SortedTimes batch(Connection connection, Request request, long measuringSinceNs)
       throws NoAnswerException, InterruptedException {
     long[] tookNs = new long[BATCH];
     long startedNs = time.nanoTime();
     int count = 0;
-    while (count < BATCH
-        && (count < LEAST || time.nanoTime() - startedNs < BATCH_LIMIT.toNanos())) {
+    do {
       tookNs[count++] = ask(connection, request);
-    }
+    } while (count < BATCH
+        && !overdue(measuringSinceNs)
+        && (count < LEAST || time.nanoTime() - startedNs < BATCH_LIMIT.toNanos()));
     return new SortedTimes(Arrays.copyOf(tookNs, count));
   }
 

@@ -16,7 +16,6 @@ import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.TlsMaterial;
 import org.etcdbench.core.driver.http2.Peer;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
@@ -143,14 +141,6 @@ class LeanDriverTest {
           .isInstanceOf(ConnectFailedException.class)
           .hasMessageStartingWith("cannot connect to member m1 at " + server.uri() + ": ")
           .hasMessageContaining(why);
-    }
-  }
-
-  @Test
-  void waitsNoLongerThanTheTimeoutForAServerThatNeverAnswers() throws Exception {
-    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Duration.ofMillis(300)))) {
-      assertCannotConnect(driver, at(silent.getLocalPort()), "within the deadline");
     }
   }
 

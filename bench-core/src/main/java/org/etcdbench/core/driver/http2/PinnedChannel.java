@@ -3,6 +3,7 @@ package org.etcdbench.core.driver.http2;
 import io.grpc.Status;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,9 @@ public final class PinnedChannel implements Http2Transport.Owner {
   private @Nullable Future<?> redial;
   private boolean closed;
 
+  /** No deadline takes effect before this, in the loop's time; null once the channel is in use. */
+  private @Nullable Long openingUntilNs;
+
   /**
    * A channel, not connected yet.
    *
@@ -90,6 +94,20 @@ public final class PinnedChannel implements Http2Transport.Owner {
   public void open() {
     ticks.add(tick);
     dial();
+  }
+
+  /**
+   * Begins to connect, and allows the connection and the first calls this much time if that is more
+   * than their deadline. Normal deadlines apply after {@link #opened}.
+   */
+  public void open(Duration limit) {
+    openingUntilNs = loop.ticker().nanoTime() + limit.toNanos();
+    open();
+  }
+
+  /** Ends the extra time that {@link #open(Duration)} allows. */
+  public void opened() {
+    openingUntilNs = null;
   }
 
   /** Sends the call as soon as there is room for it; its end is told to the call itself. */
@@ -218,6 +236,9 @@ public final class PinnedChannel implements Http2Transport.Owner {
   }
 
   private void tick() {
+    if (openingUntilNs != null && !ticks.passed(openingUntilNs)) {
+      return;
+    }
     for (UnaryCall call = calls.oldest();
         call != null && ticks.passed(call.deadlineNs);
         call = calls.oldest()) {

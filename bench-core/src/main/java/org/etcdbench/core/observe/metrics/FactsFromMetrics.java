@@ -2,7 +2,6 @@ package org.etcdbench.core.observe.metrics;
 
 import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.MemberFacts;
+import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.time.Time;
 import org.slf4j.Logger;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FactsFromMetrics implements MemberFacts {
   private static final Logger log = LoggerFactory.getLogger(FactsFromMetrics.class);
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
   private static final String QUOTA = "etcd_server_quota_backend_bytes";
   private static final String ACTIVE_PEERS = "etcd_network_active_peers";
   private static final String REMOTE = "Remote";
@@ -46,7 +46,7 @@ public final class FactsFromMetrics implements MemberFacts {
    */
   public FactsFromMetrics(Access access, Time time, Function<Endpoint, Optional<URI>> elsewhere) {
     this.elsewhere = elsewhere;
-    this.client = new PageClient(time, TIMEOUT, access.tls().sslContext());
+    this.client = new PageClient(time, MemberLink.ASKED, access.tls().sslContext());
   }
 
   @Override

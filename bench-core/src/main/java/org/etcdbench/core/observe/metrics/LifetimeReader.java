@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.ExecutionException;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ public final class LifetimeReader {
   /** Of members that let us in this way. */
   public LifetimeReader(Access access, Time time) {
     this.time = time;
-    this.client = new PageClient(time, Scraper.TIMEOUT, access.tls().sslContext());
+    this.client = new PageClient(time, MemberLink.ASKED, access.tls().sslContext());
   }
 
   /**
