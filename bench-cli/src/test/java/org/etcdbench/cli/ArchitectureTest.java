@@ -10,6 +10,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -216,5 +220,17 @@ class ArchitectureTest {
                     .should()
                     .callMethod(System.class, clock)
                     .check(CLASSES));
+  }
+
+  @Test
+  void eachPackageOfAReleasedModuleSaysWhetherItIsForUsers() throws IOException {
+    for (String module : List.of("core", "report", "api", "junit", "cli")) {
+      try (Stream<Path> files =
+          Files.walk(Repo.root().resolve("bench-" + module + "/src/main/java"))) {
+        assertThat(files.filter(file -> file.endsWith("package-info.java")))
+            .isNotEmpty()
+            .allSatisfy(file -> assertThat(file).content().containsAnyOf("For users", "Internal"));
+      }
+    }
   }
 }

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What users' programs, scripts and files rely on, by the texts in {@code config/api}: headings
- * with indented lines. {@code released} must stay; {@code added} came since, and is released with
- * the next version. Lines are added by running the test that misses them with {@code -Dapi.add}.
+ * What users' scripts and files rely on, by the texts in {@code config/api}: headings with indented
+ * lines. {@code released} must stay; {@code added} came since, and is released with the next
+ * version. Lines are added by running the test that misses them with {@code -Dapi.add}.
  */
 public final class ApiList {
   private static final Path ROOT = Path.of("..", "config", "api");
