@@ -93,7 +93,8 @@ final class DocLines {
                 SHELL_BLOCK.matcher(text(file)).results().flatMap(b -> calls(file, b.group(1))));
   }
 
-  private static Stream<Call> calls(Path file, String block) {
+  /** The calls among the lines of a shell script. */
+  static Stream<Call> calls(Path file, String block) {
     return block
         .replace("\\\n", " ")
         .lines()

@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.time.Time;
@@ -55,6 +57,10 @@ class DocsTest {
           Repo.root().resolve("docs/examples/hand-made-table.md").toString(),
           "-p",
           "key_space=10000,target=all");
+
+  /** Their commands show options; the other pages' commands carry out a task. */
+  private static final Pattern REFERENCE_PAGES =
+      Pattern.compile("docs/(commands|profiles|reference-results|result-format|design/.*)\\.md");
 
   @TempDir private static Path directory;
   private static Path mine;
@@ -266,5 +272,27 @@ class DocsTest {
     PrintWriter nowhere = new PrintWriter(new StringWriter());
     return new Cli(new Surroundings(Map.of(), Repo.root(), Time.SYSTEM), nowhere, nowhere)
         .commandLine();
+  }
+
+  @Test
+  void eachCommandOfTheReadmeAndTheGuidesIsInAJourney() throws Exception {
+    Process list =
+        new ProcessBuilder("bash", Repo.root().resolve(".ci/journeys").toString(), "--list")
+            .start();
+    List<List<String>> journeys;
+    try (BufferedReader lines = list.inputReader()) {
+      journeys =
+          DocLines.calls(
+                  Repo.root(), lines.lines().map(String::strip).collect(Collectors.joining("\n")))
+              .map(DocLines.Call::args)
+              .toList();
+    }
+
+    assertThat(list.waitFor()).isZero();
+    assertThat(DocLines.calls().filter(call -> !REFERENCE_PAGES.matcher(call.file()).matches()))
+        .isNotEmpty()
+        .filteredOn(call -> !journeys.contains(call.args()))
+        .as("commands to add to .ci/journeys")
+        .isEmpty();
   }
 }
