@@ -219,7 +219,10 @@ class ExistingClusterLoadIT {
           }
         };
 
-    Benchmark.End end = run(Duration.ofSeconds(20), Duration.ZERO, 3, StopRules.DEFAULT, listener);
+    // a busy machine can exceed the default of 100 ms before the member is paused
+    StopRules rules = new StopRules(true, List.of(LatencyLimit.parse("p99>1s")));
+
+    Benchmark.End end = run(Duration.ofSeconds(20), Duration.ZERO, 3, rules, listener);
 
     assertThat(end.result().status()).isEqualTo(Status.FAILED);
     assertThat(end.failed())
@@ -235,7 +238,7 @@ class ExistingClusterLoadIT {
         .extracting(Finding::message)
         .asString()
         .startsWith("2 of the last ")
-        .contains(" took longer than stop-if p99>100ms allows: the slowest ");
+        .contains(" took longer than stop-if p99>1s allows: the slowest ");
     assertThat(run.ok().count()).isPositive();
     assertThat(Duration.ofNanos(run.iterations().get(0).windowNs()))
         .isLessThan(Duration.ofSeconds(10));
