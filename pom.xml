@@ -46,6 +46,8 @@
     <tests.tags>!system &amp; !timing</tests.tags>
     <!-- integration tests wait about half of the time, so each CPU gets two, each in its own process -->
     <tests.forks>2C</tests.forks>
+    <!-- as the launcher sets it: without a UTF-8 locale, Java cannot open non-ASCII file names -->
+    <tests.locale>C.UTF-8</tests.locale>
     <!-- short lives: what the second compiler costs never comes back -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -364,6 +366,9 @@
             <!-- unit tests mostly compute, so each CPU gets one process -->
             <forkCount>1C</forkCount>
             <argLine>${tests.jvm}</argLine>
+            <environmentVariables>
+              <LC_ALL>${tests.locale}</LC_ALL>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -375,6 +380,9 @@
             <groups>${tests.tags}</groups>
             <forkCount>${tests.forks}</forkCount>
             <argLine>${tests.jvm}</argLine>
+            <environmentVariables>
+              <LC_ALL>${tests.locale}</LC_ALL>
+            </environmentVariables>
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <tests.tier>${tests.tier}</tests.tier>
