@@ -312,44 +312,8 @@
             <showWarnings>true</showWarnings>
             <!-- a package of tests shares its name with one of the jar: two such classes would be duplicates -->
             <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
-            <compilerArgs>
-              <!-- processing and classfile speak of other people's annotations, not of our code -->
-              <arg>-Xlint:all,-processing,-classfile,-serial</arg>
-              <arg>-Werror</arg>
-              <arg>-parameters</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Option</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
+            <parameters>true</parameters>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <!-- fields that JUnit fills are null to NullAway -->
-                <compilerArgs combine.self="override">
-                  <arg>-Xlint:all,-processing,-classfile,-serial</arg>
-                  <arg>-Werror</arg>
-                  <arg>-parameters</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>gg.jte</groupId>
@@ -363,8 +327,8 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.tags}</groups>
-            <!-- unit tests mostly compute, so each CPU gets one process -->
-            <forkCount>1C</forkCount>
+            <!-- unit tests mostly compute, and a few wait -->
+            <forkCount>1.5C</forkCount>
             <argLine>${tests.jvm}</argLine>
             <environmentVariables>
               <LC_ALL>${tests.locale}</LC_ALL>
@@ -497,14 +461,6 @@
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
@@ -513,14 +469,69 @@
 
   <profiles>
     <profile>
+      <!-- formatting, style, compiler warnings, Error Prone and NullAway; use it with clean -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs>
+                <!-- processing and classfile speak of other people's annotations, not of our code -->
+                <arg>-Xlint:all,-processing,-classfile,-serial</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Option</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <!-- fields that JUnit fills are null to NullAway -->
+                  <compilerArgs combine.self="override">
+                    <arg>-Xlint:all,-processing,-classfile,-serial</arg>
+                    <arg>-Werror</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- tests with Docker, Slurm, a browser, packages and other etcd versions, and slow tests -->
       <id>system</id>
       <properties>
         <tests.tier>system</tests.tier>
         <tests.tags>(system | versions) &amp; !timing</tests.tags>
         <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
       </properties>
     </profile>
     <profile>
@@ -532,8 +543,6 @@
         <tests.forks>1</tests.forks>
         <tests.jvm>-XX:+UseParallelGC</tests.jvm>
         <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
       </properties>
     </profile>
     <profile>
@@ -542,8 +551,6 @@
       <properties>
         <skipTests>true</skipTests>
         <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
       </properties>
       <build>
         <plugins>
@@ -586,34 +593,22 @@
       </build>
     </profile>
     <profile>
-      <!-- for whoever wants the program and has changed nothing of it: no tests, no gates -->
+      <!-- only builds the program: no tests, no dependency checks -->
       <id>quick</id>
       <properties>
         <skipTests>true</skipTests>
         <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
       </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <proc>none</proc>
-              <compilerArgs combine.self="override">
-                <arg>-parameters</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
-            </configuration>
             <executions>
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
                   <skip>${skipTests}</skip>
-                  <compilerArgs combine.self="override">
-                    <arg>-parameters</arg>
-                  </compilerArgs>
                 </configuration>
               </execution>
             </executions>

@@ -190,6 +190,7 @@ class ClusterIT {
   }
 
   @Test
+  @SystemTest
   void endsInTheForegroundWhenAnotherCommandEndsItsCluster() throws Exception {
     try (Child up = up("--foreground", "--members", "1")) {
       Await.until("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);
@@ -202,6 +203,7 @@ class ClusterIT {
   }
 
   @Test
+  @SystemTest
   void endsItsMembersWhenItIsKilledInTheForeground() throws Exception {
     try (Child up = up("--foreground", "--members", "1")) {
       Await.until("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);

@@ -170,6 +170,7 @@ class ProcessIT {
   }
 
   @Test
+  @SystemTest
   void isNoResultWhenItWasKilledInItsFirstRun() throws Exception {
     try (Child child = start("-p", "operation=range", "-p", "measurement.time=5m")) {
       child.awaitIteration(1);

@@ -126,6 +126,7 @@ class WorkersIT {
   }
 
   @Test
+  @SystemTest
   void loadsThatRunAtOnceAreEndedByTheFirst() throws IOException {
     together(
             "disturb --observe --time 8s",

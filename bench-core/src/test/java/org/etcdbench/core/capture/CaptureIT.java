@@ -27,6 +27,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -207,6 +208,7 @@ class CaptureIT {
   }
 
   @Test
+  @SystemTest
   void readsWhatAUserMayReadAndSaysWhoMayReadNothing() throws Exception {
     LocalSecurity security = new LocalSecurity(false, true, workRoot.resolve("access"));
     try (LocalClusters clusters =

@@ -9,6 +9,7 @@ import java.util.List;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.workload.Keys;
 import org.etcdbench.core.workload.Values;
 import org.junit.jupiter.api.AfterAll;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is written before reads are measured, read back by other means. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTest
 class PrefillIT {
   private LocalClusters local;
   private Cluster cluster;

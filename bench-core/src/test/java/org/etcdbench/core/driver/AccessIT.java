@@ -31,6 +31,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.RequestSamples;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass(name = "etcd {0}")
 @EachEtcdVersion
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTest
 class AccessIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final List<DriverKind> DRIVERS = List.of(DriverKind.LEAN, DriverKind.JETCD);

@@ -26,6 +26,7 @@ import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.MemberChecks;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What metrics alone tell of members that did not stay as they were. */
 @Timeout(180)
+@SystemTest
 class MemberChangesIT {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.TDistribution;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 
 class PredictionsTest {
@@ -95,6 +96,7 @@ class PredictionsTest {
    * What the whole procedure promises: any false find in at most 5 % of nights, and not far less.
    */
   @Test
+  @SystemTest
   void findsAnythingThatIsNoneAsOftenAsItMay() {
     int nights = 400;
     long found = IntStream.range(0, nights).filter(night -> findsAny(6)).count();

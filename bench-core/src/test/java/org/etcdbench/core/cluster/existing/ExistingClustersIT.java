@@ -257,6 +257,7 @@ class ExistingClustersIT {
 
   @ParameterizedTest
   @EachEtcdVersion
+  @SystemTest
   void refusesAClusterThatLostItsMajority(
       String version, @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot)
       throws Exception {
@@ -307,6 +308,7 @@ class ExistingClustersIT {
 
   @ParameterizedTest
   @EachEtcdVersion
+  @SystemTest
   void refusesAMemberThatIsDownAndThatNoEndpointNames(
       String version, @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot)
       throws Exception {
@@ -353,6 +355,7 @@ class ExistingClustersIT {
   }
 
   @Test
+  @SystemTest
   void takesAMembersPeersWordWhereItsUrlsLeadNowhere(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     try (LocalClusters clusters =

@@ -7,10 +7,12 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ClusterProviderContract;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes on this machine. */
+@SystemTest
 class LocalClustersContractIT extends ClusterProviderContract {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   Path workRoot;

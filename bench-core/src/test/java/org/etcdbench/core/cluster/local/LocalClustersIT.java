@@ -152,6 +152,7 @@ class LocalClustersIT {
   }
 
   @Test
+  @SystemTest
   void keepsSecuredMembersApartAtPortsOfTheirOwn() throws Exception {
     LocalSecurity security = new LocalSecurity(true, false, workRoot.resolve("tls"));
     LocalSettings near = EtcdForTests.secured(EtcdForTests.any(), workRoot, security);
@@ -350,6 +351,7 @@ class LocalClustersIT {
 
   @ParameterizedTest
   @EnumSource
+  @SystemTest
   void namesAMemberThatIsGoneAndHow(DeathGuard guard) throws Exception {
     try (LocalClusters clusters = prepare(Ports.FREE, guard);
         Cluster cluster = clusters.open(3, "gone")) {

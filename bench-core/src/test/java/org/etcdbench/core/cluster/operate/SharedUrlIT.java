@@ -21,6 +21,7 @@ import org.etcdbench.core.result.member.DefragReport;
 import org.etcdbench.core.result.member.DefragStep;
 import org.etcdbench.core.result.member.MemberHash;
 import org.etcdbench.core.result.member.MemberHealth;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real members that all advertise one URL first, as etcd does by default, and then their own. */
 @Timeout(120)
+@SystemTest
 class SharedUrlIT {
   private static final DefragListener NOBODY =
       new DefragListener() {
