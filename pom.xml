@@ -471,6 +471,9 @@
     <profile>
       <!-- formatting, style, compiler warnings, Error Prone and NullAway; use it with clean -->
       <id>lint</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
