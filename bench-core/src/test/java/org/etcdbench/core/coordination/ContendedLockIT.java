@@ -25,18 +25,23 @@ class ContendedLockIT {
   @Test
   void aHandoverWakesOneClientHoweverManyWait() throws Exception {
     int handovers = 120;
+    int clients = 40;
     try (LocalClusters clusters = EtcdForTests.clusters("ContendedLockIT");
         Cluster cluster = clusters.open(1, "counted");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
       CoordinatedLoad load = new CoordinatedLoad(cluster, DriverKind.LEAN, Duration.ofMinutes(1));
 
-      Measured measured = load.run(Operation.LOCK, 40, 1, new IterationLength.Requests(handovers));
+      Measured measured =
+          load.run(Operation.LOCK, clients, 1, new IterationLength.Requests(handovers));
 
       assertThat(measured.broken()).isEmpty();
       long releases = raw.counter("etcd_mvcc_delete_total");
       assertThat(releases).isGreaterThanOrEqualTo(handovers);
-      // if all waiters watched the holder, each release would send 39 events
-      assertThat(raw.counter("etcd_debugging_mvcc_events_total")).isLessThanOrEqualTo(releases);
+      // At the end the waiters give up in any order, and each may see every waiter ahead of it
+      // leave. If all waiters watched the holder, there would be 39 x 120 = 4,680 events.
+      int whileGivingUp = clients * (clients - 1) / 2;
+      assertThat(raw.counter("etcd_debugging_mvcc_events_total"))
+          .isLessThanOrEqualTo(releases + whileGivingUp);
     }
   }
 
