@@ -342,6 +342,7 @@ final class DisturbCommand implements Callable<Integer>, DisturbListener {
     return switch (standing) {
       case LOST -> ExitCode.REGRESSION;
       case PARTIAL -> ExitCode.FAILED;
+      case INVALID -> ExitCode.INVALID;
       case RESULT -> SloOption.code(Summary.of(result));
     };
   }

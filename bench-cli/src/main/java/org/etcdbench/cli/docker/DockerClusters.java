@@ -15,6 +15,7 @@ import org.etcdbench.core.cluster.local.LocalAccess;
 import org.etcdbench.core.cluster.local.PortTakenException;
 import org.etcdbench.core.cluster.local.Ports;
 import org.etcdbench.core.cluster.local.WorkDirectory;
+import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.time.Time;
@@ -161,6 +162,11 @@ public final class DockerClusters implements ClusterProvider {
         + engine.version()
         + ", ports published on loopback"
         + access.describe();
+  }
+
+  @Override
+  public Optional<ClusterKind> kind() {
+    return Optional.of(access.kind(ClusterKind.Site.DOCKER));
   }
 
   @Override

@@ -26,23 +26,24 @@ record KeyLevel(String shown, boolean kind) {
   private static final Pattern HEXADECIMAL = Pattern.compile("[a-f]{8,}|[A-F]{8,}");
 
   /** A level with others below it. */
-  static KeyLevel inner(String text) {
+  static KeyLevel inner(String text, byte[] salt) {
     boolean kind =
         text.length() <= LONGEST
             && WORDS.matcher(text).matches()
             && !HEXADECIMAL.matcher(text).matches();
-    return kind ? new KeyLevel(text, true) : last(text);
+    return kind ? new KeyLevel(text, true) : last(text, salt);
   }
 
   /** The last level of a key, which is the name of one object. */
-  static KeyLevel last(String text) {
-    return new KeyLevel("#" + hash(text), false);
+  static KeyLevel last(String text, byte[] salt) {
+    return new KeyLevel("#" + hash(text, salt), false);
   }
 
-  private static String hash(String text) {
+  private static String hash(String text, byte[] salt) {
     try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+      sha256.update(salt);
+      byte[] digest = sha256.digest(text.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has SHA-256", e);

@@ -1,6 +1,7 @@
 package org.etcdbench.core.capture;
 
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ final class KeySets {
   /** A Kubernetes cluster has some hundred kinds; names of more than this are of customers, say. */
   private static final int MOST_KINDS = 300;
 
+  private static final int SALT_BYTES = 16;
   private static final String ALL = "*";
 
   /** What keys of our own runs begin with; the run's name follows, then what it calls its keys. */
@@ -32,6 +34,13 @@ final class KeySets {
   private final Map<String, KeySet> byPath = new TreeMap<>();
   private final Map<String, Set<String>> objects = new HashMap<>();
   private final Map<String, Set<String>> kinds = new HashMap<>();
+
+  /** Never stored, so that a name cannot be confirmed by hashing a guess. */
+  private final byte[] salt = new byte[SALT_BYTES];
+
+  KeySets() {
+    new SecureRandom().nextBytes(salt);
+  }
 
   /** All sets, in the order of their paths. */
   List<KeySet> all() {
@@ -69,7 +78,7 @@ final class KeySets {
 
   /** The path of what stands below another path, or of all that does if there is too much. */
   private String child(String parent, String name, boolean last) {
-    KeyLevel level = last ? KeyLevel.last(name) : KeyLevel.inner(name);
+    KeyLevel level = last ? KeyLevel.last(name, salt) : KeyLevel.inner(name, salt);
     Map<String, Set<String>> known = level.kind() ? kinds : objects;
     int most = level.kind() ? MOST_KINDS : MOST_OBJECTS;
     Set<String> siblings = known.computeIfAbsent(parent, path -> new HashSet<>());

@@ -47,6 +47,14 @@ public interface Cluster extends AutoCloseable {
   /** Which members, or members and generator, share a machine; empty if that is not known. */
   Optional<SharedHost> sharedHost();
 
+  /**
+   * The database size at which a load must stop, for each member whose quota is unknown. It is set
+   * once, so that several runs cannot each add to it.
+   */
+  default Map<String, Long> limitsWithoutQuota() {
+    return Map.of();
+  }
+
   /** Members that are gone for good, with the reason: their processes ended. */
   Map<String, String> gone();
 

@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster;
 
 import java.util.Optional;
+import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.PeerDelayResult;
 
@@ -9,6 +10,11 @@ public interface ClusterProvider extends AutoCloseable {
 
   /** Where they come from, as one line for the result. */
   String describe();
+
+  /** Where they run and how they are secured; empty if only {@link #describe} says so. */
+  default Optional<ClusterKind> kind() {
+    return Optional.empty();
+  }
 
   /** How the etcd binary was found; empty for members that were there before. */
   String etcdOrigin();

@@ -42,7 +42,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
 
   private GrpcControlPlane(Access access, Time time, List<MemberAddress> addresses) {
     this.calls = new Calls(addresses, access, time);
-    this.keys = new PrefixKeys(calls);
+    this.keys = new PrefixKeys(calls, time);
     this.time = time;
   }
 

@@ -10,8 +10,10 @@ import org.etcdbench.core.time.Time;
 
 /** Reads all keys under a prefix as one member has them, page by page. */
 public final class KeyPages {
-  /** With values of some hundred bytes, a page is some hundred kilobytes. */
-  private static final int MOST = 1000;
+  private static final int MAX_KEYS = 1000;
+
+  /** Pages are sized by the largest pair so far, and the first page has one key. */
+  private static final int PAGE_BYTES = 1 << 20;
 
   private KeyPages() {}
 
@@ -34,16 +36,20 @@ public final class KeyPages {
       KeyRange left = KeyRange.under(ByteString.copyFromUtf8(prefix));
       long revision = 0;
       boolean more = true;
+      int largestBytes = 0;
       while (more) {
         KeyRange range = left;
         long at = revision;
+        int limit =
+            largestBytes == 0 ? 1 : Math.max(1, Math.min(MAX_KEYS, PAGE_BYTES / largestBytes));
         RangeResponse page =
             control
                 .links()
-                .first("read the keys under " + prefix, link -> link.page(range, at, MOST));
+                .first("read the keys under " + prefix, link -> link.page(range, at, limit));
         revision = revision == 0 ? page.getHeader().getRevision() : revision;
         for (KeyValue pair : page.getKvsList()) {
           reader.read(pair.getKey().toByteArray(), pair.getValue().toByteArray());
+          largestBytes = Math.max(largestBytes, pair.getSerializedSize());
           left = new KeyRange(KeyRange.after(pair.getKey()), left.to());
         }
         more = page.getMore();

@@ -242,7 +242,9 @@ public final class MemberLink implements AutoCloseable {
             .setLimit(most)
             .setSerializable(revision != 0)
             .build();
-    return timed(() -> kv(HASHED).range(request), RangeResponse::getHeader);
+    return timed(
+        () -> kv(HASHED).withMaxInboundMessageSize(Integer.MAX_VALUE).range(request),
+        RangeResponse::getHeader);
   }
 
   /** The hash over its data at a revision; at the latest if that is 0. */

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.Tokens;
+import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 
@@ -21,6 +22,11 @@ public final class NoClusters implements ClusterProvider {
   @Override
   public String describe() {
     return "no members: requests end in the generator";
+  }
+
+  @Override
+  public Optional<ClusterKind> kind() {
+    return Optional.of(new ClusterKind(ClusterKind.Site.NONE, false, false));
   }
 
   @Override

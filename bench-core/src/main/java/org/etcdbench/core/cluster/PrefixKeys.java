@@ -24,11 +24,15 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.etcdbench.core.driver.GrpcFailures;
+import org.etcdbench.core.time.Time;
 
 /** Keys that are ours: writes them before a load, and counts and deletes those under a prefix. */
 public final class PrefixKeys {
   /** Prefixes that are listed at the most: each costs members a walk through those behind it. */
   public static final int MOST_PARTS = 100;
+
+  /** The highest rate of paced deletions, in keys per second. */
+  public static final int DELETIONS_PER_SEC = 5_000;
 
   /** Single puts under way at a time: enough to share a sync of the log. */
   private static final int AT_ONCE = 32;
@@ -38,9 +42,12 @@ public final class PrefixKeys {
 
   private final Calls calls;
   private final Leases leases;
+  private final Time time;
   private final LateWrites lateWrites = new LateWrites();
+  private volatile boolean paced;
 
-  PrefixKeys(Calls calls) {
+  PrefixKeys(Calls calls, Time time) {
+    this.time = time;
     this.calls = calls;
     this.leases = new Leases(calls);
   }
@@ -48,6 +55,14 @@ public final class PrefixKeys {
   /** Whether members may still apply writes of ours, also those of a load. */
   public LateWrites lateWrites() {
     return lateWrites;
+  }
+
+  /**
+   * Sets whether deletions leave room for other clients. Paced deletions stay below {@link
+   * #DELETIONS_PER_SEC}, and occupy the cluster at most a third of the time.
+   */
+  public void paceDeletions(boolean on) {
+    paced = on;
   }
 
   /** What tells others that somebody still uses the keys. */
@@ -231,6 +246,8 @@ public final class PrefixKeys {
     /** Is asked of them, as in "cannot …". */
     private final String what;
 
+    private Duration pause = Duration.ZERO;
+
     Members(String what) {
       this.what = what;
     }
@@ -258,7 +275,23 @@ public final class PrefixKeys {
     public void delete(KeyRange range) throws ClusterException {
       DeleteRangeRequest request =
           DeleteRangeRequest.newBuilder().setKey(range.from()).setRangeEnd(range.to()).build();
-      calls.any(what, channel -> kv(Calls.SMALL, channel).deleteRange(request));
+      awaitPause();
+      long startNs = time.nanoTime();
+      long deleted =
+          calls.any(what, channel -> kv(Calls.SMALL, channel).deleteRange(request)).getDeleted();
+      long forRateNs = Duration.ofSeconds(deleted).toNanos() / DELETIONS_PER_SEC;
+      pause = Duration.ofNanos(paced ? Math.max(forRateNs, 2 * (time.nanoTime() - startNs)) : 0);
+    }
+
+    private void awaitPause() throws ClusterException {
+      try {
+        if (!pause.isZero()) {
+          time.sleep(pause);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new ClusterException("cannot " + what + ": interrupted", e);
+      }
     }
   }
 }

@@ -8,12 +8,34 @@ public final class QuotaLimits {
   /** No load may fill a database further than this share of its quota, in percent. */
   public static final int STOP_PCT = 95;
 
+  /** How a user makes an unknown quota known. */
+  public static final String HOW_TO_STATE =
+      "give --metrics-urls if the members serve metrics on another port, or state it with --quota";
+
   private static final long PERCENT = 100;
+
+  /** etcd's default {@code --quota-backend-bytes}. */
+  private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
+
+  /** Enough for {@code run quick}, and half of the smallest quota in etcd's documentation. */
+  private static final long MIN_BLIND_GROWTH_BYTES = 8L << 20;
 
   private QuotaLimits() {}
 
   /** So many percent of a quota, in bytes. */
   public static long shareBytes(long quotaBytes, int pct) {
     return quotaBytes / PERCENT * pct;
+  }
+
+  /**
+   * The size up to which a database may grow when its quota is unknown: by 8 MiB or 5%, whichever
+   * is more, but not close to etcd's default quota.
+   */
+  public static long limitWithoutQuota(long sizeBytes) {
+    long limit =
+        sizeBytes + Math.max(MIN_BLIND_GROWTH_BYTES, shareBytes(sizeBytes, 100 - STOP_PCT));
+    return sizeBytes > DEFAULT_QUOTA_BYTES
+        ? limit
+        : Math.max(sizeBytes, Math.min(limit, shareBytes(DEFAULT_QUOTA_BYTES, STOP_PCT)));
   }
 }

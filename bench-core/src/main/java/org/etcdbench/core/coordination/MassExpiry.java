@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +27,7 @@ public final class MassExpiry implements AutoCloseable {
   private static final double NS_PER_S = 1e9;
 
   private final Coordinator coordinator;
+  private final List<Coordinator> renewers;
   private final Duration ttl;
   private final String prefix;
   private final Ends ends;
@@ -36,6 +38,7 @@ public final class MassExpiry implements AutoCloseable {
 
   private long asked;
   private long renewedNs;
+  private Duration renewalSpread = Duration.ZERO;
 
   /** Is told of each lease, once. */
   public interface Ends {
@@ -91,8 +94,20 @@ public final class MassExpiry implements AutoCloseable {
       Ends ends,
       BrokenPromises broken,
       Time time) {
+    this(List.of(coordinator), ttl, prefix, ends, broken, time);
+  }
+
+  /** The same with one renewal stream per coordinator. The first one does everything else. */
+  public MassExpiry(
+      List<Coordinator> coordinators,
+      Duration ttl,
+      String prefix,
+      Ends ends,
+      BrokenPromises broken,
+      Time time) {
     this.broken = broken;
-    this.coordinator = coordinator;
+    this.renewers = List.copyOf(coordinators);
+    this.coordinator = renewers.get(0);
     this.ttl = ttl;
     this.prefix = prefix;
     this.ends = ends;
@@ -173,16 +188,26 @@ public final class MassExpiry implements AutoCloseable {
 
   private void renewAll() throws InterruptedException {
     List<CompletableFuture<?>> calls = new ArrayList<>();
+    List<HeldLease> leases = List.copyOf(held.values());
     held.forEach(
         (key, lease) -> {
           long askedNs = time.nanoTime();
           calls.add(
-              coordinator
+              renewers
+                  .get(calls.size() % renewers.size())
                   .keepAlive(lease.id)
                   .thenRun(() -> lease.renewed(askedNs, time.nanoTime()))
                   .exceptionally(why -> lose(key, why)));
         });
     await(calls);
+    LongSummaryStatistics renewed =
+        leases.stream().mapToLong(HeldLease::renewedNs).summaryStatistics();
+    renewalSpread = Duration.ofNanos(leases.isEmpty() ? 0 : renewed.getMax() - renewed.getMin());
+  }
+
+  /** The time between the first and the last response in the latest round of renewals. */
+  public Duration renewalSpread() {
+    return renewalSpread;
   }
 
   private static void await(List<CompletableFuture<?>> calls) throws InterruptedException {
@@ -230,6 +255,6 @@ public final class MassExpiry implements AutoCloseable {
   public void close() {
     LongStream leases = held.values().stream().mapToLong(lease -> lease.id);
     farewell.await(Revocation.of(coordinator, leases));
-    coordinator.close();
+    renewers.forEach(Coordinator::close);
   }
 }

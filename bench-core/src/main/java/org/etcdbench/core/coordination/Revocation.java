@@ -8,7 +8,10 @@ import org.etcdbench.core.driver.coordination.Coordinator;
 
 /** Gives many leases back, some at a time. What fails is left to expire. */
 final class Revocation {
-  private static final int AT_A_TIME = 64;
+  private static final int MAX_CONCURRENT = 64;
+
+  /** A light load leaves few leases, and revoking those one by one keeps the cleanup light too. */
+  private static final int LEASES_PER_REVOKER = 200;
 
   private final Coordinator coordinator;
   private final Iterator<Long> leases;
@@ -20,9 +23,11 @@ final class Revocation {
 
   /** Done when each was asked for. */
   static CompletableFuture<Void> of(Coordinator coordinator, LongStream leases) {
-    Revocation all = new Revocation(coordinator, leases.iterator());
+    long[] ids = leases.toArray();
+    int revokers = Math.min(MAX_CONCURRENT, 1 + ids.length / LEASES_PER_REVOKER);
+    Revocation all = new Revocation(coordinator, LongStream.of(ids).iterator());
     return CompletableFuture.allOf(
-        Stream.generate(all::next).limit(AT_A_TIME).toArray(CompletableFuture<?>[]::new));
+        Stream.generate(all::next).limit(revokers).toArray(CompletableFuture<?>[]::new));
   }
 
   private CompletableFuture<Void> next() {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -43,7 +44,20 @@ public record Script(List<DisturbEvent> events) {
    * @throws IllegalArgumentException naming the first event that cannot be
    */
   public void check(int members, boolean mayLoseQuorum) {
-    Rehearsal rehearsal = new Rehearsal(members);
+    check(members, mayLoseQuorum, new JoinRules(Integer.MAX_VALUE, true));
+  }
+
+  /**
+   * When a cluster accepts a new member, which depends on its etcd version and flags.
+   *
+   * @param maxLearners how many learners it may have at a time
+   * @param whileVoterIsDown whether a member may join while a voter is down
+   */
+  public record JoinRules(int maxLearners, boolean whileVoterIsDown) {}
+
+  /** The same, and checks that the cluster would accept each new member. */
+  public void check(int members, boolean mayLoseQuorum, JoinRules rules) {
+    Rehearsal rehearsal = new Rehearsal(members, rules);
     for (DisturbEvent event : events) {
       rehearsal.carryOut(event);
       if (!mayLoseQuorum && rehearsal.running() < rehearsal.quorum()) {
@@ -71,9 +85,12 @@ public record Script(List<DisturbEvent> events) {
     private final Set<String> learners = new LinkedHashSet<>();
     private final List<String> down = new ArrayList<>();
     private final List<String> cut = new ArrayList<>();
+    private final Set<String> paused = new LinkedHashSet<>();
+    private final JoinRules rules;
     private int joined;
 
-    Rehearsal(int members) {
+    Rehearsal(int members, JoinRules rules) {
+      this.rules = rules;
       for (joined = 0; joined < members; joined++) {
         voters.add("m" + (joined + 1));
       }
@@ -113,14 +130,15 @@ public record Script(List<DisturbEvent> events) {
             "event " + event.text() + ": nobody has joined before who could catch up");
       }
       switch (event.action()) {
-        case ADD -> learners.add("m" + ++joined);
+        case ADD -> add(event);
         case PROMOTE -> promote(event, unnamed);
         case REMOVE -> remove(event, unnamed);
         case REPLACE -> {
           remove(event, unnamed);
-          learners.add("m" + ++joined);
+          add(event);
         }
-        case STOP, KILL, PAUSE -> down.add(unnamed ? event.who() + "#" + down.size() : event.who());
+        case STOP, KILL, PAUSE ->
+            end(event, unnamed ? event.who() + "#" + down.size() : event.who());
         case CUT_OFF -> cutOff(unnamed ? List.of("#" + down.size()) : event.members());
         case RECONNECT -> {
           down.removeAll(cut);
@@ -131,6 +149,37 @@ public record Script(List<DisturbEvent> events) {
         case MOVE_LEADER, UPGRADE, DEFRAGMENT, COMPACT, SNAPSHOT -> {
           // whoever is there stays there
         }
+      }
+    }
+
+    private void add(DisturbEvent event) {
+      if (learners.size() >= rules.maxLearners()) {
+        throw new IllegalArgumentException(
+            "event "
+                + event.text()
+                + ": etcd allows "
+                + rules.maxLearners()
+                + " learner at a time, and "
+                + String.join(", ", learners)
+                + " is still one; promote or remove it first");
+      }
+      if (!rules.whileVoterIsDown() && running() < voters()) {
+        throw new IllegalArgumentException(
+            "event "
+                + event.text()
+                + ": this etcd version adds no member while a voter is down; first restart it, or remove it by name");
+      }
+      learners.add("m" + ++joined);
+    }
+
+    private void end(DisturbEvent event, String who) {
+      if (!down.contains(who) || cut.contains(who)) {
+        down.add(who);
+      }
+      if (event.action() == Action.PAUSE) {
+        paused.add(who);
+      } else {
+        paused.remove(who);
       }
     }
 
@@ -162,16 +211,29 @@ public record Script(List<DisturbEvent> events) {
       down.remove(who);
     }
 
-    /** A member that runs can be restarted, but not go on. */
-    private void back(DisturbEvent event, boolean unnamed, boolean mustBeDown) {
-      if (mustBeDown && down.isEmpty()) {
-        throw new IllegalArgumentException("event " + event.text() + ": nobody is paused then");
+    /** Any member can be restarted, but only a paused one can be resumed. */
+    private void back(DisturbEvent event, boolean unnamed, boolean mustBePaused) {
+      List<String> ended = new ArrayList<>(down);
+      cut.forEach(ended::remove);
+      // a named member may be the one that went down as "leader" or "follower"
+      Optional<String> who =
+          !unnamed && ended.contains(event.who())
+              ? Optional.of(event.who())
+              : ended.stream()
+                  .filter(name -> unnamed || name.contains("#"))
+                  .reduce((earlier, later) -> later);
+      if (mustBePaused && who.filter(paused::contains).isEmpty()) {
+        throw new IllegalArgumentException(
+            "event "
+                + event.text()
+                + ": that member is not paused then; use restart after stop or kill");
       }
-      if (unnamed && !down.isEmpty()) {
-        down.remove(down.size() - 1);
-      } else {
-        down.remove(event.who());
-      }
+      who.filter(name -> unnamed || name.equals(event.who()))
+          .ifPresent(
+              name -> {
+                down.remove(name);
+                paused.remove(name);
+              });
     }
   }
 }

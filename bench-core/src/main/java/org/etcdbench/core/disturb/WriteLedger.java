@@ -49,10 +49,7 @@ public final class WriteLedger {
     }
     BitSet there = (BitSet) refused.clone();
     there.and(present);
-    if (!there.isEmpty()) {
-      ghosts.or(there);
-      example("write ", there, " was refused, and is at " + member);
-    }
+    ghosts.or(there);
   }
 
   private void example(String before, BitSet numbers, String behind) {

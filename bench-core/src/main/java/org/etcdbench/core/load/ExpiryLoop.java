@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.etcdbench.core.coordination.BrokenPromises;
 import org.etcdbench.core.coordination.MassExpiry;
@@ -30,7 +31,7 @@ final class ExpiryLoop implements LoadLoop {
 
   private final Time time;
   private final Leases leases;
-  private final Coordinator coordinator;
+  private final List<Coordinator> coordinators;
   private final Limits limits;
   private final LoadLoop writes;
   private final Until until;
@@ -44,8 +45,10 @@ final class ExpiryLoop implements LoadLoop {
    *
    * @param prefix of their keys, one each
    * @param broken is told what etcd does not keep
+   * @param spread receives the time between the first and the last of the final renewals
    */
-  record Leases(long count, Duration ttl, String prefix, BrokenPromises broken) {}
+  record Leases(
+      long count, Duration ttl, String prefix, BrokenPromises broken, Consumer<Duration> spread) {}
 
   /** Lets the writes end when the leases have. */
   private static final class Until implements LoadWatch {
@@ -68,19 +71,19 @@ final class ExpiryLoop implements LoadLoop {
   /**
    * Leases that are yet to be granted.
    *
-   * @param coordinator grants and watches them; closed with the loop
+   * @param coordinators renew them, and the first grants and watches them; closed with the loop
    * @param writes makes the load that goes on meanwhile: it begins with the last renewal, and its
    *     second window when the first lease is to end
    */
   ExpiryLoop(
       Time time,
       Leases leases,
-      Coordinator coordinator,
+      List<Coordinator> coordinators,
       Limits limits,
       Function<LoadWatch, LoadLoop> writes) {
     this.time = time;
     this.leases = leases;
-    this.coordinator = coordinator;
+    this.coordinators = coordinators;
     this.limits = limits;
     this.until = new Until();
     this.writes = writes.apply(until);
@@ -97,7 +100,7 @@ final class ExpiryLoop implements LoadLoop {
     int left;
     try (MassExpiry expiry =
         new MassExpiry(
-            coordinator, leases.ttl(), leases.prefix(), new Ends(), leases.broken(), time)) {
+            coordinators, leases.ttl(), leases.prefix(), new Ends(), leases.broken(), time)) {
       try {
         reason = hold(expiry, startedNs);
         openedNs = time.nanoTime() + leases.ttl().toNanos();
@@ -106,6 +109,7 @@ final class ExpiryLoop implements LoadLoop {
         if (reason == null) {
           written = CompletableFuture.supplyAsync(writes::run, ExpiryLoop::inThreadOfItsOwn);
           expiry.letGo();
+          leases.spread().accept(expiry.renewalSpread());
           reason = await(expiry, startedNs);
         }
       } catch (InterruptedException e) {

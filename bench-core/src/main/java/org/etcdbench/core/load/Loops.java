@@ -34,6 +34,8 @@ public final class Loops {
   private final BrokenPromises broken = new BrokenPromises();
   private final RequestNumbers numbers;
   private @Nullable Watchers watchers;
+  private List<Connection> renewers = List.of();
+  private volatile @Nullable Duration renewalSpread;
   private RequestListener listener = RequestListener.NONE;
 
   /**
@@ -85,6 +87,20 @@ public final class Loops {
   /** The loops that are made from now on tell of each request that counts. */
   public void tell(RequestListener told) {
     listener = told;
+  }
+
+  /** A mass expiry renews its leases over these connections, instead of the load's first one. */
+  public void renewLeasesOver(List<Connection> connections) {
+    renewers = List.copyOf(connections);
+  }
+
+  /** The largest spread of lease deadlines in a mass expiry so far; empty if there was none. */
+  public Optional<Duration> renewalSpread() {
+    return Optional.ofNullable(renewalSpread);
+  }
+
+  private void noteSpread(Duration spread) {
+    renewalSpread = renewalSpread().filter(known -> known.compareTo(spread) > 0).orElse(spread);
   }
 
   /** How many requests were sent so far, in whatever load. */
@@ -142,8 +158,9 @@ public final class Loops {
         List.of(span(Duration.ZERO, ttl), span(ttl, ttl.plus(limits.iteration())));
     return new ExpiryLoop(
         time,
-        new ExpiryLoop.Leases(scenario.data().keySpace(), ttl, prefix, broken),
-        connections.get(0).coordinator(),
+        new ExpiryLoop.Leases(scenario.data().keySpace(), ttl, prefix, broken, this::noteSpread),
+        (renewers.isEmpty() ? connections.subList(0, 1) : renewers)
+            .stream().map(Connection::coordinator).toList(),
         limits,
         watched -> open(connections, writes, spans, index, limits, watched));
   }

@@ -38,6 +38,9 @@ final class OpenLoop implements WindowedLoop {
   /** More would not fit in memory. */
   private static final long MOST_BACKLOG = 4_000_000;
 
+  /** The least time that a backlog gets after the last window. */
+  private static final long MIN_DRAIN_NS = Duration.ofSeconds(1).toNanos();
+
   private final Time time;
   private final Workload workload;
   private final RequestNumbers numbers;
@@ -53,6 +56,9 @@ final class OpenLoop implements WindowedLoop {
   private int nextLane;
 
   private long nextLookNs;
+
+  /** Requests that were due, and were dropped before they reached a lane. */
+  private long skipped;
 
   /** Reading of the clock when the load begins. */
   private volatile long startedNs = Long.MAX_VALUE;
@@ -118,8 +124,8 @@ final class OpenLoop implements WindowedLoop {
 
   /**
    * Runs the load until its last window is over and nothing is under way. An interruption, a lost
-   * cluster or a backlog that is not to be worked off stops it early; what was due by then is sent
-   * and waited for. An interruption while it waits makes it go without the answers.
+   * cluster or a backlog that keeps growing stops it early. Requests that cannot be sent soon after
+   * the end are counted as not sent. A second interruption ends the wait for responses.
    */
   @Override
   public List<LoopResult> run() {
@@ -132,15 +138,23 @@ final class OpenLoop implements WindowedLoop {
     watch.began(startedNs);
     try {
       reason = pace();
-      // what comes next must not begin with what this load could not do
-      dropping = reason != null && watch != LoadWatch.NONE;
       long endNs = Math.min(sinceStartNs(), lengthNs);
-      while (handOver(endNs)) {
-        // what was due by then is the load's, also if it was stopped
-      }
+      long drainNs = drainNs(reason);
+      long sendUntilNs = time.nanoTime() + drainNs;
+      dropping = drainNs == 0;
+      handOverRest(endNs, sendUntilNs);
       stopNs = endNs;
       windows.end(endNs);
-      waited = awaitAnswers(reason);
+      waited = awaitAnswers(reason, sendUntilNs);
+      if (reason == null && dropped() > 0) {
+        reason =
+            new StopReason(
+                StopReason.Kind.OVERLOADED,
+                dropped()
+                    + " requests had not been sent "
+                    + Durations.format(Duration.ofMillis(drainNs / 1_000_000))
+                    + " after the end of the iteration, and were dropped");
+      }
       if (lanes.stream().anyMatch(lane -> lane.underWay() > 0)) {
         limits.failed(workload.writes(), Outcome.TIMEOUT);
       }
@@ -149,6 +163,33 @@ final class OpenLoop implements WindowedLoop {
       collector.close();
     }
     return results(began, waited ? reason : StopReason.interrupted(), waited);
+  }
+
+  /**
+   * How long the backlog may still be sent. After a stop that is only long enough for requests that
+   * were just handed over, because a guard may have stopped the load to protect the cluster.
+   */
+  private long drainNs(@Nullable StopReason reason) {
+    if (reason != null) {
+      return watch == LoadWatch.NONE ? LOOK_NS : 0;
+    }
+    return Math.min(limits.requestTimeout().toNanos(), Math.max(MIN_DRAIN_NS, lengthNs / 10));
+  }
+
+  /** Every request that was due by the end is counted, whether it is sent or not. */
+  private void handOverRest(long endNs, long sendUntilNs) {
+    while (!dropping && handOver(endNs)) {
+      dropping = time.nanoTime() - sendUntilNs > 0 || backlog() > MOST_BACKLOG;
+    }
+    for (; isDue(endNs); due.advance()) {
+      windows.of(due.peekNs()).due();
+      watch.due(due.peekNs());
+      skipped++;
+    }
+  }
+
+  private long dropped() {
+    return dropping ? backlog() + skipped : 0;
   }
 
   private long sinceStartNs() {
@@ -248,10 +289,10 @@ final class OpenLoop implements WindowedLoop {
    * request has its deadline from when it is sent, so the patience begins anew while a backlog is
    * worked off.
    */
-  private boolean awaitAnswers(@Nullable StopReason reason) {
+  private boolean awaitAnswers(@Nullable StopReason reason, long sendUntilNs) {
     boolean interrupted = reason != null && reason.kind() == StopReason.Kind.INTERRUPTED;
     long patienceNs = limits.patience(interrupted).toNanos();
-    long lastNs = time.nanoTime() + limits.iteration().toNanos();
+
     long deadlineNs = time.nanoTime() + patienceNs;
     long backlog = backlog();
     try {
@@ -261,8 +302,8 @@ final class OpenLoop implements WindowedLoop {
           backlog = backlog();
           deadlineNs = time.nanoTime() + patienceNs;
         }
-        if (deadlineNs - lastNs > 0) {
-          deadlineNs = lastNs;
+        if (time.nanoTime() - sendUntilNs > 0) {
+          dropping = true;
         }
       }
       return true;
@@ -305,8 +346,7 @@ final class OpenLoop implements WindowedLoop {
   /** What has no outcome: nothing that was due is forgotten. */
   private int unanswered(OpenWindow window, List<IterationRecording> kinds) {
     long ended = kinds.stream().mapToLong(IterationRecording::requests).sum();
-    long dropped = dropping ? backlog() : 0;
-    return (int) Math.min(Integer.MAX_VALUE, window.dueCount() - ended - dropped);
+    return (int) Math.min(Integer.MAX_VALUE, Math.max(0, window.dueCount() - ended - dropped()));
   }
 
   long nanoTime() {

@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.result.MemberStatus;
@@ -32,6 +33,7 @@ public final class ClusterWatch implements AutoCloseable {
   private final Cluster cluster;
   private final Time time;
   private final SpaceWatch space;
+  private final Set<Trouble.Kind> ignored;
   private final Thread thread;
   private final Silences silences = new Silences();
   private final List<String> leaderChanges = new CopyOnWriteArrayList<>();
@@ -39,7 +41,9 @@ public final class ClusterWatch implements AutoCloseable {
   private volatile @Nullable Room room;
   private String leader = "";
 
-  private ClusterWatch(Cluster cluster, Time time, Map<String, Long> stopAtBytes) {
+  private ClusterWatch(
+      Cluster cluster, Time time, Map<String, Long> stopAtBytes, Set<Trouble.Kind> ignored) {
+    this.ignored = Set.copyOf(ignored);
     this.cluster = cluster;
     this.time = time;
     this.space = new SpaceWatch(stopAtBytes);
@@ -54,7 +58,13 @@ public final class ClusterWatch implements AutoCloseable {
    *     quota; members that are missing may fill theirs
    */
   public static ClusterWatch start(Cluster cluster, Time time, Map<String, Long> stopAtBytes) {
-    ClusterWatch watch = new ClusterWatch(cluster, time, stopAtBytes);
+    return start(cluster, time, stopAtBytes, Set.of());
+  }
+
+  /** The same for a load that continues despite these kinds of trouble. */
+  public static ClusterWatch start(
+      Cluster cluster, Time time, Map<String, Long> stopAtBytes, Set<Trouble.Kind> ignored) {
+    ClusterWatch watch = new ClusterWatch(cluster, time, stopAtBytes, ignored);
     watch.thread.start();
     return watch;
   }
@@ -71,7 +81,7 @@ public final class ClusterWatch implements AutoCloseable {
 
   /** Somebody else has seen why the load must end; what was seen first counts. */
   public synchronized void report(Trouble seen) {
-    if (trouble == null) {
+    if (trouble == null && !ignored.contains(seen.kind())) {
       trouble = seen;
     }
   }

@@ -62,8 +62,14 @@ public final class Profiles {
    */
   public static AccessSettings access(Path file, List<ProfileOverride> overrides)
       throws ProfileException {
+    return access(file.toString(), text(file), overrides);
+  }
+
+  /** The same for the text of a profile. */
+  public static AccessSettings access(String file, String text, List<ProfileOverride> overrides)
+      throws ProfileException {
     Problems problems = new Problems();
-    MapNode tree = YamlTree.parse(file.toString(), text(file), problems);
+    MapNode tree = YamlTree.parse(file, TextFile.plain(text), problems);
     MapNode changed = Overrides.apply(tree, overrides, problems);
     Section top = Section.of(changed, Keys.TOP, problems);
     AccessSettings settings = AccessReader.read(top);
@@ -99,24 +105,24 @@ public final class Profiles {
   }
 
   /** Who asked for members with arguments, or secured ones, would be measured without. */
-  private static void refuseToEquip(Section top, Path file, Problems problems) {
+  private static void refuseToEquip(Section top, String file, Problems problems) {
     Section etcd = top.inner("etcd", Keys.ETCD);
     EtcdSecurity security = PlanReader.security(etcd);
     if (!PlanReader.args(etcd).isEmpty()) {
       problems.add(
-          Place.of(file.toString()),
+          Place.of(file),
           "etcd.args is for members started for a run, not for an existing cluster: leave it out");
     }
     if (security.tls()) {
       problems.add(
-          Place.of(file.toString()),
+          Place.of(file),
           "etcd.tls is for members started for a run, not for an existing cluster: leave it out, or"
               + " give -p etcd.tls=false, and set its certificates with access: or --cacert, --cert"
               + " and --key");
     }
     if (security.auth()) {
       problems.add(
-          Place.of(file.toString()),
+          Place.of(file),
           "etcd.auth is for members started for a run, not for an existing cluster: leave it out,"
               + " or give -p etcd.auth=false, and set its user with access: or --user and"
               + " --password-file");
@@ -124,22 +130,23 @@ public final class Profiles {
   }
 
   /** An existing cluster is where it is: a limit that is not set must not be believed. */
-  private static void refuseToPlace(Section top, Path file, Problems problems) {
+  private static void refuseToPlace(Section top, String file, Problems problems) {
     if (PlanReader.cpus(top).only(CpuShare.Rule.SHARED) instanceof CpuShare.Cpus) {
       problems.add(
-          Place.of(file.toString()),
+          Place.of(file),
           "member-cpus limits managed members, and these exist already: leave it out, or give"
               + " -p member-cpus=shared");
     }
     if (!PlanReader.delay(top).none()) {
       problems.add(
-          Place.of(file.toString()),
+          Place.of(file),
           "peer-delay separates managed members, and these exist already: leave it out, or give"
               + " -p peer-delay=0ms");
     }
   }
 
-  private static String text(Path file) throws ProfileException {
+  /** Reads the text of a profile, in any of the usual encodings. */
+  public static String text(Path file) throws ProfileException {
     try {
       return TextFile.read(file, MAX_BYTES);
     } catch (NoSuchFileException e) {

@@ -13,11 +13,11 @@ public final class Headroom {
   private Headroom() {}
 
   /**
-   * The size, by the member's name, at which a load must end; members whose quota is not known are
-   * missing, and on a cluster of ours all are: filling it hurts nobody, and shows what it does.
+   * The database size at which a load must stop, by member name. Empty for a managed cluster, where
+   * filling the database is harmless and may be the purpose of the test.
    */
   public static Map<String, Long> stopAtBytes(Cluster cluster, ClusterSnapshot before) {
-    Map<String, Long> sizes = new HashMap<>();
+    Map<String, Long> sizes = new HashMap<>(cluster.limitsWithoutQuota());
     if (!cluster.managed()) {
       for (MemberStatus member : before.members()) {
         member

@@ -1,5 +1,7 @@
 package org.etcdbench.core.quota;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Call;
@@ -8,6 +10,7 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -27,6 +30,11 @@ public final class ScenarioWrites {
 
   /** A page; larger values have pages of their own, the last of which is not full. */
   private static final long PAGE_BYTES = 4096;
+
+  private static final int KEYS_PER_DELETION = 1_000;
+
+  /** Poisson arrivals exceed their mean by this many standard deviations once in 3 million. */
+  private static final double CHANCE_SIGMAS = 5;
 
   private static final double SECONDS_PER_NS = 1e-9;
 
@@ -62,7 +70,10 @@ public final class ScenarioWrites {
 
   /** What a run writes before its load and by it, as far as it is foreseen, in bytes. */
   public static double bytes(Scenario scenario) {
-    return bytesBefore(scenario) + requests(scenario) * bytesPerRequest(scenario);
+    double expiring = expiringLeases(scenario) * 2 * bytesEach(scenario.data());
+    return bytesBefore(scenario)
+        + expiring
+        + sum(scenario, kind -> kind.operation().writes() ? bytesEach(kind.data()) : 0);
   }
 
   /** What is written before a run's load, in bytes. */
@@ -71,7 +82,7 @@ public final class ScenarioWrites {
   }
 
   /** The keys that are written before a run's load, set by set. */
-  private static Stream<Data> prefilled(Scenario scenario) {
+  public static Stream<Data> prefilled(Scenario scenario) {
     return alike(scenario)
         ? Stream.of(scenario).filter(one -> one.operation().needsKeys()).map(Scenario::data)
         : scenario.mixed().stream().flatMap(mix -> mix.prefilled().stream()).map(Call::data);
@@ -104,7 +115,54 @@ public final class ScenarioWrites {
 
   /** How many keys are written before a run's load and by it; its keys are deleted once each. */
   public static double count(Scenario scenario) {
-    return before(scenario) + requests(scenario) * perRequest(scenario, data -> 1);
+    return before(scenario) + sum(scenario, kind -> kind.operation().writes() ? 1 : 0);
+  }
+
+  /** A sum over the predictable requests of a run. Each kind of an open mix has its own phases. */
+  private static double sum(Scenario scenario, ToDoubleFunction<Scenario> perRequest) {
+    List<Scenario> kinds = scenario.kinds();
+    double sum = 0;
+    for (int i = 0; i < kinds.size(); i++) {
+      Mix mix = scenario.mix();
+      double share =
+          mix == null || alike(scenario) || scenario.load() instanceof OpenLoad
+              ? 1
+              : mix.share(mix.calls().get(i));
+      sum += share * requests(kinds.get(i)) * perRequest.applyAsDouble(kinds.get(i));
+    }
+    return sum;
+  }
+
+  private static double expiringLeases(Scenario scenario) {
+    return scenario.operation().endsLeasesAtOnce()
+        ? (double) scenario.data().keySpace() * scenario.measurement().count()
+        : 0;
+  }
+
+  /**
+   * An upper bound on the raft entries of one run: its prefill, load, leases and cleanup. It covers
+   * only the load that is {@link #foreseen}.
+   *
+   * @param iterationLimit bounds the writes that continue until a mass expiry is over
+   */
+  public static double raftEntries(Scenario scenario, Duration iterationLimit) {
+    Operation operation = scenario.operation();
+    // a request may need a new session, which is granted and revoked
+    double load =
+        sum(
+            scenario,
+            kind -> kind.operation().raftEntries() + (kind.operation().hasLeases() ? 2 : 0));
+    if (operation.endsLeasesAtOnce() && scenario.load() instanceof OpenLoad open) {
+      Duration longest = scenario.leases().orElseThrow().plus(iterationLimit);
+      load +=
+          expiringLeases(scenario) * operation.raftEntries()
+              + scenario.measurement().count() * open.peakPerSec() * longest.toSeconds();
+    }
+    double sessions = operation.hasLeases() ? 2.0 * scenario.load().conns() : 0;
+    double keys = count(scenario);
+    // cleanup deletes up to 1,000 keys at once, and at least ten where keys are sparse
+    double deletions = keys <= KEYS_PER_DELETION ? 1 : keys / 10;
+    return before(scenario) + load + CHANCE_SIGMAS * Math.sqrt(load) + sessions + deletions;
   }
 
   /** How many requests its load has, as far as that is foreseen. */
@@ -125,7 +183,7 @@ public final class ScenarioWrites {
     }
     long ns =
         iterations.length() instanceof IterationLength.Steady steady
-            ? steady.limit().toNanos()
+            ? steady.limit().plus(steady.window()).toNanos()
             : ((IterationLength.Time) iterations.length()).duration().toNanos();
     return iterations.count() * open.warmupPerSec() * ns * SECONDS_PER_NS;
   }

@@ -3,14 +3,15 @@ package org.etcdbench.core.quota;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.observe.ClusterWatch;
 import org.etcdbench.core.observe.Room;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
@@ -59,18 +60,16 @@ public final class WriteRoom {
   public static void require(Scenario scenario, long freeBytes) throws ClusterException {
     double keys = ScenarioWrites.before(scenario);
     double first =
-        Math.min(UNSEEN_WRITES, ScenarioWrites.most(scenario) - keys)
+        Math.min(unseenWrites(scenario), ScenarioWrites.most(scenario) - keys)
             * ScenarioWrites.bytesPerRequest(scenario);
     double before = ScenarioWrites.bytesBefore(scenario) + Math.min(UNSEEN_BYTES, first);
     if (before > freeBytes) {
       throw new ClusterException(
           "a database has room for "
               + ByteSizes.format(freeBytes)
-              + " more until "
-              + QuotaLimits.STOP_PCT
-              + "% of its quota, and "
+              + " more before its size limit, and "
               + (keys == 0
-                  ? "what is written before anybody can look at it again"
+                  ? "the first writes"
                   : "the "
                       + (long) keys
                       + " keys that "
@@ -82,31 +81,45 @@ public final class WriteRoom {
     }
   }
 
-  /** Has the watch end the load when what was written since it looked may fill what is left. */
+  /** Stops the load if the writes since the watch's last reading could fill a database. */
   public void look() {
-    if (!scenario.writes()) {
-      return;
-    }
-    Optional<Room> room = watch.room();
+    lookTogether(List.of(this));
+  }
+
+  /** The same for loads that share one watch, and therefore the remaining space. */
+  public static void lookTogether(List<WriteRoom> loads) {
+    Optional<Room> room = loads.isEmpty() ? Optional.empty() : loads.get(0).watch.room();
     if (room.isEmpty()) {
       return;
+    }
+    double bytes = 0;
+    for (WriteRoom load : loads) {
+      bytes += load.pendingBytes(room.get());
+    }
+    if (bytes > room.get().freeBytes()) {
+      loads
+          .get(0)
+          .watch
+          .report(
+              new Trouble(
+                  Trouble.Kind.QUOTA_NEAR,
+                  room.get().describe()
+                      + ", and the writes since then and their cleanup may need "
+                      + ByteSizes.format((long) bytes)));
+    }
+  }
+
+  private double pendingBytes(Room room) {
+    if (!scenario.writes()) {
+      return 0;
     }
     long count = sent.getAsLong();
     long sinceLast = count - history.getLast().count();
     history.addLast(new Sent(time.nanoTime(), count));
-    // as much again may be written until the next look
-    long unseen = count - countAt(room.get().askedNs() - UNCOMMITTED.toNanos()) + sinceLast;
-    double bytes =
-        unseen * ScenarioWrites.bytesPerRequest(scenario)
-            + ScenarioWrites.deletionBytes(scenario, count + sinceLast);
-    if (bytes > room.get().freeBytes()) {
-      watch.report(
-          new Trouble(
-              Trouble.Kind.QUOTA_NEAR,
-              room.get().describe()
-                  + ", and what was written since then and must be deleted afterwards may need "
-                  + ByteSizes.format((long) bytes)));
-    }
+    // the same number may be written again before the next check
+    long unseen = count - countAt(room.askedNs() - UNCOMMITTED.toNanos()) + sinceLast;
+    return unseen * ScenarioWrites.bytesPerRequest(scenario)
+        + ScenarioWrites.deletionBytes(scenario, count + sinceLast);
   }
 
   /** How many were sent at a moment, or shortly before; what was before it is forgotten. */
@@ -117,5 +130,12 @@ public final class WriteRoom {
     }
     history.addFirst(last);
     return last.count();
+  }
+
+  /** An open load cannot exceed its rate, and the watch reads sizes at least once a second. */
+  private static double unseenWrites(Scenario scenario) {
+    return scenario.load() instanceof OpenLoad open
+        ? Math.min(UNSEEN_WRITES, 2 * open.peakPerSec())
+        : UNSEEN_WRITES;
   }
 }

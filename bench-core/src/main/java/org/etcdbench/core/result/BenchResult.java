@@ -192,6 +192,11 @@ public record BenchResult(
     return capacities == null ? List.of() : capacities;
   }
 
+  /** What it measured. */
+  public ResultKind kind() {
+    return ResultKind.of(searches(), disturbance);
+  }
+
   /** Whether it holds rows that other tools measured, and none that we did. */
   public boolean imported() {
     return !scenarios.isEmpty()

@@ -6,16 +6,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that was done to a cluster under load. What clients noticed of it is counted until the
- * next step began.
+ * One event that was applied to a cluster under load. Its impact on clients is measured until the
+ * next step begins.
  *
- * @param event as it was asked for: {@code kill-leader@2m}
- * @param what was done, in words: {@code m1, the leader, was killed}
- * @param failure why it could not be done; null if it was, see {@link #failed}
- * @param atSeconds when it began, after the load did
- * @param tookSeconds until it was done
- * @param impacts what clients noticed, for each operation of the load
- * @param seen what members did by themselves meanwhile
+ * @param event as it was requested: {@code kill-leader@2m}
+ * @param what what was done, for people: {@code m1, the leader, was killed}
+ * @param failure why it failed; null if it succeeded, see {@link #failed}
+ * @param atSeconds its start, in seconds after the load started
+ * @param tookSeconds its duration
+ * @param impacts the impact on each operation of the load
+ * @param seen changes that were observed in members during the step
+ * @param joined the member that it added; null if none, and in results that predate this field
  */
 public record DisturbStep(
     String event,
@@ -24,7 +25,9 @@ public record DisturbStep(
     double atSeconds,
     double tookSeconds,
     List<RequestImpact> impacts,
-    List<SeenChange> seen) {
+    List<SeenChange> seen,
+    @Nullable String joined) {
+
   /** Copies the lists. */
   public DisturbStep {
     Objects.requireNonNull(event, "event is null");
@@ -33,21 +36,70 @@ public record DisturbStep(
     seen = List.copyOf(seen);
   }
 
-  /** Why it could not be done; empty if it was. */
+  /** A step that added no member. */
+  public DisturbStep(
+      String event,
+      String what,
+      @Nullable String failure,
+      double atSeconds,
+      double tookSeconds,
+      List<RequestImpact> impacts,
+      List<SeenChange> seen) {
+    this(event, what, failure, atSeconds, tookSeconds, impacts, seen, null);
+  }
+
+  /** Why it failed; empty if it succeeded. */
   public Optional<String> failed() {
     return Optional.ofNullable(failure);
   }
 
   /**
-   * Something that was seen of members.
+   * A change that was observed in a member.
    *
-   * @param atSeconds after the load began
-   * @param what in words: {@code m3 leads}
+   * @param atSeconds in seconds after the load started
+   * @param what for people: {@code m1 stopped responding}
+   * @param kind null in results that predate this field
+   * @param member null in results that predate this field
    */
-  public record SeenChange(double atSeconds, String what) {
+  public record SeenChange(
+      double atSeconds, String what, @Nullable Kind kind, @Nullable String member) {
+
     /** Checks that nothing is missing. */
     public SeenChange {
       Objects.requireNonNull(what, "what is null");
+    }
+
+    /** A change that is known only by its description. */
+    public SeenChange(double atSeconds, String what) {
+      this(atSeconds, what, null, null);
+    }
+
+    /** What happened to the member. */
+    public enum Kind {
+      /** A new member responded for the first time. */
+      FIRST_RESPONSE,
+      /** It did not respond for more than two seconds. */
+      STOPPED_RESPONDING,
+      /** It responded after an outage. */
+      RESPONDING_AGAIN,
+      /** It runs another etcd version. */
+      VERSION_CHANGED,
+      /** It became the leader. */
+      BECAME_LEADER,
+      /** It appeared in the member list. */
+      ADDED,
+      /** It changed from learner to voter. */
+      PROMOTED,
+      /** It left the member list. */
+      REMOVED,
+      /** It received a snapshot from the leader. */
+      SNAPSHOT_RECEIVED,
+      /** It has enough of the log for etcd to allow its promotion. */
+      PROMOTABLE,
+      /** It has applied everything but the last second's writes. */
+      CAUGHT_UP,
+      /** It does not report its status, so its outages and leadership are not recorded. */
+      UNOBSERVED
     }
   }
 }

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param memberCpus how much of the machine's CPUs each managed member could use; null for others,
  *     and where nobody wrote it down
  * @param peerDelay how far members of ours were kept from each other; null where nobody did that
+ * @param clusterKind null in results that predate this field, see {@link #kindOfCluster()}
  */
 public record Environment(
     String toolVersion,
@@ -49,7 +50,50 @@ public record Environment(
     String dataFileSystem,
     @Nullable Double cpuLimit,
     @Nullable MemberCpus memberCpus,
-    @Nullable PeerDelayResult peerDelay) {
+    @Nullable PeerDelayResult peerDelay,
+    @Nullable ClusterKind clusterKind) {
+
+  /** With a cluster that is known only by its description. */
+  public Environment(
+      String toolVersion,
+      String driver,
+      String driverDetail,
+      String cluster,
+      String etcdVersion,
+      String etcdOrigin,
+      String osName,
+      String osVersion,
+      String arch,
+      String cpuModel,
+      int cpus,
+      long memoryBytes,
+      String jvm,
+      List<String> jvmArgs,
+      String dataFileSystem,
+      @Nullable Double cpuLimit,
+      @Nullable MemberCpus memberCpus,
+      @Nullable PeerDelayResult peerDelay) {
+    this(
+        toolVersion,
+        driver,
+        driverDetail,
+        cluster,
+        etcdVersion,
+        etcdOrigin,
+        osName,
+        osVersion,
+        arch,
+        cpuModel,
+        cpus,
+        memoryBytes,
+        jvm,
+        jvmArgs,
+        dataFileSystem,
+        cpuLimit,
+        memberCpus,
+        peerDelay,
+        null);
+  }
 
   /** Of members whose share of the CPUs is not known, and that nobody kept apart. */
   public Environment(
@@ -147,5 +191,15 @@ public record Environment(
   /** How much of the CPUs each managed member could use; empty where that is not known. */
   public Optional<MemberCpus> sharesOfMembers() {
     return Optional.ofNullable(memberCpus);
+  }
+
+  /** Where the members ran; empty if that is unknown, as in an imported result. */
+  public Optional<ClusterKind> kindOfCluster() {
+    return Optional.ofNullable(clusterKind).or(() -> ClusterKind.ofStoredDescription(cluster));
+  }
+
+  /** Whether the members belonged to a cluster that was already running. */
+  public boolean existingCluster() {
+    return kindOfCluster().filter(kind -> kind.site() == ClusterKind.Site.EXISTING).isPresent();
   }
 }

@@ -79,7 +79,7 @@ public enum EnvironmentKey {
   private String value(Environment environment) {
     return switch (this) {
       case ETCD_VERSION -> environment.etcdVersion();
-      case CLUSTER -> cluster(environment.cluster());
+      case CLUSTER -> cluster(environment);
       case CPU_MODEL -> environment.cpuModel();
       case CPUS -> environment.usableCpus();
       case MEMBER_CPUS -> memberCpus(environment);
@@ -111,28 +111,14 @@ public enum EnvironmentKey {
 
   /** Before shares were written down, managed members shared all CPUs. */
   private static String memberCpus(Environment environment) {
-    boolean managed =
-        environment.cluster().startsWith("local")
-            || environment.cluster().startsWith("containers of ");
+    boolean managed = environment.kindOfCluster().filter(ClusterKind::managed).isPresent();
     return environment.sharesOfMembers().map(MemberCpus::label).orElse(managed ? "shared" : "");
   }
 
-  private static String cluster(String description) {
-    String kind = description;
-    if (description.startsWith("local")) {
-      kind = "local";
-    } else if (description.startsWith("containers of ")) {
-      kind = "docker";
-    } else if (description.startsWith("existing members at ")) {
-      kind = description.contains("https://") ? "existing with TLS" : "existing";
-    } else if (description.startsWith("no members")) {
-      kind = "none";
-    }
-    boolean secured = kind.equals("local") || kind.equals("docker");
-    String tls = secured && description.contains("TLS") ? " with TLS" : "";
-    String users = secured && description.contains("users and passwords") ? " with users" : "";
-    String shared = description.endsWith(SharedCluster.TOLD) ? ", shared by tests" : "";
-    return kind + tls + users + shared;
+  private static String cluster(Environment environment) {
+    String description = environment.cluster();
+    return environment.kindOfCluster().map(ClusterKind::label).orElse(description)
+        + (description.endsWith(SharedCluster.TOLD) ? ", shared by tests" : "");
   }
 
   private static String gib(long bytes) {

@@ -57,7 +57,7 @@ public record Finding(Code code, String message) {
     PROBE_LATENCY(Severity.INVALID),
     /** An alarm other than that of a full database was raised. */
     ALARM(Severity.INVALID),
-    /** A member's quota is not known, so nobody watched that it is not reached. */
+    /** A member's quota is unknown, so a conservative limit on database growth applied. */
     QUOTA_UNKNOWN(Severity.NOTE),
     /** Members did not tell their list, or the alarms, so nobody watched what became of these. */
     NOT_TOLD(Severity.NOTE),
@@ -133,7 +133,13 @@ public record Finding(Code code, String message) {
     /** Which workers sent the load, how close together they began, and the latency of each. */
     WORKERS(Severity.NOTE),
     /** A worker's latency is far above that of the others. */
-    WORKER_APART(Severity.NOTE);
+    WORKER_APART(Severity.NOTE),
+    /** The time over which the deadlines of a mass expiry were spread. */
+    LEASE_DEADLINES(Severity.NOTE),
+    /** The deadlines of a mass expiry were spread over more than a fifth of the TTL. */
+    LEASES_STAGGERED(Severity.NOTE),
+    /** A member did not report its status, so its outages and leadership were not recorded. */
+    MEMBER_UNOBSERVED(Severity.NOTE);
 
     private final Severity severity;
 

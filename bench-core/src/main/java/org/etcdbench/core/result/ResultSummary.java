@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     here
  * @param capacities what searches for the capacity have found; null where there were none, see
  *     {@link #searches()}
+ * @param disturbance what was done to the cluster under load; null if nothing was
  */
 public record ResultSummary(
     String id,
@@ -27,7 +28,8 @@ public record ResultSummary(
     ProfileSource profile,
     Environment environment,
     List<ScenarioSummary> scenarios,
-    @Nullable List<CapacityResult> capacities) {
+    @Nullable List<CapacityResult> capacities,
+    @Nullable DisturbResult disturbance) {
 
   /** Copies the lists. */
   public ResultSummary {
@@ -38,6 +40,18 @@ public record ResultSummary(
     Objects.requireNonNull(environment, "environment is null");
     scenarios = List.copyOf(scenarios);
     capacities = capacities == null || capacities.isEmpty() ? null : List.copyOf(capacities);
+  }
+
+  /** Of a run that disturbed no cluster. */
+  public ResultSummary(
+      String id,
+      Status status,
+      Instant startedAt,
+      ProfileSource profile,
+      Environment environment,
+      List<ScenarioSummary> scenarios,
+      @Nullable List<CapacityResult> capacities) {
+    this(id, status, startedAt, profile, environment, scenarios, capacities, null);
   }
 
   /** Of a run that searched no capacity. */
@@ -63,7 +77,13 @@ public record ResultSummary(
             .filter(row -> row.importedRow().isEmpty())
             .map(ScenarioSummary::of)
             .toList(),
-        result.searches());
+        result.searches(),
+        result.disturbance());
+  }
+
+  /** What it measured. */
+  public ResultKind kind() {
+    return ResultKind.of(searches(), disturbance);
   }
 
   /** What searches for the capacity have found; empty where there were none. */

@@ -14,8 +14,9 @@ import java.util.Map;
  * @param refused writes that a member had said not to be done
  * @param lost acknowledged writes that are not there, or have another value, by the name of the
  *     member that was asked; members that have all are not here
- * @param ghosts refused writes that are there nevertheless
- * @param examples keys of some that were lost, or ghosts
+ * @param ghosts refused writes that were applied anyway. That is not a fault: at its quota, for
+ *     example, etcd applies a write and then returns an error
+ * @param examples some of the lost writes
  * @param asked the members that were asked
  */
 public record WriteAudit(
@@ -33,8 +34,8 @@ public record WriteAudit(
     asked = List.copyOf(asked);
   }
 
-  /** Whether all is as members had said. */
+  /** Whether every member that was checked holds every acknowledged write. */
   public boolean clean() {
-    return lost.isEmpty() && ghosts == 0;
+    return lost.isEmpty();
   }
 }

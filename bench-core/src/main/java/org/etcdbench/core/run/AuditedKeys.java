@@ -1,8 +1,10 @@
 package org.etcdbench.core.run;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.KeyPages;
@@ -34,6 +36,11 @@ final class AuditedKeys {
 
   private AuditedKeys() {}
 
+  /** The audited load that accompanies a plan; empty if the plan writes nothing. */
+  static Optional<Scenario> of(Plan plan) {
+    return plan.scenarios().stream().filter(Scenario::writes).findFirst().map(AuditedKeys::of);
+  }
+
   /** A load of a tenth as many writes, whose keys are the numbers of its requests. */
   static Scenario of(Scenario writes) {
     OpenLoad load = (OpenLoad) writes.load();
@@ -47,7 +54,7 @@ final class AuditedKeys {
         writes.members(),
         writes.driver(),
         Operation.PUT,
-        writes.consistency(),
+        null,
         writes.target(),
         fewer,
         new Data(
@@ -71,28 +78,36 @@ final class AuditedKeys {
   }
 
   /**
-   * Asks each member for all of them, and once more where it did not answer: a read that waits for
-   * the leader is lost when that one changes. A member that cannot say what the cluster has is left
-   * out: what it has yet to hear of is not lost.
+   * Reads them from each member, with one retry because a leader change drops a pending read. A
+   * member that cannot serve a linearizable read is left out: it may only be behind.
    *
-   * @param audited the load that has written them
-   * @param members that run
+   * @param audited the load that wrote them
+   * @throws ClusterException if no member could be read
    */
   static void check(
       Scenario audited, Cluster cluster, List<Endpoint> members, WriteLedger ledger, Time time)
-      throws InterruptedException {
+      throws ClusterException, InterruptedException {
+    List<String> failures = new ArrayList<>();
     for (Endpoint member : members) {
       try {
         ledger.found(member.member(), present(audited, cluster, member, time));
       } catch (ClusterException first) {
-        log.debug("{} is asked for acknowledged writes again", member.member(), first);
+        log.debug("repeating the audit of {}", member.member(), first);
         try {
           ledger.found(member.member(), present(audited, cluster, member, time));
         } catch (ClusterException e) {
-          log.warn("{} is not asked for acknowledged writes: {}", member.member(), e.getMessage());
+          failures.add(member.member() + ": " + e.getMessage());
         }
       }
     }
+    if (failures.size() == members.size()) {
+      throw new ClusterException(
+          "the audit for lost writes could not run: "
+              + (members.isEmpty()
+                  ? "no voting member is responding"
+                  : String.join("; ", failures)));
+    }
+    failures.forEach(failure -> log.warn("not audited: {}", failure));
   }
 
   private static BitSet present(Scenario audited, Cluster cluster, Endpoint member, Time time)

@@ -210,7 +210,7 @@ public final class Benchmark {
         end = new End(result(startedAt, Status.FAILED), lost.get());
         return;
       }
-      Optional<String> suffered = OtherClients.suffered(run, plan.stopRules());
+      Optional<String> suffered = RunGuards.harmToOtherClients(run, plan.stopRules());
       if (suffered.isPresent() && next.isPresent()) {
         String stopped = "stopped after run " + position + " of " + order.size();
         end = new End(result(startedAt, Status.FAILED), stopped + suffered.get());
@@ -226,7 +226,7 @@ public final class Benchmark {
   }
 
   /** What could not be removed after this failure; null if nothing is left. */
-  private static @Nullable String leftBehind(Exception failure) {
+  static @Nullable String leftBehind(Exception failure) {
     String left =
         Stream.of(failure.getSuppressed())
             .map(suppressed -> String.valueOf(suppressed.getMessage()))

@@ -139,7 +139,7 @@ public final class CapacityBenchmark {
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
     warmUp(cluster, test.members());
-    Trickle trickle = new Trickle(time, held, test, plan.iterationLimit());
+    Trickle trickle = new Trickle(time, held, test, plan);
     List<Criterion> criteria = CapacityPlan.criteria(capacity.targets(test));
     double mostPerSec = ((OpenLoad) test.load()).warmupPerSec();
     double usualMost = cluster.managed() ? trickle.closedPerSec(CLOSED) : mostPerSec;

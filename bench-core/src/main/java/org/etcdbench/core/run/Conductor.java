@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterChanges;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberControl;
@@ -28,12 +29,16 @@ final class Conductor {
   /** A large database takes its time to be copied and read. */
   private static final Duration CATCH_UP = Duration.ofMinutes(30);
 
+  /** A learner responds only after it has loaded its snapshot; this is a very slow transfer. */
+  private static final long SLOWEST_BYTES_PER_SEC = 2_000_000;
+
   private static final Duration RETRY = Duration.ofMillis(500);
   private static final Duration POLL = Duration.ofMillis(100);
   private static final double NS_PER_S = 1e9;
   private static final double BYTES_PER_MB = 1e6;
 
   private final Time time;
+  private final Cluster cluster;
   private final ClusterChanges changes;
   private final MemberControl control;
   private final MemberTimeline timeline;
@@ -41,6 +46,9 @@ final class Conductor {
   private final long originNs;
   private final List<String> down = new ArrayList<>();
   private long lastDoneNs;
+
+  /** The member that the current event added. */
+  private @Nullable String joined;
 
   /**
    * Of a cluster that is followed.
@@ -50,14 +58,14 @@ final class Conductor {
    */
   Conductor(
       Time time,
-      ClusterChanges changes,
-      MemberControl control,
+      Cluster cluster,
       MemberTimeline timeline,
       Map<String, Path> binaries,
       long originNs) {
     this.time = time;
-    this.changes = changes;
-    this.control = control;
+    this.cluster = cluster;
+    this.changes = cluster.changes().orElseThrow();
+    this.control = cluster.memberControl().orElseThrow();
     this.timeline = timeline;
     this.binaries = binaries;
     this.originNs = originNs;
@@ -67,6 +75,7 @@ final class Conductor {
   /** Waits until it is time for an event, and carries it out. */
   StepRecord carryOut(DisturbEvent event) throws InterruptedException {
     long fromNs = time.nanoTime();
+    joined = null;
     try {
       await(event.when());
       fromNs = time.nanoTime();
@@ -84,7 +93,8 @@ final class Conductor {
   }
 
   private StepRecord step(DisturbEvent event, String what, @Nullable String failure, long fromNs) {
-    return new StepRecord(event.text(), what, failure, fromNs - originNs, lastDoneNs - originNs);
+    return new StepRecord(
+        event.text(), what, failure, fromNs - originNs, lastDoneNs - originNs, joined);
   }
 
   private void await(When when) throws ClusterException, InterruptedException {
@@ -106,9 +116,20 @@ final class Conductor {
 
   private void awaitCaughtUp() throws ClusterException, InterruptedException {
     String who = learner();
-    long deadlineNs = time.nanoTime() + CATCH_UP.toNanos();
+    long startNs = time.nanoTime();
+    Duration toRespond =
+        PATIENCE.plusSeconds(timeline.largestDatabaseBytes() / SLOWEST_BYTES_PER_SEC);
     while (timeline.joining(who).map(MemberTimeline.Joining::caughtUpNs).isEmpty()) {
-      if (time.nanoTime() - deadlineNs > 0) {
+      long waitedNs = time.nanoTime() - startNs;
+      String gone = cluster.gone().get(who);
+      if (gone != null) {
+        throw new ClusterException("learner " + who + " is not running: " + gone);
+      }
+      if (waitedNs > toRespond.toNanos() && !timeline.answeredSince(who, startNs)) {
+        throw new ClusterException(
+            "learner " + who + " did not respond within " + toRespond.toSeconds() + " s");
+      }
+      if (waitedNs > CATCH_UP.toNanos()) {
         throw new ClusterException(
             who + " had not caught up after " + CATCH_UP.toMinutes() + " minutes");
       }
@@ -179,6 +200,7 @@ final class Conductor {
   private String add() throws ClusterException, InterruptedException {
     Map.Entry<Endpoint, String> added = persist(changes::add);
     timeline.follow(added.getKey(), true);
+    joined = added.getKey().member();
     return added.getKey().member() + " joined as a learner" + added.getValue();
   }
 
@@ -240,7 +262,7 @@ final class Conductor {
     control.resume(who);
     down.remove(who);
     awaitAnswer(who, fromNs);
-    return who + " goes on";
+    return who + " resumed";
   }
 
   private String restart(String who) throws ClusterException, InterruptedException {
@@ -298,7 +320,7 @@ final class Conductor {
       return timeline
           .leader()
           .filter(who -> !down.contains(who))
-          .orElseThrow(() -> new ClusterException("nobody leads"));
+          .orElseThrow(() -> new ClusterException("the cluster has no leader"));
     }
     boolean unnamed = event.who().isEmpty() || event.who().equals(DisturbEvent.FOLLOWER);
     return unnamed ? follower() : event.who();

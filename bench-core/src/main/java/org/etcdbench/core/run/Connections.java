@@ -17,6 +17,8 @@ import org.etcdbench.core.driver.Endpoint;
 final class Connections implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
+  static final Connections NONE = new Connections(List.of(), List.of());
+
   private final List<Endpoint> pinned;
   private final List<Connection> all;
 

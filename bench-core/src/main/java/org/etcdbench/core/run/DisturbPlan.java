@@ -104,8 +104,4 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
     }
     return sum.plus(CALM);
   }
-
-  int members() {
-    return plan.sizes().get(0);
-  }
 }

@@ -1,13 +1,14 @@
 package org.etcdbench.core.run;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.disturb.RequestLog;
@@ -15,195 +16,173 @@ import org.etcdbench.core.disturb.WriteLedger;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SeriesPoint;
-import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.time.Time;
-import org.etcdbench.core.verdict.WorkerChecks;
+import org.etcdbench.core.verdict.Judge;
+import org.etcdbench.core.verdict.LearnerChecks;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workers.Team;
-import org.etcdbench.core.workload.Workload;
 
 /**
- * All loads of a plan at once, on a cluster that changes. They may be ended and begun again; what
- * they measure is one result.
+ * All loads of a plan at once, on a cluster that changes. They can be stopped and started again,
+ * and still make one result.
  */
 final class DisturbedLoads implements AutoCloseable {
+
   private final Plan plan;
-  private final Cluster cluster;
-  private final Time time;
+  private final Session session;
+  private final GuardMonitor monitor;
   private final long originNs;
   private final Map<Operation, RequestLog> logs = new EnumMap<>(Operation.class);
   private final WriteLedger ledger = new WriteLedger();
-  private final Map<Scenario, List<IterationResult>> measured = new LinkedHashMap<>();
-  private final Map<Scenario, List<SeriesPoint>> series = new LinkedHashMap<>();
-  private final Map<Scenario, List<String>> pinned = new LinkedHashMap<>();
-  private final List<DisturbedLoad> running = new ArrayList<>();
-  private final Optional<Crew> crew;
-  private final Map<Scenario, Team> teams = new HashMap<>();
+  private final Map<Scenario, Row> rows = new LinkedHashMap<>();
+  private final Deque<DisturbedLoad> running = new ArrayDeque<>();
   private int begins;
-  private long written;
+  private long auditedWrites;
+
+  /** What one load has measured so far. */
+  private static final class Row {
+    private final Team team;
+    private final List<IterationResult> iterations = new ArrayList<>();
+    private final List<SeriesPoint> series = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
+    private List<String> pinned = List.of();
+
+    Row(Team team) {
+      this.team = team;
+    }
+  }
 
   /**
-   * Loads that have not begun.
+   * Loads that have not started.
    *
-   * @param originNs reading of the clock that all times of requests are counted from
+   * @param originNs the clock reading from which request times are counted
    */
-  DisturbedLoads(Plan plan, Cluster cluster, Session session, long originNs) {
-    this.crew = session.crew();
+  DisturbedLoads(Plan plan, Session session, GuardMonitor monitor, long originNs) {
     this.plan = plan;
-    this.cluster = cluster;
-    this.time = session.time();
+    this.session = session;
+    this.monitor = monitor;
     this.originNs = originNs;
   }
 
-  /** Writes the keys that reads must find. */
-  static void prefill(Plan plan, Cluster cluster) throws ClusterException {
-    Prefill prefill = new Prefill(cluster);
-    for (Scenario scenario : plan.scenarios()) {
-      prefill.prepare(new Workload(scenario, cluster.keyPrefix()));
-    }
-  }
-
-  private Optional<Scenario> audited() {
-    return plan.scenarios().stream()
-        .filter(scenario -> scenario.writes())
-        .findFirst()
-        .map(AuditedKeys::of);
-  }
-
-  /** Connects to these members, and begins. */
+  /** Connects to the given members and starts all loads. */
   void begin(List<Endpoint> members) throws ClusterException, InterruptedException {
-    List<DisturbedLoad> connected = new ArrayList<>();
-    boolean begun = false;
     begins++;
     try {
       for (Scenario scenario : plan.scenarios()) {
-        connected.add(
-            connect(
-                new DisturbedLoad.Part(
-                    scenario,
-                    "",
-                    log(scenario),
-                    null,
-                    0,
-                    teams.computeIfAbsent(scenario, first -> new Team(crew, first)),
-                    begins),
-                members));
+        running.add(connect(scenario, false, members));
       }
-      Optional<Scenario> audited = audited();
+      Optional<Scenario> audited = AuditedKeys.of(plan);
       if (audited.isPresent()) {
-        Scenario writes = audited.get();
-        connected.add(
-            connect(
-                new DisturbedLoad.Part(
-                    writes,
-                    AuditedKeys.PREFIX,
-                    log(writes),
-                    ledger,
-                    written,
-                    new Team(Optional.empty(), writes),
-                    begins),
-                members));
+        running.add(connect(audited.get(), true, members));
       }
-      connected.forEach(load -> load.begin(originNs));
-      running.addAll(connected);
-      begun = true;
-    } finally {
-      if (!begun) {
-        connected.forEach(DisturbedLoad::close);
-      }
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      close();
+      throw e;
     }
+    running.forEach(DisturbedLoad::begin);
   }
 
-  private RequestLog log(Scenario scenario) {
-    return logs.computeIfAbsent(scenario.operation(), operation -> new RequestLog());
-  }
-
-  private DisturbedLoad connect(DisturbedLoad.Part part, List<Endpoint> members)
+  /** Worker 1 sends the audited writes alone, because it holds the ledger. */
+  private DisturbedLoad connect(Scenario scenario, boolean audited, List<Endpoint> members)
       throws ClusterException, InterruptedException {
-    DisturbedLoad load = DisturbedLoad.connect(part, cluster, members, time);
-    pinned.put(part.scenario(), load.pinned());
+    Row row =
+        rows.computeIfAbsent(
+            scenario,
+            first -> new Row(new Team(audited ? Optional.empty() : session.crew(), first)));
+    RequestLog log = logs.computeIfAbsent(scenario.operation(), operation -> new RequestLog());
+    DisturbedLoad.Part part =
+        audited
+            ? new DisturbedLoad.Part(
+                scenario, AuditedKeys.PREFIX, log, ledger, auditedWrites, row.team, begins)
+            : new DisturbedLoad.Part(scenario, "", log, null, 0, row.team, begins);
+    DisturbedLoad load = new DisturbedLoad(part, members, monitor, originNs);
+    row.pinned = Pinning.describe(load.load().pinned());
     return load;
   }
 
-  /** Ends them, and keeps what they have measured. */
-  void end(RunListener runs) throws InterruptedException {
+  /** Stops all loads and records what they measured. Can be called again after an interruption. */
+  void end() throws InterruptedException {
     running.forEach(DisturbedLoad::end);
-    for (DisturbedLoad load : running) {
-      LoopResult loop = load.results();
-      List<IterationResult> iterations =
-          measured.computeIfAbsent(load.scenario(), scenario -> new ArrayList<>());
-      IterationResult iteration =
-          new IterationResult(
-              IterationResult.Kind.MEASUREMENT,
-              iterations.size() + 1,
-              loop.startedAt(),
-              loop.windowNs(),
-              loop.recording().outcomes(),
-              loop.recording().errorTexts(),
-              0,
-              loop.generator());
-      iterations.add(iteration);
-      runs.intervals(load.scenario(), 1, iteration, loop.recording().intervals());
-      series
-          .computeIfAbsent(load.scenario(), scenario -> new ArrayList<>())
-          .addAll(LoadSeries.of(iteration, loop.recording().intervals()));
-      written = load.audited() ? load.next() : written;
+    while (!running.isEmpty()) {
+      LoopResult loop = running.getFirst().results();
+      try (DisturbedLoad ended = running.removeFirst()) {
+        record(ended.load(), loop);
+        auditedWrites = ended.audited() ? ended.load().sent() : auditedWrites;
+      }
     }
-    running.forEach(DisturbedLoad::close);
-    running.clear();
   }
 
-  /** All that was measured, a row for each load. */
-  List<ScenarioResult> rows(Session session, ClusterSnapshot before, ClusterSnapshot after) {
-    List<ScenarioResult> rows = new ArrayList<>();
-    measured.forEach(
-        (scenario, iterations) -> {
+  private void record(ActiveLoad load, LoopResult loop) {
+    Row row = Objects.requireNonNull(rows.get(load.scenario()));
+    IterationResult iteration =
+        new IterationResult(
+            IterationResult.Kind.MEASUREMENT,
+            row.iterations.size() + 1,
+            loop.startedAt(),
+            loop.windowNs(),
+            loop.recording().outcomes(),
+            loop.recording().errorTexts(),
+            0,
+            loop.generator());
+    row.iterations.add(iteration);
+    row.series.addAll(LoadSeries.of(iteration, loop.recording().intervals()));
+    row.findings.addAll(load.findings());
+    row.findings.addAll(row.team.findings());
+    session.listener().intervals(load.scenario(), 1, iteration, loop.recording().intervals());
+  }
+
+  /**
+   * One row for each load that has run.
+   *
+   * @param ofCluster findings that apply to every row
+   */
+  List<ScenarioResult> rows(
+      ClusterSnapshot before, ClusterSnapshot after, List<Finding> ofCluster) {
+    Cluster cluster = monitor.guards().cluster();
+    List<ScenarioResult> judged = new ArrayList<>();
+    rows.forEach(
+        (scenario, row) -> {
+          if (row.iterations.isEmpty()) {
+            return;
+          }
+          List<Finding> findings =
+              new ArrayList<>(Caveats.of(session.clusters(), cluster, scenario));
+          findings.addAll(ofCluster);
+          LearnerChecks.leftOut(scenario.target(), monitor.guards().learners())
+              .ifPresent(findings::add);
+          findings.addAll(row.findings);
+          row.team.lost().ifPresent(findings::add);
           RunResult run =
               new RunResult(
                   1,
-                  rows.size() + 1,
-                  iterations.get(0).startedAt(),
+                  judged.size() + 1,
+                  row.iterations.get(0).startedAt(),
                   cluster.keyPrefix(),
-                  pinned.getOrDefault(scenario, List.of()),
+                  row.pinned,
                   before,
                   after,
-                  iterations,
+                  row.iterations,
                   null,
-                  Caveats.of(session.clusters(), cluster, scenario));
-          session.listener().observed(scenario, 1, series.getOrDefault(scenario, List.of()));
-          rows.add(row(scenario, run));
+                  findings);
+          session.listener().observed(scenario, 1, row.series);
+          judged.add(Judge.judgeDisturbed(scenario, run.by(row.team.results())));
         });
-    return rows;
+    return judged;
   }
 
-  private ScenarioResult row(Scenario scenario, RunResult own) {
-    Optional<Team> team = Optional.ofNullable(teams.get(scenario));
-    RunResult run =
-        team.flatMap(Team::lost).map(own::with).orElse(own).by(team.flatMap(Team::results));
-    return new ScenarioResult(
-        scenario,
-        List.of(run),
-        new Verdict(
-            Stream.concat(run.findings().stream(), WorkerChecks.of(List.of(run)).stream())
-                .toList()));
+  /** Whether a guard has stopped the loads, or a worker is lost. */
+  boolean stopped() {
+    return monitor.trouble().isPresent() || session.crew().flatMap(Crew::lost).isPresent();
   }
 
-  /** Says so if a worker is lost, with which the loads have ended. */
-  void requireAllWorkers() throws ClusterException {
-    Optional<String> lost = crew.flatMap(Crew::lost);
-    if (lost.isPresent()) {
-      throw new ClusterException(lost.get());
-    }
-  }
-
-  /** Nothing was sent for a while, so that nobody could answer. */
+  /** Marks a time without load, so that it does not count as an outage. */
   void paused(long fromNs, long toNs) {
     logs.values().forEach(log -> log.paused(fromNs - originNs, toNs - originNs));
   }
@@ -214,21 +193,21 @@ final class DisturbedLoads implements AutoCloseable {
   }
 
   /**
-   * Asks members for the writes that they had acknowledged; empty if there were none, or no member
-   * could tell.
+   * Checks that the given members hold every acknowledged write; empty if the plan writes nothing.
+   *
+   * @throws ClusterException if no member could be checked
    */
-  Optional<WriteAudit> audit(List<Endpoint> members) throws InterruptedException {
-    Optional<Scenario> audited = audited();
-    if (audited.isEmpty()) {
-      return Optional.empty();
+  Optional<WriteAudit> audit(List<Endpoint> members) throws ClusterException, InterruptedException {
+    Optional<Scenario> audited = AuditedKeys.of(plan);
+    if (audited.isPresent()) {
+      AuditedKeys.check(audited.get(), monitor.guards().cluster(), members, ledger, session.time());
     }
-    AuditedKeys.check(audited.get(), cluster, members, ledger, time);
-    return Optional.of(ledger.audit()).filter(told -> !told.asked().isEmpty());
+    return audited.map(writes -> ledger.audit());
   }
 
-  /** Ends what still runs. */
   @Override
   public void close() {
     running.forEach(DisturbedLoad::close);
+    running.clear();
   }
 }

@@ -58,7 +58,8 @@ final class Environments {
         clusters.dataFileSystem(),
         HostProbe.cpuLimit().stream().boxed().findFirst().orElse(null),
         clusters.memberCpus().orElse(null),
-        clusters.peerDelay().orElse(null));
+        clusters.peerDelay().orElse(null),
+        clusters.kind().orElse(null));
   }
 
   private static boolean shared(Collection<? extends List<RunResult>> runs) {

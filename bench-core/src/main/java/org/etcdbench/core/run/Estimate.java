@@ -1,6 +1,7 @@
 package org.etcdbench.core.run;
 
 import java.time.Duration;
+import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -75,7 +76,17 @@ public final class Estimate {
   }
 
   private static Duration ofLoad(Scenario scenario) {
-    return of(scenario, scenario.warmup()).plus(of(scenario, scenario.measurement()));
+    return of(scenario, scenario.warmup())
+        .plus(of(scenario, scenario.measurement()))
+        .plus(ofPrefill(scenario));
+  }
+
+  /** In whole seconds: a shorter prefill is part of {@link #CLUSTER}. */
+  private static Duration ofPrefill(Scenario scenario) {
+    return ScenarioWrites.prefilled(scenario)
+        .map(data -> PrefillPace.MANAGED.time(data.keySpace(), data))
+        .reduce(Duration.ZERO, Duration::plus)
+        .withNanos(0);
   }
 
   /** One warm-up iteration of a scenario. */

@@ -2,23 +2,17 @@ package org.etcdbench.core.run;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 import org.etcdbench.core.capacity.Criterion;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoadLoop;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
-import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Outcome;
-import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.watch.Watchers;
 import org.etcdbench.core.workers.Order;
 import org.etcdbench.core.workers.Round;
 import org.etcdbench.core.workers.SharedLoad;
@@ -32,31 +26,28 @@ import org.etcdbench.core.workload.Workload;
  * to iteration.
  */
 final class FollowedLoad implements AutoCloseable {
-  private final WorkerShare share;
-  private final Driver driver;
   private final LoadWatch watch;
-  private final Loops loops;
-  private final Watchers watchers;
-  private final Limits limits;
-  private Connections connections;
+  private final ActiveLoad load;
 
-  /** Connects, over a driver that is closed with this. */
+  /** Connects over this driver, which is closed with the load, or at once if connecting fails. */
   FollowedLoad(Order first, WorkerShare share, Driver driver, ControlPlane control, Time time)
       throws ClusterException, InterruptedException {
-    SharedLoad load = first.load();
-    Scenario scenario = load.scenario();
-    Workload workload = new Workload(scenario, load.keyPrefix(), share);
-    workload.pastAt(load.pastRevision());
-    this.share = share;
-    this.driver = driver;
+    SharedLoad shared = first.load();
+    Workload workload = new Workload(shared.scenario(), shared.keyPrefix(), share);
+    workload.pastAt(shared.pastRevision());
     this.watch = watch(first);
-    this.loops = new Loops(time, scenario, workload, load.run(), watch);
-    this.limits = new Limits(scenario.deadline(), load.iterationLimit(), Optional::empty);
-    this.watchers = new Watchers(time, driver, scenario.watched().orElse(Watching.by(0)), workload);
-    this.connections = Connections.open(driver, share.of(first.pinned()));
-    if (scenario.watchers() > 0) {
-      Connections.await(watchers.connect(connections.pinned(), control.revision()), "watches");
-      loops.watchedBy(watchers);
+    this.load =
+        ActiveLoad.guardedByFirstWorker(
+            new ActiveLoad.Spec(
+                shared.scenario(), workload, shared.run(), watch, shared.iterationLimit(), 0),
+            driver,
+            time);
+    try {
+      load.connect(first.pinned());
+      load.startWatchers(control);
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      load.close();
+      throw e;
     }
   }
 
@@ -74,11 +65,10 @@ final class FollowedLoad implements AutoCloseable {
 
   /** Sends its part of an iteration, and reports. */
   void carryOut(Order order, Round round) throws ClusterException, InterruptedException {
-    if (!connections.pinned().equals(share.of(order.pinned()))) {
-      connections.close();
-      connections = Connections.open(driver, share.of(order.pinned()));
+    if (!load.pinned().equals(order.pinned())) {
+      load.connect(order.pinned());
     }
-    LoadLoop loop = order.loop(loops, connections.all(), limits.agreedBy(round::agreed));
+    LoadLoop loop = load.loop(order, load.limits().agreedBy(round::agreed));
     round.ready();
     long lateNs = round.begin();
     List<LoopResult> windows = loop.run();
@@ -89,17 +79,15 @@ final class FollowedLoad implements AutoCloseable {
         new WorkerReport(
             windows,
             lateNs,
-            loops.sent(),
-            limits.lateWrites().expected(),
-            ScenarioRun.findings(driver, connections, loops, watchers),
+            load.sent(),
+            load.limits().lateWrites().expected(),
+            load.findings(),
             watch.seen()));
   }
 
   @Override
   public void close() {
-    watchers.close();
-    connections.close();
-    driver.close();
+    load.close();
   }
 
   private record Logging(RequestLog log, List<String> members) implements LoadWatch {

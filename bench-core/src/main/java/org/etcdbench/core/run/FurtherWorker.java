@@ -139,12 +139,7 @@ public final class FurtherWorker {
             existing.isEmpty(),
             !existing.isEmpty(),
             time);
-    try {
-      return new FollowedLoad(order, share, driver, control, time);
-    } catch (ClusterException | InterruptedException | RuntimeException e) {
-      driver.close();
-      throw e;
-    }
+    return new FollowedLoad(order, share, driver, control, time);
   }
 
   private void disconnect() {

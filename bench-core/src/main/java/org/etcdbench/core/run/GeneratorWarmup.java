@@ -6,20 +6,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.LoopbackCluster;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.observe.ClusterWatch;
-import org.etcdbench.core.observe.Trouble;
+import org.etcdbench.core.load.LoopResult;
+import org.etcdbench.core.load.StopReason;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.observe.metrics.Scraper;
+import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Mix;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.steady.FallingCost;
@@ -28,12 +29,14 @@ import org.etcdbench.core.time.Time;
 /**
  * Lets the Java runtime compile the generator before anything is measured, so that the first runs
  * are not slower than the last. That takes requests rather than seconds, so the plan's heaviest
- * load of each operation is used, and never fewer than {@link WarmLane#LEAST_CLIENTS} clients: one
- * client would not send enough in a minute. Each driver is given the whole time.
+ * load of each operation is used, and never fewer than {@link #LEAST_CLIENTS} clients: one client
+ * would not send enough in a minute. Each driver is given the whole time.
  */
 final class GeneratorWarmup {
   private static final Duration SHORTEST = IterationLength.Time.SHORTEST;
 
+  private static final int LEAST_CLIENTS = 64;
+  private static final Duration OPEN_LOOP = Duration.ofSeconds(1);
   private static final Duration OBSERVER = Duration.ofSeconds(2);
   private static final Duration WATCH = Duration.ofSeconds(1);
   private static final int WATCH_LOOKS = 300;
@@ -107,43 +110,43 @@ final class GeneratorWarmup {
   void run(Plan plan, int members) throws ClusterException, InterruptedException {
     warmObserver(plan.observe());
     warmWatch();
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of())) {
-      run(plan, members, () -> watch.trouble().map(Trouble::sentence));
+    try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start()) {
+      run(plan, members, monitor);
     }
   }
 
-  private void run(Plan plan, int members, Supplier<Optional<String>> clusterStop)
+  private void run(Plan plan, int members, GuardMonitor monitor)
       throws ClusterException, InterruptedException {
     for (DriverKind driver : plan.drivers()) {
       List<Scenario> heaviest = heaviest(plan, members, driver);
       if (plan.warmUntilSteady()) {
-        warmUntilSteady(plan, heaviest, clusterStop);
+        warmUntilSteady(plan, heaviest, monitor);
       } else {
-        warm(plan, heaviest, clusterStop);
+        warm(plan, heaviest, monitor);
       }
     }
   }
 
   /** One operation after the other, each for its share of the time. */
-  private void warm(Plan plan, List<Scenario> heaviest, Supplier<Optional<String>> clusterStop)
+  private void warm(Plan plan, List<Scenario> heaviest, GuardMonitor monitor)
       throws ClusterException, InterruptedException {
     Duration share = plan.generatorWarmup().dividedBy(Math.max(1, heaviest.size()));
     for (Scenario scenario : heaviest) {
-      try (WarmLane lane = lane(plan, scenario, clusterStop)) {
-        lane.run(share.compareTo(SHORTEST) < 0 ? SHORTEST : share);
-        lane.runSchedule();
+      try (ActiveLoad lane =
+          ActiveLoad.unmeasured(scenario, prefill, plan.iterationLimit(), monitor)) {
+        runAtFullSpeed(lane, share.compareTo(SHORTEST) < 0 ? SHORTEST : share);
+        runSchedule(lane);
       }
     }
   }
 
   /** All operations in turn, until a request costs no less than before. */
-  private void warmUntilSteady(
-      Plan plan, List<Scenario> heaviest, Supplier<Optional<String>> clusterStop)
+  private void warmUntilSteady(Plan plan, List<Scenario> heaviest, GuardMonitor monitor)
       throws ClusterException, InterruptedException {
-    List<WarmLane> lanes = new ArrayList<>();
+    List<ActiveLoad> lanes = new ArrayList<>();
     try {
       for (Scenario scenario : heaviest) {
-        lanes.add(lane(plan, scenario, clusterStop));
+        lanes.add(ActiveLoad.unmeasured(scenario, prefill, plan.iterationLimit(), monitor));
       }
       FallingCost cost = new FallingCost();
       long endNs = time.nanoTime() + plan.generatorWarmup().toNanos();
@@ -151,21 +154,22 @@ final class GeneratorWarmup {
       while (!settled && time.nanoTime() - endNs < 0) {
         settled = cost.stopsWith(round(lanes));
       }
-      for (WarmLane lane : lanes) {
-        lane.runSchedule();
+      for (ActiveLoad lane : lanes) {
+        runSchedule(lane);
       }
     } finally {
-      lanes.forEach(WarmLane::close);
+      lanes.forEach(ActiveLoad::close);
     }
   }
 
   /** Runs each for a turn; returns what one request of each costs together. */
-  private static double round(List<WarmLane> lanes) throws ClusterException, InterruptedException {
+  private static double round(List<ActiveLoad> lanes)
+      throws ClusterException, InterruptedException {
     Duration share = ROUND.dividedBy(lanes.size());
     Duration turn = share.compareTo(SHORTEST_TURN) < 0 ? SHORTEST_TURN : share;
     double us = 0;
-    for (WarmLane lane : lanes) {
-      us += lane.run(turn).cpuUsPerRequest();
+    for (ActiveLoad lane : lanes) {
+      us += runAtFullSpeed(lane, turn).cpuUsPerRequest();
     }
     return us;
   }
@@ -206,14 +210,33 @@ final class GeneratorWarmup {
                 + scenario.readConsistency()
                 + scenario.mixed().map(Mix::label),
             scenario,
-            (a, b) -> WarmLane.clients(a) >= WarmLane.clients(b) ? a : b);
+            (a, b) -> clients(a) >= clients(b) ? a : b);
       }
     }
     return List.copyOf(heaviest.values());
   }
 
-  private WarmLane lane(Plan plan, Scenario scenario, Supplier<Optional<String>> clusterStop)
+  private static int clients(Scenario scenario) {
+    return Math.max(LEAST_CLIENTS, scenario.clients().orElse(0));
+  }
+
+  private static GeneratorResult runAtFullSpeed(ActiveLoad lane, Duration length)
       throws ClusterException, InterruptedException {
-    return WarmLane.open(time, cluster, prefill, scenario, plan.iterationLimit(), clusterStop);
+    return requireHealthy(lane.runAtFullSpeed(clients(lane.scenario()), length));
+  }
+
+  /** An open load's schedule and slots are separate code, which also needs compiling. */
+  private static void runSchedule(ActiveLoad lane) throws ClusterException, InterruptedException {
+    if (lane.scenario().load() instanceof OpenLoad) {
+      requireHealthy(lane.runAtInitialRate(OPEN_LOOP, 1));
+    }
+  }
+
+  private static GeneratorResult requireHealthy(LoopResult result) throws ClusterException {
+    Optional<StopReason> stopped = result.stopped();
+    if (stopped.isPresent() && stopped.get().kind() == StopReason.Kind.CLUSTER) {
+      throw new ClusterException("the generator's warm-up was stopped: " + stopped.get().message());
+    }
+    return result.generator();
   }
 }

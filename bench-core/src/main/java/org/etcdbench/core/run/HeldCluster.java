@@ -17,7 +17,8 @@ record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
     close(false);
   }
 
-  private void close(boolean hurry) throws ClusterException {
+  /** Closes it, without waiting long for silent members if the user has interrupted the run. */
+  void close(boolean hurry) throws ClusterException {
     try {
       tidyAndClose(hurry).forEach(listener::aftermath);
     } catch (LeftBehindException e) {

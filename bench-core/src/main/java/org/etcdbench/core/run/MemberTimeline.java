@@ -6,13 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.access.Access;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.ListedMember;
+import org.etcdbench.core.cluster.StatusPoller;
 import org.etcdbench.core.disturb.CatchUp;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
+import org.etcdbench.core.result.DisturbStep.SeenChange.Kind;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +29,13 @@ final class MemberTimeline implements AutoCloseable {
   /** A busy member may miss a question. */
   private static final long SILENT_NS = Duration.ofSeconds(2).toNanos();
 
+  /** A new member publishes itself within 7 s ({@code ReqTimeout} in etcd's {@code config.go}). */
+  private static final long UNOBSERVED_NS = Duration.ofSeconds(15).toNanos();
+
   private static final double NS_PER_S = 1e9;
 
   private final Access access;
+  private final Tokens tokens;
   private final Time time;
   private final long originNs;
   private final Map<String, Followed> members = new LinkedHashMap<>();
@@ -41,11 +47,13 @@ final class MemberTimeline implements AutoCloseable {
   private long term;
 
   /**
-   * Follows nobody yet.
+   * Follows no member yet. All polls share the cluster's token: a learner refuses logins, and a
+   * member that is down cannot issue one.
    *
    * @param originNs reading of the clock that all times are counted from
    */
-  MemberTimeline(Access access, Time time, long originNs) {
+  MemberTimeline(Access access, Tokens tokens, Time time, long originNs) {
+    this.tokens = tokens;
     this.access = access;
     this.time = time;
     this.originNs = originNs;
@@ -56,11 +64,13 @@ final class MemberTimeline implements AutoCloseable {
     private final Thread thread;
     private final CatchUp catchUp = new CatchUp();
     private final boolean joins;
+    private final boolean discovered;
     private @Nullable MemberStatus last;
     private long answeredNs;
     private boolean silent;
 
-    Followed(Thread thread, boolean joins) {
+    Followed(Thread thread, boolean joins, boolean discovered) {
+      this.discovered = discovered;
       this.thread = thread;
       this.joins = joins;
     }
@@ -72,13 +82,15 @@ final class MemberTimeline implements AutoCloseable {
    * @param joins whether it is new, and has to catch up
    */
   synchronized void follow(Endpoint member, boolean joins) {
-    follow(member, joins, access);
+    follow(member, joins, false);
   }
 
-  private void follow(Endpoint member, boolean joins, Access as) {
+  /** A discovered member gets no token: the user never named it, so it may not be trusted. */
+  private void follow(Endpoint member, boolean joins, boolean discovered) {
+    Tokens as = discovered ? Tokens.NONE : tokens;
     Thread thread = new Thread(() -> ask(member, as), "timeline-" + member.member());
     thread.setDaemon(true);
-    Followed followed = new Followed(thread, joins);
+    Followed followed = new Followed(thread, joins, discovered);
     followed.answeredNs = time.nanoTime();
     members.put(member.member(), followed);
     thread.start();
@@ -92,7 +104,7 @@ final class MemberTimeline implements AutoCloseable {
     }
   }
 
-  private void ask(Endpoint member, Access as) {
+  private void ask(Endpoint member, Tokens as) {
     try {
       // a member that is asked by an interrupted thread seems silent
       while (!Thread.currentThread().isInterrupted()) {
@@ -104,46 +116,28 @@ final class MemberTimeline implements AutoCloseable {
     }
   }
 
-  /** A connection that was refused is tried again after seconds only; a new one at once. */
-  private void askWhileItAnswers(Endpoint member, Access as) throws InterruptedException {
-    try (GrpcControlPlane control = new GrpcControlPlane(List.of(member), as, time)) {
-      boolean answers = as.user().isEmpty() || authenticated(control);
-      while (answers) {
-        MemberStatus status = control.statuses().get(0);
-        if (Thread.currentThread().isInterrupted()) {
-          return;
-        }
-        note(status);
-        answers = status.answered();
-        if (answers) {
-          time.sleep(PERIOD);
-        }
+  /** gRPC waits seconds before it redials a refused connection, so each failure gets a new one. */
+  private void askWhileItAnswers(Endpoint member, Tokens as) throws InterruptedException {
+    try (StatusPoller poller = new StatusPoller(member, access, as, time)) {
+      StatusPoller.Poll poll = poller.poll();
+      while (note(poll)) {
+        time.sleep(PERIOD);
+        poll = poller.poll();
       }
     }
   }
 
-  private static boolean authenticated(GrpcControlPlane control) {
-    try {
-      control.authenticate();
-      return true;
-    } catch (ClusterException e) {
-      return false;
-    }
-  }
-
-  private synchronized void note(MemberStatus status) {
+  /** Returns whether the member responded. */
+  private synchronized boolean note(StatusPoller.Poll poll) {
+    MemberStatus status = poll.status();
     Followed followed = members.get(status.name());
     if (followed == null) {
-      return;
+      return false;
     }
     long nowNs = time.nanoTime();
     if (!status.answered()) {
-      if (!followed.silent && nowNs - followed.answeredNs > SILENT_NS && followed.last != null) {
-        followed.silent = true;
-        // when it was asked next
-        add(followed.answeredNs + PERIOD.toNanos(), status.name() + " answers no more");
-      }
-      return;
+      noteFailure(followed, poll, nowNs);
+      return false;
     }
     noteItself(followed, status, nowNs);
     noteLeader(status, nowNs);
@@ -155,6 +149,36 @@ final class MemberTimeline implements AutoCloseable {
     followed.last = status;
     followed.answeredNs = nowNs;
     followed.silent = false;
+    return true;
+  }
+
+  private void noteFailure(Followed followed, StatusPoller.Poll poll, long nowNs) {
+    String name = poll.status().name();
+    long silentNs = nowNs - followed.answeredNs;
+    if (followed.silent) {
+      return;
+    }
+    if (followed.last != null && silentNs > SILENT_NS) {
+      followed.silent = true;
+      // dated at the first poll that failed
+      add(
+          followed.answeredNs + PERIOD.toNanos(),
+          Kind.STOPPED_RESPONDING,
+          name,
+          name + " stopped responding");
+    } else if (followed.last == null
+        && followed.discovered
+        && (poll.refused() || silentNs > UNOBSERVED_NS)) {
+      followed.silent = true;
+      add(
+          nowNs,
+          Kind.UNOBSERVED,
+          name,
+          name
+              + " is not observed ("
+              + String.join("; ", poll.status().errors())
+              + "); add it to --endpoints to record its outages and leadership");
+    }
   }
 
   private void noteItself(Followed followed, MemberStatus status, long nowNs) {
@@ -162,15 +186,15 @@ final class MemberTimeline implements AutoCloseable {
     String name = status.name();
     if (last == null) {
       if (followed.joins) {
-        add(nowNs, name + " answers");
+        add(nowNs, Kind.FIRST_RESPONSE, name, name + " started responding");
       }
       return;
     }
     if (followed.silent) {
-      add(nowNs, name + " answers again");
+      add(nowNs, Kind.RESPONDING_AGAIN, name, name + " is responding again");
     }
     if (!last.version().equals(status.version())) {
-      add(nowNs, name + " runs etcd " + status.version());
+      add(nowNs, Kind.VERSION_CHANGED, name, name + " runs etcd " + status.version());
     }
   }
 
@@ -179,14 +203,18 @@ final class MemberTimeline implements AutoCloseable {
       return;
     }
     if (!leader.isEmpty()) {
-      add(nowNs, status.name() + " leads instead of " + leader);
+      add(
+          nowNs,
+          Kind.BECAME_LEADER,
+          status.name(),
+          "leader changed from " + leader + " to " + status.name());
     }
     leader = status.name();
     term = status.raftTerm();
   }
 
-  private void add(long atNs, String what) {
-    seen.add(new SeenChange((atNs - originNs) / NS_PER_S, what));
+  private void add(long atNs, Kind kind, String member, String what) {
+    seen.add(new SeenChange((atNs - originNs) / NS_PER_S, what, kind, member));
   }
 
   /**
@@ -207,23 +235,25 @@ final class MemberTimeline implements AutoCloseable {
     for (ListedMember member : now) {
       ListedMember before = listed.put(member.id(), member);
       if (before == null && listKnown) {
-        add(nowNs, member.label() + " was added" + (member.learner() ? " as a learner" : ""));
+        add(
+            nowNs,
+            Kind.ADDED,
+            member.label(),
+            member.label() + " was added" + (member.learner() ? " as a learner" : ""));
       }
       if (before != null && before.learner() && !member.learner()) {
-        add(nowNs, member.label() + " became a voter");
+        add(nowNs, Kind.PROMOTED, member.label(), member.label() + " became a voter");
       }
       member
           .endpoint()
           .filter(endpoint -> !members.containsKey(endpoint.member()))
-          .ifPresent(
-              // nobody has named it, so it gets no password
-              endpoint -> follow(endpoint, listKnown, new Access(access.tls(), null)));
+          .ifPresent(endpoint -> follow(endpoint, listKnown, true));
     }
     List<String> ids = now.stream().map(ListedMember::id).toList();
     for (ListedMember gone :
         listed.values().stream().filter(member -> !ids.contains(member.id())).toList()) {
       listed.remove(gone.id());
-      add(nowNs, gone.label() + " was removed");
+      add(nowNs, Kind.REMOVED, gone.label(), gone.label() + " was removed");
       forget(gone.name());
     }
     listKnown = true;
@@ -240,10 +270,26 @@ final class MemberTimeline implements AutoCloseable {
     return followed != null && followed.last != null && followed.answeredNs - sinceNs > 0;
   }
 
-  /** Whether a member is there and answers. */
-  synchronized boolean answers(String member) {
-    Followed followed = members.get(member);
-    return followed != null && followed.last != null && !followed.silent;
+  /** Those of the given members that vote and are not known to be down. */
+  synchronized List<Endpoint> liveVoters(List<Endpoint> among) {
+    List<String> learners = learners();
+    return among.stream()
+        .filter(one -> !learners.contains(one.member()))
+        .filter(
+            one ->
+                Optional.ofNullable(members.get(one.member()))
+                    .filter(known -> !known.silent)
+                    .isPresent())
+        .toList();
+  }
+
+  /** The largest database that any member has reported, in bytes. */
+  synchronized long largestDatabaseBytes() {
+    return members.values().stream()
+        .flatMap(one -> Stream.ofNullable(one.last))
+        .mapToLong(MemberStatus::dbSizeBytes)
+        .max()
+        .orElse(0);
   }
 
   /** The learners among those that answered, in the order in which they came. */

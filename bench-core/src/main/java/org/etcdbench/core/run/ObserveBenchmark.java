@@ -1,40 +1,33 @@
 package org.etcdbench.core.run;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.probe.LatencyProbe;
-import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.BenchResult.Status;
-import org.etcdbench.core.result.ClusterSnapshot;
-import org.etcdbench.core.result.DisturbResult;
+import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
-import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.WriteAudit;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.workers.Crew;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Watches an existing cluster that somebody else changes, under a light load, and says what clients
- * noticed of each change. It does nothing to the cluster itself, but for its own keys. The load
- * goes on when the leader changes, and pauses while other clients have to wait.
+ * Puts a light load on an existing cluster while its operator changes it, and measures the impact
+ * of each change on clients. The load continues through elections and outages, pauses while other
+ * clients are slow, and stops before a database is full.
  */
 public final class ObserveBenchmark {
-  private static final Duration LOOK = Duration.ofMillis(200);
 
-  /** Other clients are left alone for so long before they are asked again how long they wait. */
+  private static final Duration POLL = Duration.ofMillis(200);
+
+  /** A paused load waits this long, and then probes for this long before it resumes. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** What happens together is one step. */
+  /** Changes that follow each other within this time form one step. */
   private static final double TOGETHER_SECONDS = 2;
 
   private static final double NS_PER_S = 1e9;
@@ -43,177 +36,136 @@ public final class ObserveBenchmark {
   private final Duration length;
   private final Session session;
   private final Time time;
-  private final RunListener runs;
   private final DisturbListener listener;
-
-  private List<SeenChange> seen = List.of();
-  private List<ScenarioResult> rows = List.of();
-  private Map<Operation, RequestLog> logs = Map.of();
-  private @Nullable WriteAudit audit;
-  private long originNs;
-  private long endNs;
-  private int told;
+  private int reported;
 
   /**
-   * A cluster that is yet to be watched.
+   * A benchmark that has not started.
    *
-   * @param plan its scenarios are the load, all of them at once, with open loads
-   * @param length for how long, unless the calling thread is interrupted
-   * @param session its listener is told what each load measured
-   * @param listener is told what happens
+   * @param plan its scenarios run at the same time, and must be open loads
+   * @param length how long to observe, unless the calling thread is interrupted
+   * @param session its listener receives what each load measured
+   * @param listener receives the changes
    */
   public ObserveBenchmark(Plan plan, Duration length, Session session, DisturbListener listener) {
     this.plan = DisturbPlan.requireLoads(plan, length);
     this.length = length;
     this.session = session;
     this.time = session.time();
-    this.runs = session.listener();
     this.listener = listener;
   }
 
-  /** Watches it; an interruption of the calling thread ends that with what was seen. */
+  /**
+   * Every load that observing with this plan sends, including the audited writes.
+   *
+   * @throws IllegalArgumentException if a scenario cannot run while the cluster changes
+   */
+  public static Plan allLoads(Plan plan, Duration length) {
+    return plan.with(
+        Stream.concat(
+                DisturbPlan.requireLoads(plan, length).scenarios().stream(),
+                AuditedKeys.of(plan).stream())
+            .toList());
+  }
+
+  /** Runs it. Interrupting the calling thread ends the load, and the writes are still audited. */
   public Benchmark.End run() {
-    Instant startedAt = time.now();
-    return new OneCluster(session, plan.sizes().get(0), "observed")
-        .use(this::observe, status -> result(startedAt, status));
+    return new DisturbedRun(plan, session, listener, new Observed()).run("observed");
   }
 
-  private boolean observe(Cluster cluster) throws ClusterException, InterruptedException {
-    GeneratorWarmup.before(plan, session, cluster, plan.sizes().get(0));
-    DisturbedLoads.prefill(plan, cluster);
-    ClusterSnapshot before = cluster.snapshot(false);
-    originNs = time.nanoTime();
-    endNs = length.toNanos();
-    try (MemberTimeline timeline = new MemberTimeline(cluster.access(), time, originNs);
-        DisturbedLoads loads = new DisturbedLoads(plan, cluster, session, originNs)) {
-      cluster.endpoints().forEach(member -> timeline.follow(member, false));
-      logs = loads.logs();
-      timeline.followList(cluster.endpoints());
-      boolean whole = watch(cluster, timeline, loads);
-      endNs = time.nanoTime() - originNs;
-      loads.end(runs);
-      seen = timeline.seen();
-      rows = loads.rows(session, before, ClusterSnapshot.NONE);
-      loads.requireAllWorkers();
-      if (whole) {
-        listener.auditStarted();
-        audit = loads.audit(answering(cluster, timeline)).orElse(null);
-      }
-      return whole;
-    }
-  }
+  private final class Observed implements DisturbedRun.Changes {
 
-  private static List<Endpoint> answering(Cluster cluster, MemberTimeline timeline) {
-    return cluster.endpoints().stream()
-        .filter(member -> timeline.answers(member.member()))
-        .toList();
-  }
-
-  /** Whether other clients have to wait, as another thread says. */
-  private static final class Slow {
-    private volatile String why = "";
-
-    void report(String sentence) {
-      why = sentence;
-    }
-
-    /** As a sentence; empty if they have not. */
-    String why() {
-      return why;
-    }
-  }
-
-  /** Returns whether the time is over; false after an interruption. */
-  private boolean watch(Cluster cluster, MemberTimeline timeline, DisturbedLoads loads)
-      throws ClusterException {
-    try {
-      loads.begin(cluster.endpoints());
-      while (left()) {
+    @Override
+    public void await(DisturbedRun.Stage stage) throws ClusterException, InterruptedException {
+      stage.timeline().followList(stage.cluster().endpoints());
+      stage.loads().begin(stage.cluster().endpoints());
+      while (continues(stage)) {
         listener.loadStarted();
-        Slow slow = new Slow();
-        try (LatencyProbe probe = probe(cluster, slow)) {
-          while (left() && slow.why().isEmpty()) {
-            lookOn(timeline);
-          }
-          probe.waited().ifPresent(runs::otherClients);
-        }
-        if (!slow.why().isEmpty()) {
-          pause(cluster, timeline, loads, slow.why());
+        Optional<String> slow = probe(stage, length);
+        if (slow.isPresent()) {
+          pause(stage, slow.get());
         }
       }
-      return true;
-    } catch (InterruptedException e) {
-      return false;
+    }
+
+    @Override
+    public List<Endpoint> members(Cluster cluster) {
+      return cluster.endpoints();
+    }
+
+    @Override
+    public List<DisturbStep> steps(DisturbedRun.Stage stage, long endNs) {
+      List<List<SeenChange>> groups = new ArrayList<>();
+      double lastSeconds = Double.NEGATIVE_INFINITY;
+      for (SeenChange change : stage.timeline().seen()) {
+        if (change.kind() != SeenChange.Kind.UNOBSERVED && change.atSeconds() * NS_PER_S < endNs) {
+          if (change.atSeconds() - lastSeconds > TOGETHER_SECONDS) {
+            groups.add(new ArrayList<>());
+          }
+          groups.get(groups.size() - 1).add(change);
+          lastSeconds = change.atSeconds();
+        }
+      }
+      return StepRecord.judged(
+          groups.stream().map(ObserveBenchmark::step).toList(),
+          endNs,
+          stage.loads().logs(),
+          List.of());
     }
   }
 
-  private boolean left() {
-    return time.nanoTime() - originNs < length.toNanos()
-        && session.crew().flatMap(Crew::lost).isEmpty();
+  private boolean continues(DisturbedRun.Stage stage) {
+    return time.nanoTime() - stage.originNs() < length.toNanos() && !stage.loads().stopped();
   }
 
-  private LatencyProbe probe(Cluster cluster, Slow slow) {
-    return LatencyProbe.start(cluster, plan.stopRules().latencies(), time, slow::report);
-  }
-
-  /** Tells what has happened since the last look. */
-  private void lookOn(MemberTimeline timeline) throws InterruptedException {
-    time.sleep(LOOK);
-    List<SeenChange> all = timeline.seen();
-    all.stream().skip(told).forEach(listener::seen);
-    told = all.size();
-  }
-
-  private void lookOn(MemberTimeline timeline, Duration during) throws InterruptedException {
-    long beganNs = time.nanoTime();
-    while (time.nanoTime() - beganNs < during.toNanos()) {
-      lookOn(timeline);
-    }
-  }
-
-  private void pause(Cluster cluster, MemberTimeline timeline, DisturbedLoads loads, String why)
+  /** Probes for up to this long, and returns why other clients are slow; empty if they are not. */
+  private Optional<String> probe(DisturbedRun.Stage stage, Duration limit)
       throws InterruptedException {
+    CompletableFuture<String> slow = new CompletableFuture<>();
+    try (LatencyProbe probe =
+        GuardMonitor.probe(stage.monitor().guards(), plan.stopRules(), slow::complete)) {
+      reportChanges(stage, limit, slow::isDone);
+      probe.waited().ifPresent(session.listener()::otherClients);
+    }
+    return slow.isDone() ? Optional.of(slow.join()) : Optional.empty();
+  }
+
+  private void reportChanges(DisturbedRun.Stage stage, Duration limit, BooleanSupplier done)
+      throws InterruptedException {
+    long startNs = time.nanoTime();
+    while (time.nanoTime() - startNs < limit.toNanos()
+        && continues(stage)
+        && !done.getAsBoolean()) {
+      time.sleep(POLL);
+      List<SeenChange> all = stage.timeline().seen();
+      all.stream().skip(reported).forEach(listener::seen);
+      reported = all.size();
+    }
+  }
+
+  private void pause(DisturbedRun.Stage stage, String why) throws InterruptedException {
     listener.paused(why);
     long fromNs = time.nanoTime();
-    loads.end(runs);
-    boolean slow = true;
-    while (slow && left()) {
-      lookOn(timeline, PAUSE);
-      Slow still = new Slow();
-      try (LatencyProbe probe = probe(cluster, still)) {
-        lookOn(timeline, PAUSE);
-        probe.waited().ifPresent(runs::otherClients);
+    try {
+      stage.loads().end();
+      boolean resumed = false;
+      while (!resumed && continues(stage)) {
+        reportChanges(stage, PAUSE, () -> false);
+        resumed = probe(stage, PAUSE).isEmpty() && continues(stage) && resume(stage);
       }
-      slow = !still.why().isEmpty() || !begunAgain(answering(cluster, timeline), loads);
+    } finally {
+      stage.loads().paused(fromNs, time.nanoTime());
     }
-    loads.paused(fromNs, time.nanoTime());
   }
 
-  /** A member may have gone since, or nobody lead. */
-  private static boolean begunAgain(List<Endpoint> members, DisturbedLoads loads)
-      throws InterruptedException {
+  /** Returns false if a member has gone since, or the cluster has no leader. */
+  private static boolean resume(DisturbedRun.Stage stage) throws InterruptedException {
     try {
-      loads.begin(members);
+      stage.loads().begin(stage.timeline().liveVoters(stage.cluster().endpoints()));
       return true;
     } catch (ClusterException e) {
       return false;
     }
-  }
-
-  /** What was seen, as steps: somebody else did it, and nobody knows what he asked for. */
-  private List<StepRecord> steps() {
-    List<List<SeenChange>> together = new ArrayList<>();
-    Optional<SeenChange> last = Optional.empty();
-    for (SeenChange change : seen) {
-      double since =
-          change.atSeconds() - last.map(SeenChange::atSeconds).orElse(Double.NEGATIVE_INFINITY);
-      if (since > TOGETHER_SECONDS) {
-        together.add(new ArrayList<>());
-      }
-      together.get(together.size() - 1).add(change);
-      last = Optional.of(change);
-    }
-    return together.stream().map(ObserveBenchmark::step).toList();
   }
 
   private static StepRecord step(List<SeenChange> together) {
@@ -222,13 +174,7 @@ public final class ObserveBenchmark {
         String.join("; ", together.stream().map(SeenChange::what).toList()),
         null,
         Math.round(together.get(0).atSeconds() * NS_PER_S),
-        Math.round(together.get(together.size() - 1).atSeconds() * NS_PER_S));
-  }
-
-  private BenchResult result(Instant startedAt, Status status) {
-    return session
-        .result(plan, startedAt, status, rows)
-        .withDisturbance(
-            new DisturbResult(StepRecord.judged(steps(), endNs, logs, List.of()), audit));
+        Math.round(together.get(together.size() - 1).atSeconds() * NS_PER_S),
+        null);
   }
 }

@@ -15,19 +15,10 @@ final class Pinning {
   private Pinning() {}
 
   /**
-   * One endpoint for each connection, round robin over the members that the target means.
+   * One endpoint for each connection, round robin over the targeted members. A learner is targeted
+   * only by its name.
    *
-   * @throws ClusterException if it means none of the members that can be reached
-   */
-  static List<Endpoint> assign(Target target, List<Endpoint> members, String leader, int conns)
-      throws ClusterException {
-    return assign(target, members, leader, conns, Set.of());
-  }
-
-  /**
-   * The same where some members are learners, which are meant by their names alone.
-   *
-   * @throws ClusterException if the target means none of the members that can be reached
+   * @throws ClusterException if the target matches no reachable member
    */
   static List<Endpoint> assign(
       Target target, List<Endpoint> members, String leader, int conns, Set<String> learners)

@@ -2,12 +2,15 @@ package org.etcdbench.core.run;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
+import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
 /**
@@ -31,24 +34,31 @@ final class Prefill {
     }
   }
 
-  /** The workload of a scenario, whose keys are there now. */
-  Workload workload(Scenario scenario) throws ClusterException {
-    Workload workload = new Workload(scenario, cluster.keyPrefix());
-    prepare(workload);
-    return workload;
-  }
-
-  /** Sees to it that the keys of the load that comes next are there. */
-  void prepare(Workload workload) throws ClusterException {
+  /**
+   * Writes the keys that the next load needs. On an existing cluster the writes are paced and
+   * guarded like a load.
+   *
+   * @throws ClusterException if they may not fit, or a guard stops them
+   */
+  void prepare(Scenario scenario, Workload workload, RunGuards guards)
+      throws ClusterException, InterruptedException {
+    guards.requireRoom(scenario);
     ControlPlane control = cluster.control();
+    PrefillPace pace = PrefillPace.of(scenario);
     if (workload.operation().catchesUp()) {
       workload.pastAt(control.revision());
       there.remove(workload.keys().prefix());
-      control.writeHistory(workload.keys().count(), workload.keys()::key, values(workload));
+      write(workload, control::writeHistory, pace, guards);
       return;
     }
-    for (Workload keys : workload.toPrefill()) {
-      write(keys);
+    for (Workload set : workload.toPrefill()) {
+      if (set.turns()) {
+        control.clear(set.keys().prefix());
+      }
+      if (set.turns() || !isThere(set)) {
+        write(set, control::prefill, pace, guards);
+        there.put(set.keys().prefix(), Pairs.of(set));
+      }
     }
     for (Workload kind : workload.eachKind()) {
       if (kind.turns() || (kind.writes() && !isThere(kind))) {
@@ -64,14 +74,34 @@ final class Prefill {
     return Pairs.of(of).equals(there.get(of.keys().prefix()));
   }
 
-  private void write(Workload of) throws ClusterException {
-    if (of.turns()) {
-      cluster.control().clear(of.keys().prefix());
-    } else if (isThere(of)) {
+  private interface Writer {
+    void write(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
+        throws ClusterException;
+  }
+
+  private void write(Workload set, Writer writer, PrefillPace pace, RunGuards guards)
+      throws ClusterException, InterruptedException {
+    long total = set.keys().count();
+    LongFunction<byte[]> values = values(set);
+    if (cluster.managed()) {
+      writer.write(total, set.keys()::key, values);
       return;
     }
-    cluster.control().prefill(of.keys().count(), of.keys()::key, values(of));
-    there.put(of.keys().prefix(), Pairs.of(of));
+    Time time = guards.time();
+    long batch = pace.batch(set.data());
+    try (GuardMonitor monitor = guards.start()) {
+      for (long done = 0; done < total; done += batch) {
+        long from = done;
+        long count = Math.min(batch, total - from);
+        long nextNs = time.nanoTime() + pace.time(count, set.data()).toNanos();
+        writer.write(count, i -> set.keys().key(from + i), i -> values.apply(from + i));
+        time.sleepUntil(nextNs);
+        Optional<Trouble> trouble = monitor.check();
+        if (trouble.isPresent()) {
+          throw new ClusterException("the prefill was stopped: " + trouble.get().sentence());
+        }
+      }
+    }
   }
 
   private static LongFunction<byte[]> values(Workload of) {

@@ -43,6 +43,8 @@ final class RateTrials {
           Code.QUOTA_NEAR,
           Code.ALARM,
           Code.RUN_FAILED,
+          Code.PROMISE_BROKEN,
+          Code.DATA_DIFFERS,
           Code.TIMED_OUT);
 
   private static final double NS_PER_MS = 1e6;
@@ -158,7 +160,7 @@ final class RateTrials {
     if (has(run, Code.INTERRUPTED)) {
       return Optional.of(new Ended(End.INTERRUPTED, "the search was interrupted"));
     }
-    Optional<String> suffered = OtherClients.suffered(run, stopRules);
+    Optional<String> suffered = RunGuards.harmToOtherClients(run, stopRules);
     if (suffered.isPresent()) {
       return Optional.of(new Ended(End.OTHERS_WAITED, "stopped" + suffered.get()));
     }

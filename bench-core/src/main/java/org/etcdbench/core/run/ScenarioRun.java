@@ -4,25 +4,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.Leadership;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
-import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.load.StopReason;
 import org.etcdbench.core.observe.ClusterWatch;
-import org.etcdbench.core.observe.Trouble;
-import org.etcdbench.core.quota.Headroom;
-import org.etcdbench.core.quota.WriteRoom;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
@@ -33,14 +25,11 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.Steps.Step;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.verdict.ClusterFindings;
 import org.etcdbench.core.verdict.LearnerChecks;
 import org.etcdbench.core.verdict.SpaceFindings;
-import org.etcdbench.core.verdict.StreamLimitChecks;
-import org.etcdbench.core.watch.Watchers;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workers.Order;
 import org.etcdbench.core.workers.SharedLoad;
@@ -59,12 +48,11 @@ final class ScenarioRun {
   private final RunListener listener;
   private final Duration iterationLimit;
   private final Cluster cluster;
-  private final Driver driver;
+  private final Supplier<Driver> driver;
   private final Scenario scenario;
   private final int run;
   private final Workload workload;
 
-  private final Loops loops;
   private final LoadWatch followed;
   private final Team team;
   private final ClusterFindings clusterFindings;
@@ -76,37 +64,11 @@ final class ScenarioRun {
   private final List<Finding> findings = new ArrayList<>();
   private int position;
   private List<Endpoint> pinned = List.of();
-  private Map<String, Long> stopAtBytes = Map.of();
-  private Set<String> learners = Set.of();
-
-  ScenarioRun(
-      Time time,
-      RunListener listener,
-      Duration iterationLimit,
-      Cluster cluster,
-      Driver driver,
-      Scenario scenario,
-      int run,
-      ObserveSettings observe,
-      StopRules stopRules)
-      throws ClusterException {
-    this(
-        time,
-        listener,
-        iterationLimit,
-        cluster,
-        driver,
-        scenario,
-        run,
-        observe,
-        stopRules,
-        LoadWatch.NONE,
-        Optional.empty());
-  }
 
   /**
-   * A run that somebody follows.
+   * A run that has not started.
    *
+   * @param driver opens the driver, which the run closes
    * @param load sees the requests of a measured open load, and may end it
    * @param crew shares the load with this process; empty if nobody does
    */
@@ -115,7 +77,7 @@ final class ScenarioRun {
       RunListener listener,
       Duration iterationLimit,
       Cluster cluster,
-      Driver driver,
+      Supplier<Driver> driver,
       Scenario scenario,
       int run,
       ObserveSettings observe,
@@ -136,16 +98,9 @@ final class ScenarioRun {
     parts.forEach(part -> ofParts.add(new ArrayList<>()));
     this.workload = new Workload(scenario, cluster.keyPrefix(), team.share());
 
-    this.loops = new Loops(time, scenario, workload, run, load);
     this.clusterFindings = new ClusterFindings(cluster);
     this.observing = new Observing(time, cluster, scenario, observe);
     this.stopRules = stopRules;
-  }
-
-  /** On a cluster that no other run shares. */
-  MeasuredRun carryOut(int position, List<Finding> caveats)
-      throws ClusterException, InterruptedException {
-    return carryOut(position, caveats, new ClusterEdges(cluster, time), new Prefill(cluster));
   }
 
   /**
@@ -162,15 +117,10 @@ final class ScenarioRun {
     Instant startedAt = time.now();
     findings.addAll(caveats);
     ClusterSnapshot before = edges.before(findings);
-    learners = LearnerChecks.names(before);
-    LearnerChecks.leftOut(scenario.target(), learners).ifPresent(findings::add);
-    stopAtBytes = Headroom.stopAtBytes(cluster, before);
-    OptionalLong free = Headroom.freeBytes(before, stopAtBytes);
-    if (free.isPresent()) {
-      WriteRoom.require(scenario, free.getAsLong());
-    }
-    prefill.prepare(workload);
-    measure();
+    RunGuards guards = RunGuards.all(cluster, before, stopRules, time);
+    LearnerChecks.leftOut(scenario.target(), guards.learners()).ifPresent(findings::add);
+    prefill.prepare(scenario, workload, guards);
+    measure(guards);
     SpaceFindings.of(iterations).ifPresent(findings::add);
     findings.addAll(observing.findings(findings));
     listener.observed(scenario, run, observing.points());
@@ -200,79 +150,62 @@ final class ScenarioRun {
         findings);
   }
 
-  private void measure() throws ClusterException, InterruptedException {
+  private void measure(RunGuards guards) throws ClusterException, InterruptedException {
     Leadership leadership = Elections.await(cluster.control(), time, () -> false);
-    Connections connections = connect(leadership);
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, stopAtBytes);
-        OtherClients others = OtherClients.watch(cluster, stopRules, watch, time);
-        Observing open = observing) {
-      iterateAll(leadership, connections, watch, others);
-      others.waited().ifPresent(listener::otherClients);
-      open.end(sent(others));
-      findings.addAll(clusterFindings.silences(watch, iterations));
+    ActiveLoad.Spec spec =
+        new ActiveLoad.Spec(scenario, workload, run, followed, iterationLimit, 0);
+    try (GuardMonitor monitor = guards.start();
+        Observing open = observing;
+        ActiveLoad load = ActiveLoad.open(spec, driver.get(), monitor)) {
+      connect(load, leadership, guards);
+      iterateAll(leadership, load, monitor);
+      monitor.probeLatency().ifPresent(listener::otherClients);
+      open.end(sent(load, monitor));
+      findings.addAll(clusterFindings.silences(monitor.watch(), iterations));
     }
   }
 
-  /** All requests of the load's kind that we sent so far. */
-  private long sent(OtherClients others) {
-    return loops.sent() + team.sentByOthers() + others.countedWith(scenario.methods());
+  /** All requests so far that members count under the load's gRPC methods. */
+  private long sent(ActiveLoad load, GuardMonitor monitor) {
+    return load.sent() + team.sentByOthers() + monitor.probeReads(scenario.methods());
   }
 
-  /** What was measured before the cluster failed is kept. */
-  private void iterateAll(
-      Leadership first, Connections opened, ClusterWatch watch, OtherClients others) {
+  /** Iterations that were measured before a failure are kept. */
+  private void iterateAll(Leadership first, ActiveLoad load, GuardMonitor monitor) {
     Leadership leadership = first;
-    Connections connections = opened;
     Steps steps = new Steps(scenario);
-    Watchers watchers =
-        new Watchers(time, driver, scenario.watched().orElse(Watching.by(0)), workload);
-    try (watchers) {
-      Limits limits = limits(watch, others);
-      warmConnections(connections, limits);
-      startWatching(watchers, connections);
+    try {
+      warmConnections(load);
+      load.startWatchers(cluster.control());
       for (Optional<Step> step = steps.next(); step.isPresent(); step = steps.next()) {
         Leadership now =
-            Elections.await(cluster.control(), time, () -> watch.trouble().isPresent());
+            Elections.await(cluster.control(), time, () -> monitor.trouble().isPresent());
         if (!now.leader().equals(leadership.leader())) {
-          connections.close();
-          connections = connect(now);
+          connect(load, now, monitor.guards());
           leadership = now;
           steps.leaderChanged();
         }
         if (step.get().kind() == Kind.MEASUREMENT) {
-          observing.begin(sent(others));
+          observing.begin(sent(load, monitor));
         }
-        LoopResult result = iterate(step.get(), connections, now, watch, limits);
+        LoopResult result = iterate(step.get(), load, now, monitor.watch());
         steps.done(step.get(), result);
-        if (!goesOn(step.get(), result, watch) || watchers.lost().isPresent()) {
+        if (!goesOn(step.get(), result, monitor.watch()) || load.lostWatchers()) {
           break;
         }
       }
     } catch (ClusterException e) {
       findings.add(
           team.lost()
-              .or(() -> watch.trouble().map(ClusterFindings::of))
+              .or(() -> monitor.trouble().map(ClusterFindings::of))
               .orElseGet(() -> new Finding(Code.RUN_FAILED, String.valueOf(e.getMessage()))));
     } catch (InterruptedException e) {
       findings.add(new Finding(Code.INTERRUPTED, "the run was interrupted between iterations"));
     } finally {
       findings.addAll(steps.findings());
-      findings.addAll(findings(driver, connections, loops, watchers));
+      findings.addAll(load.findings());
       findings.addAll(team.findings());
-      connections.close();
     }
-  }
-
-  /** What those that send and watch in one process have found so far. */
-  static List<Finding> findings(
-      Driver driver, Connections connections, Loops loops, Watchers watchers) {
-    List<Finding> found = new ArrayList<>();
-    StreamLimitChecks.of(connections.all()).ifPresent(found::add);
-    watchers.lost().ifPresent(why -> found.add(new Finding(Code.RUN_FAILED, why)));
-    Stream.of(driver.brokenPromises(), loops.brokenPromises(), watchers.brokenPromises())
-        .flatMap(Optional::stream)
-        .forEach(promise -> found.add(new Finding(Code.PROMISE_BROKEN, promise)));
-    return found;
   }
 
   /**
@@ -280,69 +213,32 @@ final class ScenarioRun {
    * take long to get over it, so many share the first moments. Nothing of it is kept. An existing
    * cluster gets no more load than the profile says.
    */
-  private void warmConnections(Connections connections, Limits limits) throws InterruptedException {
+  private void warmConnections(ActiveLoad load) throws InterruptedException {
     // an open load may send little as well
     boolean fewClients = scenario.clients().orElse(0) < FEW_CLIENTS;
     boolean network =
         scenario.driver() != DriverKind.LOOPBACK
             && scenario.driver() != DriverKind.OTHER
             && !scenario.mostlyWaits();
-    if (scenario.warmup().count() == 0 || !fewClients || !network || !cluster.managed()) {
-      return;
-    }
-    List<LoopResult> results =
-        loops.busy(connections.all(), FEW_CLIENTS, CONNECTION_WARMUP, limits).run();
-    if (results.get(0).interrupted()) {
-      throw new InterruptedException();
+    if (scenario.warmup().count() > 0 && fewClients && network && cluster.managed()) {
+      load.runAtFullSpeed(FEW_CLIENTS, CONNECTION_WARMUP);
     }
   }
 
-  private void startWatching(Watchers watchers, Connections connections)
+  private void connect(ActiveLoad load, Leadership leadership, RunGuards guards)
       throws ClusterException, InterruptedException {
-    if (scenario.watchers() > 0) {
-      Connections.await(
-          watchers.connect(connections.pinned(), cluster.control().revision()),
-          scenario.watchers() + " watches");
-      loops.watchedBy(watchers);
-    }
-  }
-
-  private Limits limits(ClusterWatch watch, OtherClients others) {
-    WriteRoom room =
-        new WriteRoom(time, scenario, watch, () -> loops.sent() * team.share().workers());
-    return new Limits(
-        scenario.deadline(),
-        iterationLimit,
-        () -> {
-          room.look();
-          others.look();
-          return watch.trouble().map(Trouble::sentence);
-        },
-        cluster.lateWrites());
-  }
-
-  private Connections connect(Leadership leadership) throws ClusterException, InterruptedException {
-    pinned =
-        Pinning.assign(
-            scenario.target(),
-            cluster.endpoints(),
-            leadership.leader(),
-            scenario.load().conns(),
-            learners);
-
-    Connections connections = Connections.open(driver, team.share().of(pinned));
+    load.connect(cluster.endpoints(), leadership.leader(), guards.learners());
+    pinned = load.pinned();
     listener.connected(Pinning.describe(pinned));
-    return connections;
   }
 
   /** Returns what its last window measured. */
-  private LoopResult iterate(
-      Step step, Connections connections, Leadership before, ClusterWatch watch, Limits limits)
+  private LoopResult iterate(Step step, ActiveLoad load, Leadership before, ClusterWatch watch)
       throws ClusterException, InterruptedException {
     listener.iterationStarted(scenario, step.kind(), step.index());
-    loops.tell(listener.requests(scenario, step.kind()));
+    load.reportTo(listener.requests(scenario, step.kind()));
     int changesBefore = watch.leaderChanges().size();
-    SharedLoad load =
+    SharedLoad shared =
         new SharedLoad(
             position,
             scenario,
@@ -352,14 +248,9 @@ final class ScenarioRun {
             iterationLimit,
             followed.tallied(),
             false);
-    Order order = new Order(load, pinned, step.kind(), step.index(), step.length());
+    Order order = new Order(shared, pinned, step.kind(), step.index(), step.length());
     List<LoopResult> results =
-        team.prepare(
-                order,
-                limits,
-                agreed -> order.loop(loops, connections.all(), agreed),
-                followed::add)
-            .run();
+        team.prepare(order, load.limits(), agreed -> load.loop(order, agreed), followed::add).run();
     if (step.kind() == Kind.WARMUP) {
       keep(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
       return results.get(0);

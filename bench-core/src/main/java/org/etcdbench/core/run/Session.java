@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -77,10 +78,12 @@ public record Session(
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
     boolean goesOn = !cluster.managed() || plan.freshMembers() == FreshMembers.REPETITION;
-    try (Driver driver =
-        scenario.driver() == DriverKind.OTHER
-            ? ownDrivers.apply(scenario)
-            : ScenarioDrivers.open(scenario, cluster, goesOn, time)) {
+    Supplier<Driver> driver =
+        () ->
+            scenario.driver() == DriverKind.OTHER
+                ? ownDrivers.apply(scenario)
+                : ScenarioDrivers.open(scenario, cluster, goesOn, time);
+    try {
       MeasuredRun result =
           new ScenarioRun(
                   time,

@@ -20,8 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param failure why it could not be done; null if it was
  * @param fromNs when it began, after the load did
  * @param toNs when it was done
+ * @param joined the member that it added; null if none
  */
-record StepRecord(String event, String what, @Nullable String failure, long fromNs, long toNs) {
+record StepRecord(
+    String event,
+    String what,
+    @Nullable String failure,
+    long fromNs,
+    long toNs,
+    @Nullable String joined) {
   /** Connections and members' caches are cold at first. */
   private static final Duration SETTLE = Duration.ofSeconds(3);
 
@@ -33,7 +40,7 @@ record StepRecord(String event, String what, @Nullable String failure, long from
   /** With what clients noticed, and members did, until the next one. */
   DisturbStep with(List<RequestImpact> impacts, List<SeenChange> seen) {
     return new DisturbStep(
-        event, what, failure, fromNs / NS_PER_S, (toNs - fromNs) / NS_PER_S, impacts, seen);
+        event, what, failure, fromNs / NS_PER_S, (toNs - fromNs) / NS_PER_S, impacts, seen, joined);
   }
 
   /**

@@ -3,19 +3,15 @@ package org.etcdbench.core.run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.capacity.Recovery;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.load.LoopResult;
-import org.etcdbench.core.load.Loops;
-import org.etcdbench.core.observe.ClusterWatch;
-import org.etcdbench.core.observe.Trouble;
+import org.etcdbench.core.load.StopReason;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.Arrival;
-import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Rate;
@@ -27,7 +23,7 @@ final class Trickle {
   /** Enough for a median each second, and nothing to a cluster that works. */
   static final int MOST_PER_SEC = 50;
 
-  private static final IterationLength SECOND = new IterationLength.Time(Duration.ofSeconds(1));
+  private static final Duration SECOND = Duration.ofSeconds(1);
   private static final int CLIENTS = 64;
   private static final double NS_PER_S = 1e9;
 
@@ -35,7 +31,7 @@ final class Trickle {
   private final Cluster cluster;
   private final Prefill prefill;
   private final Scenario scenario;
-  private final Duration iterationLimit;
+  private final Plan plan;
   private int second;
 
   /**
@@ -43,12 +39,12 @@ final class Trickle {
    *
    * @param test whose requests are sent, never more of them than it says
    */
-  Trickle(Time time, HeldCluster held, Scenario test, Duration iterationLimit) {
+  Trickle(Time time, HeldCluster held, Scenario test, Plan plan) {
     this.time = time;
     this.cluster = held.cluster();
     this.prefill = held.prefill();
     this.scenario = few(test);
-    this.iterationLimit = iterationLimit;
+    this.plan = plan;
   }
 
   private static Scenario few(Scenario test) {
@@ -60,36 +56,22 @@ final class Trickle {
   }
 
   private interface Asking<T> {
-    T ask(WarmLane lane) throws ClusterException, InterruptedException;
+    T ask(ActiveLoad lane) throws ClusterException, InterruptedException;
   }
 
   private <T> T with(Asking<T> asking) throws ClusterException, InterruptedException {
-    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of());
-        WarmLane lane = lane(watch)) {
+    try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start();
+        ActiveLoad lane =
+            ActiveLoad.unmeasured(scenario, prefill, plan.iterationLimit(), monitor)) {
       return asking.ask(lane);
     }
-  }
-
-  private WarmLane lane(ClusterWatch watch) throws ClusterException, InterruptedException {
-    return WarmLane.open(
-        time,
-        cluster,
-        prefill,
-        scenario,
-        iterationLimit,
-        () -> watch.trouble().map(Trouble::sentence));
   }
 
   /** What 64 clients get that wait for their answers, in requests per second. */
   double closedPerSec(Duration length) throws ClusterException, InterruptedException {
     return with(
         lane -> {
-          LoopResult result =
-              new Loops(time, scenario, lane.workload(), 0)
-                  .busy(lane.connections().all(), CLIENTS, length, lane.limits())
-                  .run()
-                  .get(0);
-          interrupted(result);
+          LoopResult result = lane.runAtFullSpeed(CLIENTS, length);
           return ok(result).count() * NS_PER_S / Math.max(1, result.windowNs());
         });
   }
@@ -124,22 +106,17 @@ final class Trickle {
         });
   }
 
-  private Duration median(WarmLane lane) throws InterruptedException {
-    LoopResult result =
-        new Loops(time, scenario, lane.workload(), ++second)
-            .measurement(lane.connections().all(), SECOND, 1, lane.limits())
-            .run()
-            .get(0);
-    interrupted(result);
+  private Duration median(ActiveLoad lane) throws ClusterException, InterruptedException {
+    LoopResult result = lane.runAtInitialRate(SECOND, ++second);
+    Optional<StopReason> stopped =
+        result.stopped().filter(why -> why.kind() == StopReason.Kind.CLUSTER);
+    // a managed cluster that lost a member counts as not recovered, and the next search continues
+    if (stopped.isPresent() && !cluster.managed()) {
+      throw new ClusterException("stopped between trials: " + stopped.get().message());
+    }
     Latency ok = ok(result);
     // nothing that was answered is as slow as can be
     return ok.count() == 0 ? scenario.timeout() : Duration.ofNanos(Math.round(ok.percentileNs(50)));
-  }
-
-  private static void interrupted(LoopResult result) throws InterruptedException {
-    if (result.interrupted()) {
-      throw new InterruptedException();
-    }
   }
 
   private static Latency ok(LoopResult result) {

@@ -101,4 +101,14 @@ public record OpenLoad(int conns, Rate rate, Arrival arrival, int maxInFlight) i
         ? constant.perSec()
         : ((Rate.Phases) rate).phases().get(0).fromPerSec();
   }
+
+  /** The highest rate of any phase, in requests per second. */
+  public double peakPerSec() {
+    return rate instanceof Rate.Phases phased
+        ? phased.phases().stream()
+            .mapToDouble(phase -> Math.max(phase.fromPerSec(), phase.toPerSec()))
+            .max()
+            .orElseThrow()
+        : warmupPerSec();
+  }
 }

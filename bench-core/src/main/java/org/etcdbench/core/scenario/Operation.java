@@ -1,21 +1,22 @@
 package org.etcdbench.core.scenario;
 
-import static org.etcdbench.core.scenario.Trait.NO_VALUES;
-import static org.etcdbench.core.scenario.Trait.NO_KEYS;
-import static org.etcdbench.core.scenario.Trait.WAITS_FOR_LEASES;
-import static org.etcdbench.core.scenario.Trait.TAKES_TURNS;
+import static org.etcdbench.core.scenario.Trait.ALL_KEYS;
 import static org.etcdbench.core.scenario.Trait.LEASES;
 import static org.etcdbench.core.scenario.Trait.MUST_MISS;
 import static org.etcdbench.core.scenario.Trait.NEEDS_DELETIONS;
-import static org.etcdbench.core.scenario.Trait.USES_UP_KEYS;
-import static org.etcdbench.core.scenario.Trait.SEVERAL_CALLS;
-import static org.etcdbench.core.scenario.Trait.WATCHES;
-import static org.etcdbench.core.scenario.Trait.PAST_REVISION;
-import static org.etcdbench.core.scenario.Trait.OMITS_VALUES;
-import static org.etcdbench.core.scenario.Trait.ALL_KEYS;
-import static org.etcdbench.core.scenario.Trait.PAGED;
-import static org.etcdbench.core.scenario.Trait.WRITES;
 import static org.etcdbench.core.scenario.Trait.NEEDS_KEYS;
+import static org.etcdbench.core.scenario.Trait.NO_KEYS;
+import static org.etcdbench.core.scenario.Trait.NO_VALUES;
+import static org.etcdbench.core.scenario.Trait.OMITS_VALUES;
+import static org.etcdbench.core.scenario.Trait.PAGED;
+import static org.etcdbench.core.scenario.Trait.PAST_REVISION;
+import static org.etcdbench.core.scenario.Trait.SEVERAL_CALLS;
+import static org.etcdbench.core.scenario.Trait.TAKES_TURNS;
+import static org.etcdbench.core.scenario.Trait.USES_UP_KEYS;
+import static org.etcdbench.core.scenario.Trait.WAITS_FOR_LEASES;
+import static org.etcdbench.core.scenario.Trait.WATCHES;
+import static org.etcdbench.core.scenario.Trait.WRITES;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -80,7 +81,17 @@ public enum Operation {
   /** Wins an election that others want to win too, and resigns. */
   ELECTION("Campaign", "elections", "election", 2, WRITES, LEASES, TAKES_TURNS, NO_VALUES),
   /** Gets a lock whose holder has died. */
-  TAKEOVER("Lock", "takeovers", "key", 6, WRITES, LEASES, TAKES_TURNS, WAITS_FOR_LEASES, NO_KEYS, NO_VALUES),
+  TAKEOVER(
+      "Lock",
+      "takeovers",
+      "key",
+      6,
+      WRITES,
+      LEASES,
+      TAKES_TURNS,
+      WAITS_FOR_LEASES,
+      NO_KEYS,
+      NO_VALUES),
   /** Sees a lease end that nobody renews, one of many at once. */
   EXPIRY("Put", "expired leases", "lease", 4, WRITES, LEASES, WAITS_FOR_LEASES),
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.CaughtUp;
 import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
@@ -65,9 +66,8 @@ public final class ClusterEdges {
                 Code.QUOTA_UNKNOWN,
                 "the quota of "
                     + unknown
-                    + " is not known, so nobody watched whether the load would fill the database;"
-                    + " metrics tell it: if they are not at the client URLs, say where with"
-                    + " --metrics-urls"));
+                    + " is unknown, so database growth was limited; "
+                    + QuotaLimits.HOW_TO_STATE));
   }
 
   private Optional<Finding> notTold() {

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.GeneratorResult;
@@ -53,6 +54,9 @@ public final class GeneratorChecks {
   /** How much later requests may be sent where members take the CPUs from the generator. */
   private static final int SHARED_HOST_FACTOR = 10;
 
+  /** Outages are reported in hundreds of milliseconds, so a start delay matters from 100 ms. */
+  private static final int DISTURBED_FACTOR = 100;
+
   /** How many standard errors a sampled mean may be off by chance. */
   private static final double CHANCE = 3;
 
@@ -72,16 +76,19 @@ public final class GeneratorChecks {
   private static final double NS_PER_MS = 1e6;
 
   private final List<IterationResult> measured;
-  private final boolean sharedHost;
 
-  private GeneratorChecks(ScenarioResult row) {
-    this.sharedHost = row.runs().stream().anyMatch(RunResult::sharedGeneratorsHost);
+  /** By what factor a start delay may exceed its limit, and still be only a note. */
+  private final int excusedFactor;
+
+  private GeneratorChecks(ScenarioResult row, int excusedFactor) {
+    this.excusedFactor = excusedFactor;
     this.measured = row.measuredRuns().stream().flatMap(run -> run.measured().stream()).toList();
   }
 
   /** What is wrong, in order of the checks; empty if nothing is. */
   public static List<Finding> of(ScenarioResult row) {
-    GeneratorChecks checks = new GeneratorChecks(row);
+    boolean sharedHost = row.runs().stream().anyMatch(RunResult::sharedGeneratorsHost);
+    GeneratorChecks checks = new GeneratorChecks(row, sharedHost ? SHARED_HOST_FACTOR : 1);
     List<Finding> findings = new ArrayList<>();
     if (!row.scenario().operation().takesTurns()) {
       checks.inFlight().ifPresent(findings::add);
@@ -93,6 +100,17 @@ public final class GeneratorChecks {
     checks.worst(checks::delay, GeneratorChecks::delayNs).ifPresent(findings::add);
     checks.waited().ifPresent(findings::add);
     return findings;
+  }
+
+  /** The checks that still apply while the cluster is expected to fall behind. */
+  static List<Finding> ofDisturbed(ScenarioResult row) {
+    GeneratorChecks checks = new GeneratorChecks(row, DISTURBED_FACTOR);
+    return Stream.of(
+            checks.worst(GeneratorChecks::cpu, GeneratorChecks::busiestPct),
+            checks.worst(checks::delay, GeneratorChecks::delayNs),
+            checks.waited())
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** Little's law, L = X · W (1961), with L counted apart from what is recorded. */
@@ -222,7 +240,7 @@ public final class GeneratorChecks {
    * just then. Of a few hundred requests that is more than 1 %.
    */
   private double mayWait(IterationResult iteration, ScheduleResult schedule) {
-    double lateNs = START_DELAY_LIMIT_NS * (sharedHost ? SHARED_HOST_FACTOR : 1.0);
+    double lateNs = START_DELAY_LIMIT_NS * (double) excusedFactor;
     double waiting = due(iteration, schedule, lateNs);
     return waiting + CHANCE * Math.sqrt(waiting) + 1;
   }
@@ -289,8 +307,7 @@ public final class GeneratorChecks {
     if (percentile.isEmpty() || !(delays.percentileNs(percentile.getAsDouble()) > limitNs)) {
       return Optional.empty();
     }
-    boolean excused =
-        sharedHost && delays.percentileNs(percentile.getAsDouble()) <= SHARED_HOST_FACTOR * limitNs;
+    boolean excused = delays.percentileNs(percentile.getAsDouble()) <= excusedFactor * limitNs;
     return Optional.of(
         new Finding(
             excused ? Code.SENT_LATE : Code.GENERATOR_LIMITED,

@@ -50,6 +50,19 @@ public final class Judge {
     return new ScenarioResult(scenario, runs, verdict, Causes.of(judged).orElse(null));
   }
 
+  /**
+   * Judges a load on a disturbed cluster. Failed and delayed requests are what it measures, so only
+   * the generator and the run's own findings can invalidate it.
+   */
+  public static ScenarioResult judgeDisturbed(Scenario scenario, RunResult run) {
+    List<RunResult> runs = List.of(run);
+    List<Finding> findings = new ArrayList<>(run.findings());
+    findings.addAll(
+        GeneratorChecks.ofDisturbed(new ScenarioResult(scenario, runs, new Verdict(List.of()))));
+    findings.addAll(WorkerChecks.of(runs));
+    return new ScenarioResult(scenario, runs, new Verdict(findings.stream().distinct().toList()));
+  }
+
   /** Of one kind of a run's requests: what is wrong with the run is wrong with each of them. */
   public ScenarioResult judgePart(Scenario part, List<RunResult> runs, ScenarioResult whole) {
     List<Finding> findings =

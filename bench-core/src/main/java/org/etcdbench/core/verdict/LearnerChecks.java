@@ -3,10 +3,13 @@ package org.etcdbench.core.verdict;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 
 /**
@@ -35,5 +38,21 @@ public final class LearnerChecks {
                 learners.stream().sorted().collect(Collectors.joining(", "))
                     + " got no load: learners serve neither writes nor linearizable reads; to read"
                     + " a learner's own data name it as the target"));
+  }
+
+  /** Refuses a scenario that names a learner as its target and sends more than it can serve. */
+  public static void requireServed(Scenario scenario, Set<String> learners)
+      throws ClusterException {
+    boolean served =
+        scenario.watchers() == 0
+            && scenario.kinds().stream()
+                .allMatch(
+                    kind -> kind.readConsistency().equals(Optional.of(Consistency.SERIALIZABLE)));
+    if (!served && learners.contains(scenario.target().label())) {
+      throw new ClusterException(
+          "target "
+              + scenario.target().label()
+              + " is a learner, which serves only serializable reads; choose a voting member");
+    }
   }
 }

@@ -51,6 +51,6 @@ class WriteLedgerTest {
     assertThat(audit.lost()).isEqualTo(Map.of("m2", 1L));
     assertThat(audit.ghosts()).isEqualTo(1);
     assertThat(audit.examples())
-        .isEqualTo(List.of("write 2 is not at m2", "write 3 was refused, and is at m2"));
+        .isEqualTo(List.of("write 2 is not at m2"));
   }
 }

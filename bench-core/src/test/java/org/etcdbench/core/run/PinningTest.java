@@ -27,7 +27,7 @@ class PinningTest {
   })
   void dealsConnectionsRoundRobinToTheMembersThatAreMeant(String target, int conns, String assigned)
       throws ClusterException {
-    assertThat(Pinning.assign(Target.of(target), MEMBERS, "m2", conns))
+    assertThat(Pinning.assign(Target.of(target), MEMBERS, "m2", conns, Set.of()))
         .extracting(Endpoint::member)
         .containsExactly(assigned.split(" ", -1));
   }
@@ -42,23 +42,24 @@ class PinningTest {
 
   @Test
   void saysWhichMembersThereAreWhenNoneIsMeant() {
-    assertThatThrownBy(() -> Pinning.assign(Target.of("m4"), MEMBERS, "m2", 1))
+    assertThatThrownBy(() -> Pinning.assign(Target.of("m4"), MEMBERS, "m2", 1, Set.of()))
         .isInstanceOf(ClusterException.class)
         .hasMessage(
             "target m4 is none of the members that can be reached: m1, m2, m3; the leader is m2");
-    assertThatThrownBy(() -> Pinning.assign(Target.LEADER, MEMBERS, "m9", 1))
+    assertThatThrownBy(() -> Pinning.assign(Target.LEADER, MEMBERS, "m9", 1, Set.of()))
         .hasMessage(
             "target leader is none of the members that can be reached: m1, m2, m3; the leader is"
                 + " m9");
-    assertThatThrownBy(() -> Pinning.assign(Target.FOLLOWERS, MEMBERS.subList(0, 1), "m1", 1))
+    assertThatThrownBy(
+            () -> Pinning.assign(Target.FOLLOWERS, MEMBERS.subList(0, 1), "m1", 1, Set.of()))
         .hasMessageStartingWith("target followers is none of the members");
   }
 
   @Test
   void describesHowManyEachMemberGot() throws ClusterException {
-    assertThat(Pinning.describe(Pinning.assign(Target.ALL, MEMBERS, "m1", 7)))
+    assertThat(Pinning.describe(Pinning.assign(Target.ALL, MEMBERS, "m1", 7, Set.of())))
         .containsExactly("m1=3", "m2=2", "m3=2");
-    assertThat(Pinning.describe(Pinning.assign(Target.FOLLOWERS, MEMBERS, "m1", 1)))
+    assertThat(Pinning.describe(Pinning.assign(Target.FOLLOWERS, MEMBERS, "m1", 1, Set.of())))
         .containsExactly("m2=1");
   }
 }

@@ -43,7 +43,7 @@ class ScenarioRunTest {
 
   private RunResult run(Scenario scenario, FakeDriver driver)
       throws ClusterException, InterruptedException {
-    return new ScenarioRun(
+    return ScenarioRuns.carryOut(
             time,
             listening,
             Duration.ofSeconds(10),
@@ -52,8 +52,8 @@ class ScenarioRunTest {
             scenario,
             7,
             ObserveSettings.DEFAULT,
-            StopRules.NEVER)
-        .carryOut(9, List.of(CAVEAT))
+            9,
+            List.of(CAVEAT))
         .run();
   }
 
@@ -98,7 +98,7 @@ class ScenarioRunTest {
             "ended MEASUREMENT 2",
             "intervals of run 7, MEASUREMENT 2");
     assertThat(listening.intervals()).hasSize(2);
-    assertThat(driver.events()).containsExactly("+m1", "+m2", "-m1", "-m2");
+    assertThat(driver.events()).containsExactly("+m1", "+m2", "-m1", "-m2", "closed");
   }
 
   @Test
@@ -250,7 +250,7 @@ class ScenarioRunTest {
     RunResult run = run(puts(Target.LEADER, 1, 1), driver);
 
     assertThat(driver.events())
-        .containsExactly("+m1", "+m1", "-m1", "-m1", "+m2", "+m2", "-m2", "-m2");
+        .containsExactly("+m1", "+m1", "-m1", "-m1", "+m2", "+m2", "-m2", "-m2", "closed");
     assertThat(run.findings()).containsExactly(CAVEAT);
   }
 

@@ -59,7 +59,7 @@ class SteadyRunTest {
                 time.after(
                     Duration.ofMillis(latencyMs.applyAsLong(time.passed().toSeconds())),
                     completion::succeeded));
-    return new ScenarioRun(
+    return ScenarioRuns.carryOut(
             time,
             listening,
             Duration.ofMinutes(5),
@@ -68,8 +68,8 @@ class SteadyRunTest {
             scenario,
             1,
             ObserveSettings.DEFAULT,
-            StopRules.NEVER)
-        .carryOut(1, List.of())
+            1,
+            List.of())
         .run();
   }
 
@@ -163,7 +163,7 @@ class SteadyRunTest {
             Duration.ofSeconds(1));
 
     RunResult run =
-        new ScenarioRun(
+        ScenarioRuns.carryOut(
                 time,
                 listening,
                 Duration.ofMinutes(5),
@@ -172,8 +172,8 @@ class SteadyRunTest {
                 scenario,
                 1,
                 ObserveSettings.DEFAULT,
-                StopRules.NEVER)
-            .carryOut(1, List.of())
+                1,
+                List.of())
             .run();
 
     assertThat(run.iterations())

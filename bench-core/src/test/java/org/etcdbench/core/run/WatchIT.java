@@ -22,7 +22,9 @@ import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,17 +69,17 @@ class WatchIT {
 
   private static MeasuredRun run(Plan plan, Driver driver) throws Exception {
     try (driver) {
-      return new ScenarioRun(
-              Time.SYSTEM,
-              new RunListener() {},
-              plan.iterationLimit(),
-              cluster,
-              driver,
-              plan.scenarios().get(0),
-              1,
-              plan.observe(),
-              StopRules.NEVER)
-          .carryOut(1, List.of());
+      return ScenarioRuns.carryOut(
+          Time.SYSTEM,
+          new RunListener() {},
+          plan.iterationLimit(),
+          cluster,
+          driver,
+          plan.scenarios().get(0),
+          1,
+          plan.observe(),
+          1,
+          List.of());
     }
   }
 
@@ -192,14 +194,20 @@ class WatchIT {
   @Test
   void keysThatAreThereAreNotWrittenAgain() throws Exception {
     Prefill prefill = new Prefill(cluster);
-    prefill.workload(plan("operation: range, key-space: 100").scenarios().get(0));
+    prepare(prefill, "operation: range, key-space: 100");
     long revision = cluster.control().revision();
 
-    prefill.workload(plan("operation: count, key-space: 100").scenarios().get(0));
+    prepare(prefill, "operation: count, key-space: 100");
     assertThat(cluster.control().revision()).isEqualTo(revision);
 
-    prefill.workload(plan("operation: range, key-space: 100, value-size: 50").scenarios().get(0));
+    prepare(prefill, "operation: range, key-space: 100, value-size: 50");
     assertThat(cluster.control().revision()).isGreaterThan(revision);
+  }
+
+  private static void prepare(Prefill prefill, String test) throws Exception {
+    Scenario scenario = plan(test).scenarios().get(0);
+    prefill.prepare(
+        scenario, new Workload(scenario, ""), RunGuards.all(cluster, StopRules.NEVER, Time.SYSTEM));
   }
 
   /** Watches on threads of its own, and lets a test decide what becomes of the n-th event. */

@@ -52,6 +52,7 @@ public final class DisturbJson {
   private static void put(ObjectNode node, DisturbStep step) {
     node.put("event", step.event());
     node.put("what", step.what());
+    node.put("joined", step.joined());
     node.put("failure", step.failed().orElse(null));
     node.put("at_seconds", step.atSeconds());
     node.put("took_seconds", step.tookSeconds());
@@ -60,7 +61,14 @@ public final class DisturbJson {
     ArrayNode seen = node.putArray("seen");
     step.seen()
         .forEach(
-            one -> seen.addObject().put("at_seconds", one.atSeconds()).put("what", one.what()));
+            one ->
+                seen.addObject()
+                    .put("at_seconds", one.atSeconds())
+                    .put("what", one.what())
+                    .put(
+                        "kind",
+                        one.kind() == null ? null : one.kind().name().toLowerCase(Locale.ROOT))
+                    .put("member", one.member()));
   }
 
   private static void put(ObjectNode node, RequestImpact impact) {

@@ -40,7 +40,7 @@ public final class DisturbText {
         switch (answer.standing()) {
           case RESULT -> Tint.GOOD;
           case PARTIAL -> Tint.DOUBT;
-          case LOST -> Tint.BAD;
+          case LOST, INVALID -> Tint.BAD;
         };
     String badge = tint.of(answer.standing().name(), colours);
     for (String sentence : answer.sentences()) {

@@ -16,7 +16,7 @@ final class DisturbPart {
         switch (answer.standing()) {
           case RESULT -> Tone.GOOD;
           case PARTIAL -> Tone.WARN;
-          case LOST -> Tone.BAD;
+          case LOST, INVALID -> Tone.BAD;
         };
     List<String> sentences = answer.sentences();
     return new Sheet(

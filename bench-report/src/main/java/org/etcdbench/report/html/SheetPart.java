@@ -90,7 +90,7 @@ final class SheetPart {
     List<String> parts = new ArrayList<>();
     parts.add((result.imported() ? "imported " : "") + DAY.format(result.startedAt()));
     // its addresses are no business of a meeting
-    boolean existing = environment.cluster().startsWith("existing");
+    boolean existing = environment.existingCluster();
     parts.add(existing ? "existing cluster" : environment.cluster());
     if (!environment.usableCpus().isEmpty()) {
       String model = environment.cpuModel().isBlank() ? "" : " (" + environment.cpuModel() + ")";

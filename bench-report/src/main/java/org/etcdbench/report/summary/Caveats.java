@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
-import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MemberCpus;
@@ -31,8 +30,13 @@ final class Caveats {
 
   private static final int FEW_TESTS = 2;
 
+  /** Notes that change what a figure means, and so belong in the summary. */
+  private static final Set<Finding.Code> WARNINGS =
+      EnumSet.of(Finding.Code.LEASES_STAGGERED, Finding.Code.LEARNER_LEFT_OUT);
+
   private final List<BenchResult> results;
   private final Set<Finding.Code> codes = EnumSet.noneOf(Finding.Code.class);
+  private final Set<String> warnings = new LinkedHashSet<>();
   private String shared = "";
 
   private Caveats(List<BenchResult> results) {
@@ -48,7 +52,9 @@ final class Caveats {
   }
 
   private void add(Finding finding) {
-    codes.add(finding.code());
+    if (codes.add(finding.code()) && WARNINGS.contains(finding.code())) {
+      warnings.add(finding.message());
+    }
     if (finding.code() == Finding.Code.SHARED_HOST) {
       shared = finding.message();
     }
@@ -56,7 +62,7 @@ final class Caveats {
 
   /** Of members that others started, some may have machines of their own. */
   private static boolean managed(BenchResult result) {
-    return !EnvironmentKey.CLUSTER.of(result.environment()).startsWith("existing");
+    return !result.environment().existingCluster();
   }
 
   static List<String> of(List<BenchResult> results, Comparison comparison, List<TestRow> tests) {
@@ -73,6 +79,7 @@ final class Caveats {
     }
     otherPrograms().ifPresent(caveats::add);
     caveats.addAll(workers());
+    warnings.forEach(warning -> caveats.add(RowWords.capitalized(warning) + "."));
     if (codes.contains(Finding.Code.DATA_IN_MEMORY)) {
       caveats.add("Data was kept in memory: writes are slower on disks.");
     }

@@ -1,19 +1,23 @@
 package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.WriteAudit;
@@ -35,6 +39,8 @@ import org.etcdbench.report.digits.Decimals;
 public record DisturbAnswer(
     String title, Standing standing, List<String> sentences, List<DisturbStep> steps) {
   private static final int SECONDS_PER_MINUTE = 60;
+  private static final Set<Finding.Code> LIMITS =
+      EnumSet.of(Finding.Code.MEMBER_UNOBSERVED, Finding.Code.LEARNER_LEFT_OUT);
 
   /** Copies the lists. */
   public DisturbAnswer {
@@ -50,8 +56,10 @@ public record DisturbAnswer(
     RESULT,
     /** Something could not be done, or it was stopped. */
     PARTIAL,
-    /** Members did not keep what they had acknowledged. */
-    LOST
+    /** Acknowledged writes are missing. */
+    LOST,
+    /** The generator was too slow, or etcd violated a guarantee other than durability. */
+    INVALID
   }
 
   /** Of a result; empty if nothing was disturbed. */
@@ -64,7 +72,7 @@ public record DisturbAnswer(
                     title(result),
                     standing(result, disturbed),
                     Stream.concat(
-                            sentences(disturbed).stream(),
+                            sentences(result, disturbed).stream(),
                             Summary.of(result).objectives().stream()
                                 .flatMap(DisturbAnswer::targets))
                         .toList(),
@@ -128,19 +136,52 @@ public record DisturbAnswer(
       return Standing.LOST;
     }
     boolean all = disturbed.steps().stream().allMatch(step -> step.failed().isEmpty());
-    return result.status() == Status.COMPLETE && all ? Standing.RESULT : Standing.PARTIAL;
+    if (result.status() != Status.COMPLETE || !all || lacksAudit(result, disturbed)) {
+      return Standing.PARTIAL;
+    }
+    return result.valid() ? Standing.RESULT : Standing.INVALID;
   }
 
-  private static List<String> sentences(DisturbResult disturbed) {
+  private static boolean lacksAudit(BenchResult result, DisturbResult disturbed) {
+    return disturbed.audited().isEmpty()
+        && result.scenarios().stream().anyMatch(row -> row.scenario().writes());
+  }
+
+  /** One finding for each code that invalidates a row, or limits what was observed. */
+  private static Collection<String> findings(BenchResult result) {
+    Map<Object, String> sentences = new LinkedHashMap<>();
+    result.scenarios().stream()
+        .flatMap(row -> row.verdict().findings().stream())
+        .filter(finding -> finding.invalidates() || LIMITS.contains(finding.code()))
+        .forEach(
+            finding ->
+                sentences.putIfAbsent(
+                    finding.invalidates() ? finding.code() : finding,
+                    (finding.invalidates() ? finding.code() + ": " : "")
+                        + finding.message()
+                        + "."));
+    return sentences.values();
+  }
+
+  private static List<String> sentences(BenchResult result, DisturbResult disturbed) {
     List<String> sentences = new ArrayList<>();
     disturbed.audited().ifPresent(audit -> sentences.add(sentence(audit)));
+    if (lacksAudit(result, disturbed)) {
+      sentences.add("The audit did not run, so it is unknown whether writes were lost.");
+    }
+    sentences.addAll(findings(result));
     sentences.addAll(gaps(disturbed.steps()));
-    disturbed.steps().forEach(step -> caughtUp(step, disturbed.steps()).ifPresent(sentences::add));
+    disturbed
+        .steps()
+        .forEach(step -> JoinTimes.sentence(step, disturbed.steps()).ifPresent(sentences::add));
     disturbed.steps().stream()
         .flatMap(step -> step.failed().stream().map(why -> step.event() + " failed: " + why))
         .forEach(sentences::add);
     if (sentences.isEmpty()) {
-      sentences.add("It was stopped before anything was done.");
+      sentences.add(
+          result.status() == Status.COMPLETE
+              ? "No change was observed."
+              : "The run stopped before the first event.");
     }
     return sentences;
   }
@@ -169,23 +210,6 @@ public record DisturbAnswer(
         .toList();
   }
 
-  /** How long a member that joined took to have all data. */
-  private static Optional<String> caughtUp(DisturbStep joined, List<DisturbStep> steps) {
-    String member = joined.what().replaceFirst(" .*", "");
-    return steps.stream()
-        .filter(step -> joined.event().startsWith("add-member"))
-        .flatMap(step -> step.seen().stream())
-        .filter(seen -> seen.what().equals(member + " has caught up"))
-        .findFirst()
-        .map(
-            seen ->
-                String.format(
-                    Locale.ROOT,
-                    "%s answered, with all data, %.1f s after it began to join.",
-                    member,
-                    seen.atSeconds() - joined.atSeconds()));
-  }
-
   private static Optional<RequestImpact> impact(DisturbStep step, Operation operation) {
     return step.impacts().stream().filter(one -> one.operation() == operation).findFirst();
   }
@@ -208,14 +232,9 @@ public record DisturbAnswer(
         audit.lost().entrySet().stream()
             .map(at -> String.format(Locale.ROOT, "%,d at %s", at.getValue(), at.getKey()))
             .collect(Collectors.joining(", "));
-    String ghosts =
-        audit.ghosts() == 0
-            ? ""
-            : String.format(Locale.ROOT, "%,d refused writes are there", audit.ghosts());
-    return (lost.isEmpty() ? "" : "Acknowledged writes are missing: " + lost + audited)
-        + (lost.isEmpty() || ghosts.isEmpty() ? "" : "; ")
-        + ghosts
-        + (lost.isEmpty() ? audited : "")
+    return "Acknowledged writes are missing: "
+        + lost
+        + audited
         + ". "
         + String.join("; ", audit.examples())
         + ".";

@@ -35,7 +35,7 @@ public record Objective(Slo slo, List<Outcome> outcomes) {
     MET,
     /** At least one is not. */
     MISSED,
-    /** There is no test that it is for, or one has too few requests to tell. */
+    /** There is no test that it is for, or one is invalid or has too few requests. */
     UNKNOWN
   }
 

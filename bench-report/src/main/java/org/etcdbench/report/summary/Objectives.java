@@ -37,10 +37,11 @@ final class Objectives {
     boolean allKnown = !rows.isEmpty();
     for (ScenarioResult row : rows) {
       double figure = figure(slo, row);
-      if (Double.isNaN(figure)) {
-        allKnown = false;
-      } else if (Double.isNaN(worst.worst())
-          || (slo.figure().atMost() ? figure > worst.worst() : figure < worst.worst())) {
+      // an invalid row can miss a target, but cannot show that it is met
+      allKnown &= !Double.isNaN(figure) && row.verdict().valid();
+      if (!Double.isNaN(figure)
+          && (Double.isNaN(worst.worst())
+              || (slo.figure().atMost() ? figure > worst.worst() : figure < worst.worst()))) {
         Verdict verdict = slo.isMetBy(figure) ? Verdict.MET : Verdict.MISSED;
         worst = new Outcome(value, verdict, figure, RowWords.capitalized(words.of(row)));
       }

@@ -31,8 +31,13 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
         .filter(TestBed::has)
         .forEach(key -> where.put(key, key.of(result.environment())));
     String profile = result.profile().name();
-    // a search and a run of one profile measure different things
-    return new TestBed(result.searches().isEmpty() ? profile : "capacity of " + profile, where);
+    return new TestBed(
+        switch (result.kind()) {
+          case RUN -> profile;
+          case CAPACITY -> "capacity of " + profile;
+          case DISTURBANCE -> "disturbance of " + profile;
+        },
+        where);
   }
 
   /** Whether a key is part of a bed; what is none is an event. */

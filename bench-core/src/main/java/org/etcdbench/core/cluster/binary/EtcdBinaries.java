@@ -128,6 +128,12 @@ public final class EtcdBinaries {
         () -> new EtcdNotFoundException(NotFoundMessage.text(wanted, reasons, cache.root())));
   }
 
+  /** Why a binary does not accept these command-line arguments; empty if it does. */
+  public Optional<String> rejection(EtcdBinary etcd, List<String> args)
+      throws InterruptedException {
+    return args.isEmpty() ? Optional.empty() : probe.rejection(etcd.path(), args);
+  }
+
   private Optional<EtcdBinary> search(VersionPrefix wanted, List<String> reasons)
       throws EtcdNotFoundException, InterruptedException {
     Optional<EtcdBinary> found = here.first(wanted, reasons);

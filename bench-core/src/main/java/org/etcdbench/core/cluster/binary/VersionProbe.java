@@ -4,8 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Asks a binary whether it is an etcd that runs on this machine, and which one. */
 final class VersionProbe {
@@ -43,6 +45,19 @@ final class VersionProbe {
     return EtcdVersion.parse(matcher.group(1))
         .orElseThrow(
             () -> new UnavailableException("has a version that is none: '" + answer + "'"));
+  }
+
+  /** etcd parses all of its flags before it prints its version. */
+  Optional<String> rejection(Path executable, List<String> args) throws InterruptedException {
+    try {
+      commands.run(
+          LIMIT,
+          Path.of("/"),
+          Stream.concat(Stream.of(executable.toString(), "--version"), args.stream()).toList());
+      return Optional.empty();
+    } catch (UnavailableException e) {
+      return Optional.of(e.reason());
+    }
   }
 
   private String ask(Path file) throws UnavailableException, InterruptedException {

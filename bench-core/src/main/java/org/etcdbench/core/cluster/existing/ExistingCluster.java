@@ -21,6 +21,7 @@ final class ExistingCluster extends ConnectedCluster {
   private final RunLease lease;
   private final KeyCleanup cleanup;
   private final Aftercare aftercare;
+  private final Map<String, Long> limitsWithoutQuota;
 
   ExistingCluster(
       ExistingSettings settings,
@@ -30,12 +31,19 @@ final class ExistingCluster extends ConnectedCluster {
       Snapshots snapshots,
       RunLease lease,
       KeyCleanup cleanup,
-      Aftercare aftercare) {
+      Aftercare aftercare,
+      Map<String, Long> limitsWithoutQuota) {
     super(endpoints, access, control, snapshots);
     this.settings = settings;
     this.lease = lease;
     this.cleanup = cleanup;
     this.aftercare = aftercare;
+    this.limitsWithoutQuota = Map.copyOf(limitsWithoutQuota);
+  }
+
+  @Override
+  public Map<String, Long> limitsWithoutQuota() {
+    return limitsWithoutQuota;
   }
 
   @Override
@@ -74,6 +82,9 @@ final class ExistingCluster extends ConnectedCluster {
       return aftercare.run(control()::compact);
     }
     try {
+      // after Ctrl-C the command has 60 s, and leaving keys behind is worse than a burst of
+      // deletions
+      control().keys().paceDeletions(!hurry);
       cleanup.run(hurry ? KeyCleanup.HURRY : KeyCleanup.PATIENCE);
     } catch (ClusterException e) {
       throw new LeftBehindException(leftBehind(e), e, aftercareAnyway());

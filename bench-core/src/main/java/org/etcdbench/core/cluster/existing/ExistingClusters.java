@@ -3,8 +3,10 @@ package org.etcdbench.core.cluster.existing;
 import io.etcd.jetcd.api.Member;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.etcdbench.core.access.Access;
@@ -17,9 +19,11 @@ import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.cluster.Patience;
 import org.etcdbench.core.cluster.PrefixKeys;
+import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
@@ -35,6 +39,7 @@ public final class ExistingClusters implements ClusterProvider {
   private final MemberFacts facts;
   private final Time time;
   private final @Nullable LeftoverCheck leftovers;
+  private final Map<String, Long> limitsWithoutQuota = new HashMap<>();
   private boolean prefixIsOurs;
 
   /**
@@ -79,6 +84,15 @@ public final class ExistingClusters implements ClusterProvider {
   private boolean verified() {
     return access.tls().verifies()
         || settings.urls().stream().noneMatch(url -> url.getScheme().equals("https"));
+  }
+
+  @Override
+  public Optional<ClusterKind> kind() {
+    return Optional.of(
+        new ClusterKind(
+            ClusterKind.Site.EXISTING,
+            settings.urls().stream().anyMatch(url -> url.getScheme().equals("https")),
+            false));
   }
 
   @Override
@@ -130,6 +144,7 @@ public final class ExistingClusters implements ClusterProvider {
     boolean fit = false;
     try {
       control.authenticate();
+      control.keys().paceDeletions(true);
       Snapshots snapshots = new Snapshots(endpoints, access, time, facts, settings.hashUpToBytes());
       requireFit(control, endpoints, snapshots);
       // a member that is full or away refuses this question too, and is told of as such
@@ -151,7 +166,8 @@ public final class ExistingClusters implements ClusterProvider {
               new SilentMembers(endpoints, control.keys(), snapshots, facts, settings.allowed()),
               time,
               this::tell),
-          new Aftercare(snapshots, settings.urls(), access, time, settings.allowed()));
+          new Aftercare(snapshots, settings.urls(), access, time, settings.allowed()),
+          limitsWithoutQuota);
     } finally {
       if (!fit) {
         control.close();
@@ -292,6 +308,12 @@ public final class ExistingClusters implements ClusterProvider {
     Fitness fitness = Fitness.of(cluster, endpoints, facts, settings.allowed());
     // what the runs before this one wrote is there, and counted, already
     require(fitness.refusals(prefixIsOurs ? 0 : settings.growthBytes(), settings.version()));
+    cluster.members().stream()
+        .filter(member -> member.answered() && member.quota().isEmpty())
+        .forEach(
+            member ->
+                limitsWithoutQuota.putIfAbsent(
+                    member.name(), QuotaLimits.limitWithoutQuota(member.dbSizeBytes())));
     require(Patience.ask(time, this::unhealthy, List::isEmpty));
     require(CaughtUp.await(control, time));
   }

@@ -65,7 +65,29 @@ public final class Fitness {
     for (MemberStatus member : cluster.answered()) {
       full(member).or(() -> tooSmall(member, growthBytes)).ifPresent(refusals::add);
     }
+    tooLargeWithoutQuota(growthBytes).ifPresent(refusals::add);
     return refusals;
+  }
+
+  private Optional<String> tooLargeWithoutQuota(long growthBytes) {
+    return cluster.members().stream()
+        .filter(member -> member.answered() && member.quota().isEmpty())
+        .filter(member -> !allowed.contains(Allowance.GROWTH) && growthBytes > blindGrowth(member))
+        .findFirst()
+        .map(
+            member ->
+                "the quota of "
+                    + member.name()
+                    + " is unknown, so its database may grow by only "
+                    + ByteSizes.format(blindGrowth(member))
+                    + ", and this run may need "
+                    + ByteSizes.format(growthBytes)
+                    + "; "
+                    + QuotaLimits.HOW_TO_STATE);
+  }
+
+  private static long blindGrowth(MemberStatus member) {
+    return QuotaLimits.limitWithoutQuota(member.dbSizeBytes()) - member.dbSizeBytes();
   }
 
   private List<MemberEntry> listed() {

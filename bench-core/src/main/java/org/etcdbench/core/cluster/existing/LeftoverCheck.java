@@ -37,6 +37,7 @@ public final class LeftoverCheck {
    * @throws ClusterException if members do not say, or keys cannot be removed
    */
   public List<Leftover> run(PrefixKeys keys, List<URI> urls) throws ClusterException {
+    keys.paceDeletions(true);
     List<Leftover> left = new ArrayList<>();
     for (Map.Entry<String, Long> part : keys.parts(RunPrefix.OF_ALL).entrySet()) {
       if (part.getKey().equals(Board.OF_ALL)) {

@@ -15,6 +15,7 @@ import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.access.TlsFiles;
 import org.etcdbench.core.access.TlsMaterial;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -160,5 +161,11 @@ public final class LocalAccess {
     if (security != null && security.auth()) {
       Files.deleteIfExists(security.passwordFile());
     }
+  }
+
+  /** The kind of a cluster that runs at this site, and is secured in this way. */
+  public ClusterKind kind(ClusterKind.Site site) {
+    return new ClusterKind(
+        site, security != null && security.tls(), security != null && security.auth());
   }
 }

@@ -29,6 +29,9 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
   private final List<Relay.Passage> passages = new ArrayList<>();
   private int joined;
 
+  /** For new members: an older binary cannot join a cluster that has been upgraded. */
+  private Path newestBinary;
+
   /**
    * Of members that run.
    *
@@ -41,6 +44,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
     this.launcher = launcher;
     this.places = new CopyOnWriteArrayList<>(places);
     this.joined = places.size();
+    this.newestBinary = launcher.common().settings().etcd();
   }
 
   @Override
@@ -59,6 +63,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
     }
     joined++;
     places.add(place);
+    binaries.put(place.name(), newestBinary);
     processes.add(launch(place, peerUrls));
     return launcher.endpoint(place);
   }
@@ -93,7 +98,14 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
   @Override
   public void promote(String member) throws ClusterException, InterruptedException {
     long id = id(member);
-    ask("promote member " + member, link -> link.promote(id));
+    try (GrpcControlPlane control = control()) {
+      // with authentication, a follower cannot forward a promotion before etcd 3.5.28 and 3.6.6
+      one(
+          control,
+          control.awaitLeadership().leader(),
+          "promote member " + member,
+          link -> link.promote(id));
+    }
   }
 
   @Override
@@ -139,6 +151,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
   public synchronized void startWith(Path etcd, String member)
       throws ClusterException, InterruptedException {
     binaries.put(places.get(index(member)).name(), etcd);
+    newestBinary = etcd;
     start(member);
   }
 
@@ -151,6 +164,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
               + " us");
     }
     members.forEach(this::index);
+    SocketOwners.require(SocketOwners.PROC);
     relay.let(
         members.isEmpty()
             ? Relay.Gate.OPEN

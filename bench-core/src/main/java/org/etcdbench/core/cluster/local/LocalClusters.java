@@ -10,6 +10,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.cluster.relay.Relay;
+import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.PeerDelayResult;
 import org.etcdbench.core.scenario.PeerDelay;
@@ -89,9 +90,19 @@ public final class LocalClusters implements ClusterProvider {
     }
   }
 
+  /** Fails on a machine where the network between members cannot be cut. */
+  public static void requireCutOff() throws ClusterException {
+    SocketOwners.require(SocketOwners.PROC);
+  }
+
   @Override
   public String describe() {
     return "local members on loopback" + access.describe();
+  }
+
+  @Override
+  public Optional<ClusterKind> kind() {
+    return Optional.of(access.kind(ClusterKind.Site.LOCAL));
   }
 
   @Override

@@ -8,14 +8,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.etcdbench.core.cluster.ClusterException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells which process has a TCP connection on this machine, as Linux says in {@code /proc}. */
 final class SocketOwners {
   private static final Logger log = LoggerFactory.getLogger(SocketOwners.class);
+  static final Path PROC = Path.of("/proc");
+
   private static final List<Path> TABLES =
-      List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
+      List.of(PROC.resolve("net/tcp"), PROC.resolve("net/tcp6"));
 
   /** Columns of these tables: addresses in hexadecimal, and the socket's inode. */
   private static final int LOCAL = 1;
@@ -24,6 +27,16 @@ final class SocketOwners {
   private static final int INODE = 9;
 
   private SocketOwners() {}
+
+  /** Fails without these tables: every connection would then pass a cut unrecognized. */
+  static void require(Path proc) throws ClusterException {
+    if (!Files.isReadable(proc.resolve("net/tcp")) || !Files.isDirectory(proc.resolve("self/fd"))) {
+      throw new ClusterException(
+          "cut-off needs Linux: it finds each member's connections in "
+              + proc
+              + ", which cannot be read here");
+    }
+  }
 
   /**
    * Whether a process has the end of a connection.

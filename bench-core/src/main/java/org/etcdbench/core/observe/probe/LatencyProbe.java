@@ -14,6 +14,7 @@ import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
@@ -43,7 +44,11 @@ public final class LatencyProbe implements AutoCloseable {
   private final Thread thread;
 
   private LatencyProbe(
-      Cluster cluster, List<LatencyLimit> limits, Time time, Consumer<String> exceeded) {
+      Cluster cluster,
+      List<Endpoint> members,
+      List<LatencyLimit> limits,
+      Time time,
+      Consumer<String> exceeded) {
     this.limits = List.copyOf(limits);
     this.time = time;
     this.exceeded = exceeded;
@@ -52,7 +57,7 @@ public final class LatencyProbe implements AutoCloseable {
     this.driver =
         Drivers.open(
             DriverKind.LEAN, new DriverSettings(TIMEOUT, cluster.access(), cluster.tokens()));
-    this.connections = cluster.endpoints().stream().map(driver::connect).toList();
+    this.connections = members.stream().map(driver::connect).toList();
     this.thread = new Thread(this::run, "latency-probe");
     thread.setDaemon(true);
   }
@@ -65,7 +70,17 @@ public final class LatencyProbe implements AutoCloseable {
    */
   public static LatencyProbe start(
       Cluster cluster, List<LatencyLimit> limits, Time time, Consumer<String> exceeded) {
-    LatencyProbe probe = new LatencyProbe(cluster, limits, time, exceeded);
+    return start(cluster, cluster.endpoints(), limits, time, exceeded);
+  }
+
+  /** The same for some of the cluster's members. */
+  public static LatencyProbe start(
+      Cluster cluster,
+      List<Endpoint> members,
+      List<LatencyLimit> limits,
+      Time time,
+      Consumer<String> exceeded) {
+    LatencyProbe probe = new LatencyProbe(cluster, members, limits, time, exceeded);
     probe.thread.start();
     return probe;
   }

@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.LatencySummary;
@@ -42,7 +44,7 @@ public final class Summaries {
   public static final String FILE = "summary.cache";
 
   /** To be raised when a summary gets another field. */
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
   private static final int LATENCY_BYTES = 7 * Long.BYTES;
 
@@ -174,6 +176,9 @@ public final class Summaries {
           new Verdict(row.verdict().findings().stream().filter(Finding::invalidates).toList()));
     }
     putJson(out, summary.searches());
+    DisturbResult disturbance = summary.disturbance();
+out.writeBoolean(disturbance != null);
+if (disturbance != null) { putJson(out, disturbance); }
     return bytes.toByteArray();
   }
 
@@ -185,7 +190,8 @@ public final class Summaries {
         json(in, ProfileSource.class),
         json(in, Environment.class),
         rows(in),
-        List.of(json(in, CapacityResult[].class)));
+        List.of(json(in, CapacityResult[].class)),
+        in.get() == 0 ? null : json(in, DisturbResult.class));
   }
 
   private List<ScenarioSummary> rows(ByteBuffer in) throws IOException {

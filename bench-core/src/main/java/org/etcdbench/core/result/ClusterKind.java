@@ -1,0 +1,54 @@
+package org.etcdbench.core.result;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Where a result's members ran, and how they were secured.
+ *
+ * @param tls whether clients connected with TLS
+ * @param auth whether managed members required a user; false for existing members
+ */
+public record ClusterKind(Site site, boolean tls, boolean auth) {
+
+  /** Where members run. */
+  public enum Site {
+    /** Processes on the generator's machine. */
+    LOCAL,
+    /** Containers on the generator's machine. */
+    DOCKER,
+    /** A cluster that was already running. */
+    EXISTING,
+    /** The loopback driver uses no members. */
+    NONE
+  }
+
+  /** Whether the members were started for the run. */
+  public boolean managed() {
+    return site == Site.LOCAL || site == Site.DOCKER;
+  }
+
+  /** Its value in fingerprints: {@code local with TLS}. */
+  String label() {
+    return site.name().toLowerCase(Locale.ROOT)
+        + (tls ? " with TLS" : "")
+        + (auth ? " with users" : "");
+  }
+
+  /** Results without a {@code clusterKind} have only a description, in these fixed forms. */
+  static Optional<ClusterKind> ofStoredDescription(String description) {
+    boolean local = description.startsWith("local");
+    if (local || description.startsWith("containers of ")) {
+      return Optional.of(
+          new ClusterKind(
+              local ? Site.LOCAL : Site.DOCKER,
+              description.contains("TLS"),
+              description.contains("users and passwords")));
+    }
+    if (description.startsWith("existing members at ")) {
+      return Optional.of(new ClusterKind(Site.EXISTING, description.contains("https://"), false));
+    }
+    return Optional.of(new ClusterKind(Site.NONE, false, false))
+        .filter(none -> description.startsWith("no members"));
+  }
+}
