@@ -7,32 +7,26 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.etcdbench.core.cluster.ClusterProvider;
-import org.etcdbench.core.driver.Driver;
-import org.etcdbench.core.profile.MemberNames;
-import org.etcdbench.core.profile.ProfileException;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.RunOptions;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.RunProfile;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.api.runner.WorkerSeat;
+import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.profile.ProfileOverride;
-import org.etcdbench.core.profile.Profiles;
-import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
-import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.run.Benchmark;
-import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.run.RunListener;
-import org.etcdbench.core.run.Session;
 import org.etcdbench.core.scenario.Call;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
-import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workers.Crew;
+import org.etcdbench.core.workload.WorkerShare;
 
 /**
  * A benchmark that has not run yet. Immutable: each method returns another one. What is not said is
@@ -43,21 +37,23 @@ public final class Bench {
   private static final ProfileSource ONE_TEST =
       new ProfileSource("library", "scenarios:\n  - operation: put\n", List.of());
 
-  private final Site site;
+  private static final Duration WORKER_PATIENCE = Duration.ofMinutes(5);
+
+  private final Placement placement;
   private final ProfileSource profile;
   private final Map<String, List<String>> settings;
   private final Map<String, OwnOperation> own;
 
-  Bench(Site site) {
-    this(site, ONE_TEST, Map.of(), Map.of());
+  Bench(Placement placement) {
+    this(placement, ONE_TEST, Map.of(), Map.of());
   }
 
   private Bench(
-      Site site,
+      Placement placement,
       ProfileSource profile,
       Map<String, List<String>> settings,
       Map<String, OwnOperation> own) {
-    this.site = site;
+    this.placement = placement;
     this.profile = profile;
     this.settings = settings;
     this.own = own;
@@ -82,7 +78,7 @@ public final class Bench {
    * @throws IllegalArgumentException for another name, or members that come and go with each run
    */
   public Bench measure(String name, OwnOperation operation) {
-    if (site instanceof LocalSite) {
+    if (placement.local()) {
       throw new IllegalArgumentException(
           "your code cannot know members that are started for each run: use EtcdBench.start");
     }
@@ -94,7 +90,7 @@ public final class Bench {
               + name
               + "'");
     }
-    return new Bench(site, profile, settings, with(own, name, operation));
+    return new Bench(placement, profile, settings, with(own, name, operation));
   }
 
   /**
@@ -120,7 +116,7 @@ public final class Bench {
   }
 
   private Bench profile(String name, String text) {
-    return new Bench(site, new ProfileSource(name, text, List.of()), settings, own);
+    return new Bench(placement, new ProfileSource(name, text, List.of()), settings, own);
   }
 
   /** A closed load: each of so many clients sends its next request when the last one is done. */
@@ -157,7 +153,10 @@ public final class Bench {
   /** Any key of a profile, as {@code -p} sets it: {@code set("value-size", "1KiB", "64KiB")}. */
   public Bench set(String key, Object... values) {
     return new Bench(
-        site, profile, with(settings, key, Stream.of(values).map(String::valueOf).toList()), own);
+        placement,
+        profile,
+        with(settings, key, Stream.of(values).map(String::valueOf).toList()),
+        own);
   }
 
   private static <T> Map<String, T> with(Map<String, T> map, String key, T value) {
@@ -167,93 +166,188 @@ public final class Bench {
   }
 
   /**
-   * Measures, and returns when all that it started is gone.
+   * On an existing cluster: replaces the profile's load with 50 requests per second, as the command
+   * line does for built-in profiles. It has no effect together with {@link #rate} or {@link
+   * #clients}.
+   */
+  public Bench gentle() {
+    return at(placement.protecting(true, placement.allowGrowth(), placement.quotaBytes()));
+  }
+
+  /** On an existing cluster: the quota of members that do not report it, like {@code --quota}. */
+  public Bench quota(long bytes) {
+    if (bytes <= 0) {
+      throw new IllegalArgumentException("the quota must be > 0 bytes, got: " + bytes);
+    }
+    return at(
+        placement.protecting(placement.gentle(), placement.allowGrowth(), OptionalLong.of(bytes)));
+  }
+
+  /**
+   * On an existing cluster: starts even if the writes could fill a database, like {@code
+   * --allow-growth}. The load still stops before the quota.
+   */
+  public Bench allowGrowth() {
+    return at(placement.protecting(placement.gentle(), true, placement.quotaBytes()));
+  }
+
+  /**
+   * Saves the result in a new directory of this folder while it is measured, with the same files as
+   * the command line.
+   */
+  public Bench saveTo(Path folder) {
+    return at(placement.savingTo(folder));
+  }
+
+  private Bench at(Placement other) {
+    return new Bench(other, profile, settings, own);
+  }
+
+  /**
+   * Runs the tests, and returns when everything that it started has ended.
    *
-   * @throws IllegalArgumentException naming all that is wrong with what was said
-   * @throws BenchException if it cannot be carried out, or the thread is interrupted
+   * @throws IllegalArgumentException if a setting is invalid; nothing has been started then
+   * @throws BenchException if it fails, or the thread is interrupted
    */
   public Result run() {
-    return BenchException.unchecked(
-        () -> {
-          Plan plan = site.plan(this);
-          String id = ResultStore.id(Time.SYSTEM.now(), plan.source().name());
-          try (ClusterProvider clusters = site.clusters(plan, id)) {
-            String version =
-                Objects.requireNonNullElse(
-                    Bench.class.getPackage().getImplementationVersion(), "development");
-            Benchmark.End end =
-                new Benchmark(
-                        plan,
-                        new Session(
-                            id,
-                            clusters,
-                            version,
-                            Time.SYSTEM,
-                            new RunListener() {},
-                            this::driver,
-                            Optional.empty()),
-                        null)
-                    .run();
-            if (end.result().status() == BenchResult.Status.INTERRUPTED) {
-              throw new InterruptedException();
-            }
-            if (end.failed().isPresent()) {
-              throw new BenchException(end.failed().get(), null);
-            }
-            return new Result(end.result());
-          }
-        });
+    return carryOut(new Experiment.Run()).get(0);
   }
 
-  private Driver driver(Scenario test) {
-    return new OwnDriver(Objects.requireNonNull(own.get(test.keys())), test.timeout());
+  /**
+   * Searches for the highest rate that meets the targets, for each test. See {@link
+   * Result#capacityPerSec}.
+   *
+   * @throws IllegalArgumentException if a setting is invalid
+   * @throws BenchException if it fails, or the thread is interrupted
+   */
+  public Result capacity(CapacitySearch search) {
+    return set("slo", search.targets().toArray()).carryOut(search.experiment()).get(0);
   }
 
-  Plan plan(MemberNames names) {
-    boolean ours = settings.containsKey("operation") || !profile.equals(ONE_TEST);
-    if (!ours && own.isEmpty()) {
+  /**
+   * Applies events to local members while all tests run at their rates, and audits the writes. See
+   * {@link Result#lostWrites}.
+   *
+   * @param events such as {@code kill-leader@30s}; none for those of the profile
+   * @throws IllegalArgumentException if a setting is invalid, or an event would cause quorum loss
+   * @throws BenchException if it fails, the audit cannot run, or the thread is interrupted
+   */
+  public Result disturb(String... events) {
+    return (events.length == 0 ? this : set("events", (Object[]) events))
+        .carryOut(new Experiment.Disturb(false))
+        .get(0);
+  }
+
+  /**
+   * Runs all tests at their rates on an existing cluster while you change it, and audits the
+   * writes.
+   *
+   * @throws IllegalArgumentException if a setting is invalid
+   * @throws BenchException if it fails, the audit cannot run, or the thread is interrupted
+   */
+  public Result observe(Duration length) {
+    return carryOut(new Experiment.Observe(length)).get(0);
+  }
+
+  /**
+   * Runs the tests on local members of several etcd versions, which take turns. Compare the results
+   * with {@link Result#gate(Result)}.
+   *
+   * @return one result for each version, in the same order
+   * @throws IllegalArgumentException if a setting is invalid
+   * @throws BenchException if it fails, or the thread is interrupted
+   */
+  public List<Result> compareVersions(String baseline, String... others) {
+    return carryOut(
+        new Experiment.Compare(
+            Stream.concat(Stream.of(baseline), Stream.of(others))
+                .map(
+                    version ->
+                        new Experiment.Compare.Variant(
+                            version, set("etcd.version", version).runProfile(), placement.site()))
+                .toList()));
+  }
+
+  /**
+   * Runs the tests as one of several workers, which meet at the existing cluster and share the
+   * load. Every worker makes the same call with its own number.
+   *
+   * @param number from 1 to {@code workers}
+   * @param runName shared by the workers of this run, and by no others
+   * @return the result of all workers on worker 1; empty on the others
+   * @throws IllegalArgumentException if a setting is invalid
+   * @throws BenchException if it fails, or a worker does not join within five minutes
+   */
+  public Optional<Result> runAsWorker(int number, int workers, String runName) {
+    if (number < 1
+        || number > workers
+        || workers > Crew.MOST
+        || !own.isEmpty()
+        || !Call.NAME.matcher(runName).matches()) {
+      throw new IllegalArgumentException(
+          "a worker needs a number from 1 to at most "
+              + Crew.MOST
+              + ", a run name of letters, digits, '-' and '_', and only built-in operations; got: "
+              + number
+              + " of "
+              + workers
+              + ", '"
+              + runName
+              + "'");
+    }
+    WorkerSeat seat =
+        new WorkerSeat(
+            new WorkerShare(number - 1, workers),
+            List.of(),
+            Optional.of(runName),
+            WORKER_PATIENCE,
+            "etcd-bench " + Runner.version());
+    return at(placement.as(seat)).carryOut(new Experiment.Run()).stream().findFirst();
+  }
+
+  private List<Result> carryOut(Experiment experiment) {
+    LogListener listener = new LogListener();
+    List<RunOutcome> outcomes =
+        BenchException.unchecked(
+            () -> {
+              Runner runner = prepare(experiment);
+              runner.preview().notice().forEach(listener::progress);
+              runner.preview().warnings().forEach(listener::warning);
+              return runner.run(listener);
+            });
+    outcomes.forEach(BenchException::requireComplete);
+    return outcomes.stream()
+        .map(outcome -> new Result(outcome.result(), outcome.directory()))
+        .toList();
+  }
+
+  Runner prepare(Experiment experiment) throws ClusterException, InterruptedException {
+    boolean builtIn = settings.containsKey("operation") || !profile.equals(ONE_TEST);
+    if (!builtIn && own.isEmpty()) {
       throw new IllegalArgumentException(
           "say what to measure, as with measure(\"put\") or profile(\"quick\")");
     }
-    Plan plan = parsed(names);
-    if (plan.forked() || !plan.source().script().isEmpty()) {
-      throw new IllegalArgumentException("forks and events are for the command line");
+    if (!own.isEmpty() && !(experiment instanceof Experiment.Run)) {
+      throw new IllegalArgumentException("tests of your own code can only be measured with run()");
     }
-    List<Scenario> tests = new ArrayList<>(ours ? plan.scenarios() : List.of());
-    Map<Load, Scenario> byLoad = new LinkedHashMap<>();
-    plan.scenarios().forEach(test -> byLoad.putIfAbsent(test.load(), test));
-    own.keySet().forEach(name -> byLoad.values().forEach(like -> tests.add(calls(name, like))));
-    return plan.with(tests);
+    RunOptions options =
+        new RunOptions(
+            runProfile(),
+            placement.site(),
+            placement.results(),
+            placement.worker(),
+            own.isEmpty() ? Optional.empty() : Optional.of(new OwnTests(own, builtIn)),
+            List.of(),
+            System.getenv(),
+            Time.SYSTEM);
+    return Runner.prepare(options, experiment, new LogListener()::progress);
   }
 
-  private Plan parsed(MemberNames names) {
+  private RunProfile runProfile() {
     List<ProfileOverride> overrides = new ArrayList<>();
     settings.forEach(
         (key, values) ->
             overrides.add(new ProfileOverride(key, values, key + "=" + String.join(",", values))));
-    try {
-      return Profiles.parse(profile.name(), profile.text(), overrides, names);
-    } catch (ProfileException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
-    }
-  }
-
-  private static Scenario calls(String name, Scenario like) {
-    return new Scenario(
-        like.members(),
-        DriverKind.OTHER,
-        Operation.CALL,
-        null,
-        Target.ALL,
-        like.load(),
-        like.data(),
-        like.warmup(),
-        like.measurement(),
-        like.timeout(),
-        null,
-        null,
-        name,
-        null,
-        null);
+    return new RunProfile(profile.name(), profile.text(), overrides);
   }
 }

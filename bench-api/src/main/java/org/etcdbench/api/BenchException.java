@@ -1,26 +1,64 @@
 package org.etcdbench.api;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.binary.EtcdNotFoundException;
+import org.etcdbench.core.result.BenchResult;
 import org.jspecify.annotations.Nullable;
 
 /** A benchmark could not be carried out, or requests failed; the message says why. */
 public final class BenchException extends RuntimeException {
+  private final transient @Nullable Result partial;
+
   BenchException(String message, @Nullable Throwable cause) {
+    this(message, cause, null);
+  }
+
+  private BenchException(String message, @Nullable Throwable cause, @Nullable Result partial) {
     super(message, cause);
+    this.partial = partial;
+  }
+
+  /** What was measured before the failure; empty if nothing was. */
+  public Optional<Result> partialResult() {
+    return Optional.ofNullable(partial);
+  }
+
+  /** Throws unless the outcome is complete and saved. An interrupted thread stays interrupted. */
+  static void requireComplete(RunOutcome outcome) {
+    List<String> problems = new ArrayList<>();
+    boolean interrupted = outcome.result().status() == BenchResult.Status.INTERRUPTED;
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+      problems.add("interrupted");
+    }
+    outcome.failure().ifPresent(problems::add);
+    outcome.result().disturbed().stream()
+        .flatMap(disturbed -> disturbed.steps().stream())
+        .forEach(
+            step -> step.failed().ifPresent(why -> problems.add(step.event() + " failed: " + why)));
+    problems.addAll(outcome.saveErrors());
+    if (!problems.isEmpty()) {
+      throw new BenchException(
+          String.join("; ", problems),
+          interrupted ? new InterruptedException() : null,
+          outcome.measured() ? new Result(outcome.result(), outcome.directory()) : null);
+    }
   }
 
   /** What may go wrong with members, files and waiting. */
   interface Work<T> {
-    T get() throws ClusterException, EtcdNotFoundException, IOException, InterruptedException;
+    T get() throws ClusterException, IOException, InterruptedException;
   }
 
   /** Does it; an interrupted thread stays so. */
   static <T> T unchecked(Work<T> work) {
     try {
       return work.get();
-    } catch (ClusterException | EtcdNotFoundException | IOException e) {
+    } catch (ClusterException | IOException e) {
       throw new BenchException(String.valueOf(e.getMessage()), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

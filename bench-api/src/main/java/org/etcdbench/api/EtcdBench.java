@@ -2,13 +2,13 @@ package org.etcdbench.api;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.run.Plan;
 
 /**
  * The entrance: says on which members a benchmark runs.
@@ -26,7 +26,7 @@ public final class EtcdBench {
    * etcd binary is found or fetched.
    */
   public static Bench local(int members, int... otherSizes) {
-    return new Bench(new LocalSite())
+    return new Bench(Placement.LOCAL)
         .set(
             "members",
             IntStream.concat(IntStream.of(members), IntStream.of(otherSizes)).boxed().toArray());
@@ -37,7 +37,7 @@ public final class EtcdBench {
    * /etcd-bench/} and deleted afterwards; a load ends when other clients have to wait.
    */
   public static Bench existing(String... endpoints) {
-    return existing(Access.OPEN, endpoints);
+    return existing(Optional.empty(), endpoints);
   }
 
   /**
@@ -46,8 +46,15 @@ public final class EtcdBench {
    * @throws IllegalArgumentException if an endpoint is no URL with a port
    */
   public static Bench existing(Access access, String... endpoints) {
+    return existing(Optional.of(access), endpoints);
+  }
+
+  private static Bench existing(Optional<Access> access, String... endpoints) {
+    if (endpoints.length == 0) {
+      throw new IllegalArgumentException("give the client URL of at least one member");
+    }
     return new Bench(
-        new ExistingSite(
+        Placement.of(
             Stream.of(endpoints).map(url -> Endpoint.of(URI.create(url)).uri()).toList(), access));
   }
 
@@ -66,11 +73,11 @@ public final class EtcdBench {
    */
   public static Members start(int members, String etcdVersion) {
     Bench bench = local(members).measure("put");
-    Plan plan =
-        (etcdVersion.isEmpty() ? bench : bench.set("etcd.version", etcdVersion))
-            .plan(MemberNames.ours());
+    Bench versioned = etcdVersion.isEmpty() ? bench : bench.set("etcd.version", etcdVersion);
     return BenchException.unchecked(
-        () -> new Members(new LocalSite().clusters(plan, "members"), members));
+        () ->
+            new Members(
+                versioned.prepare(new Experiment.Run()).openClusters(new LogListener()), members));
   }
 
   /**
@@ -79,6 +86,7 @@ public final class EtcdBench {
    * @throws BenchException if it cannot be read
    */
   public static Result load(Path directory) {
-    return new Result(BenchException.unchecked(() -> ResultStore.load(directory)));
+    return new Result(
+        BenchException.unchecked(() -> ResultStore.load(directory)), Optional.of(directory));
   }
 }

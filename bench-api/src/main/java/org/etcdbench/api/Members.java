@@ -2,6 +2,7 @@ package org.etcdbench.api;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -31,7 +32,8 @@ public final class Members implements AutoCloseable {
    * A benchmark on these members. Nobody else uses them, so no load ends for the sake of others.
    */
   public Bench bench() {
-    return new Bench(new ExistingSite(endpoints(), cluster.access())).set("stop-if", "never");
+    return new Bench(Placement.of(endpoints(), Optional.of(cluster.access())))
+        .set("stop-if", "never");
   }
 
   /** Stops them, and deletes their data. */

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -62,8 +62,15 @@ class BenchTest {
   }
 
   @Test
-  void whatIsSaidOverridesAProfile() {
-    Plan plan = EtcdBench.local(5).profile("quick").rate(250.5).runs(7).plan(MemberNames.ours());
+  void whatIsSaidOverridesAProfile() throws Exception {
+    Plan plan =
+        EtcdBench.local(5)
+            .profile("quick")
+            .rate(250.5)
+            .runs(7)
+            .prepare(new Experiment.Run())
+            .preview()
+            .plan();
 
     assertThat(plan.runs()).isEqualTo(7);
     assertThat(plan.scenarios())

@@ -3,22 +3,17 @@ package org.etcdbench.cli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.Runner;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.TrialVerdict;
-import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.run.Benchmark;
-import org.etcdbench.core.run.CapacityBenchmark;
-import org.etcdbench.core.run.CapacityPlan;
-import org.etcdbench.core.run.Plan;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.report.format.CapacityJUnit;
 import org.etcdbench.report.format.CapacityJson;
 import org.etcdbench.report.format.CapacityMarkdown;
@@ -99,114 +94,62 @@ final class CapacityCommand implements Callable<Integer> {
   @Override
   public Integer call() throws ClusterException, InterruptedException {
     cluster.check(List.of());
-    capacity.check(cluster.existing());
+    Experiment.Capacity search = capacity.experiment();
     SideFiles.checkFile(JUNIT, junit);
     SideFiles.checkAppendable(MARKDOWN, markdown);
-    CapacityPlan plan = plan();
-    cluster.check(plan.plan().drivers());
-    cluster.check(plan.plan().machine());
-    announce(plan);
-    return run(plan);
-  }
-
-  private CapacityPlan plan() throws ClusterException {
     ChosenProfile chosen =
         new ChosenProfile(
             new ShippedProfiles(surroundings.home()).find(profile), options.overrides());
     chosen.set("slo", SloOption.NAME, slo);
     chosen.set(cluster);
-    if (!cluster.existing()) {
-      return capacity(chosen);
-    }
-    ExistingMembers there = chosen.ask(cluster, surroundings);
-    CapacityPlan plan = capacity(chosen);
-    notice(plan.plan(), there);
-    return plan;
-  }
-
-  private CapacityPlan capacity(ChosenProfile chosen) {
-    try {
-      return capacity.plan(chosen.plan());
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private void notice(Plan plan, ExistingMembers there) {
-    new LoadNotice(plan, there.size(), there.members(), false, cluster.keep())
-        .lines()
-        .forEach(line -> Verbosity.always(spec.commandLine().getErr()).println("# " + line));
-    say(
-        "It begins at a tenth of "
-            + Amounts.number(capacity.mostPerSec())
-            + " requests/s or less, and never sends more than that");
-    session(this::say).confirm();
-  }
-
-  /** The total comes first: whoever waits wants to know for how long. */
-  private void announce(CapacityPlan plan) {
-    int searches = plan.plan().scenarios().size() * plan.effort().repetitions();
-    Duration each =
-        plan.asked().isPresent()
-            ? plan.effort().confirmation().plusSeconds(20)
-            : plan.effort().budget().plusSeconds(20);
-    say(
-        Decimals.count(searches, "search").replace("searchs", "searches")
-            + (plan.asked().isPresent() ? ", about " : ", at most ")
-            + Clock.text(each.multipliedBy(searches))
+    RunSession session = new RunSession(surroundings, cluster, spec, options.out());
+    Runner runner = session.prepare(chosen.read(), search, cluster.etcd(), false);
+    session.announce(runner);
+    int searches = runner.preview().plan().scenarios().size() * search.effort().repetitions();
+    session.say(
+        searches
+            + (searches == 1 ? " search" : " searches")
+            + (search.atLeastPerSec() != null ? ", about " : ", at most ")
+            + Clock.text(runner.preview().expected())
             + " in all");
+    session.confirm(runner);
+    CapacityProgress progress = new CapacityProgress(session.err());
+    List<RunOutcome> outcomes =
+        session.run(
+            runner,
+            new CommandListener(
+                progress::say,
+                surroundings.leftovers(),
+                List.of(progress),
+                progress,
+                new DisturbListener() {}));
+    return outcomes.isEmpty() ? ExitCode.OK : finish(session, outcomes.get(0));
   }
 
-  private void say(String line) {
-    spec.commandLine().getErr().println("# " + line);
-    spec.commandLine().getErr().flush();
-  }
-
-  private RunSession session(Consumer<String> say) {
-    return new RunSession(surroundings, cluster, spec.commandLine().getErr(), say);
-  }
-
-  private int run(CapacityPlan plan) throws ClusterException, InterruptedException {
-    CapacityProgress progress = new CapacityProgress(spec.commandLine().getErr());
-    RunSession session = session(progress::say);
-    return session.keeping(
-        plan.plan(),
-        options.out(),
-        plan.plan().source().name() + "-capacity",
-        store ->
-            finish(
-                session.measure(
-                    plan.plan(),
-                    store,
-                    progress,
-                    with -> new CapacityBenchmark(plan, with, progress).run()),
-                store));
-  }
-
-  private int finish(Benchmark.End end, ResultStore store) throws IOException {
-    PrintWriter err = spec.commandLine().getErr();
-    BenchResult result = end.result();
-    boolean written = KeptFormats.finish(result, store, err);
+  private int finish(RunSession session, RunOutcome outcome) {
+    BenchResult result = outcome.result();
     if (!result.searches().isEmpty()) {
       print(result);
     }
-    SideFiles side = new SideFiles(err);
+    SideFiles side = new SideFiles(session.err());
     if (junit != null) {
       side.replace(JUNIT, junit, to -> CapacityJUnit.write(result, to));
     }
     if (markdown != null) {
       side.append(MARKDOWN, markdown, to -> CapacityMarkdown.write(result, to));
     }
-    say("Result: " + store.directory());
-    end.failed().ifPresent(err::println);
-    int code = side.code(code(result));
-    return written || code != ExitCode.OK ? code : ExitCode.FAILED;
+    outcome.directory().ifPresent(directory -> session.say("Result: " + directory));
+    return session.end(outcome, side.code(code(result)));
   }
 
-  private void print(BenchResult result) throws IOException {
+  private void print(BenchResult result) {
     PrintWriter to = spec.commandLine().getOut();
     if (json.asked()) {
-      CapacityJson.write(result, to);
+      try {
+        CapacityJson.write(result, to);
+      } catch (IOException e) {
+        throw new FailedException("cannot print: " + e.getMessage(), e);
+      }
     } else {
       new SummaryOutput(surroundings.screen(), to).print(result);
     }

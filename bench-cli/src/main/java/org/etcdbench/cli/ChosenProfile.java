@@ -4,19 +4,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.profile.MemberNames;
-import org.etcdbench.core.profile.ProfileException;
-import org.etcdbench.core.profile.ProfileOverride;
-import org.etcdbench.core.profile.Profiles;
-import org.etcdbench.core.run.Plan;
+import org.etcdbench.api.runner.RunProfile;
 
 /** A profile with all that the command line changes of it. */
 final class ChosenProfile {
   private final Path file;
   private final List<String> overrides;
   private final List<String> all;
-  private MemberNames names = MemberNames.ours();
 
   /**
    * A profile.
@@ -48,50 +42,18 @@ final class ChosenProfile {
     }
   }
 
-  /** Sets a key whatever else has been said of it. */
-  void set(String key, Object value) {
-    change(key + "=" + value);
-  }
-
-  /** Does what an override says, as {@code -p} has them. */
-  void change(String override) {
-    all.add(override);
-  }
-
-  /** Sets what the options for clusters say. */
+  /** Sets the keys that the cluster options stand for. */
   void set(ClusterOptions cluster) {
+    if (cluster.existing()) {
+      refuse("members", "--endpoints");
+    }
     set("members", "--cluster", cluster.sizes().stream().toList());
     set("stop-if", "--stop-if", cluster.safety().stopIf());
+    set("observe.metrics-urls", "--metrics-urls", cluster.metricsUrls());
   }
 
-  /** Asks the members of {@code --endpoints}, whose number and names hold from now on. */
-  ExistingMembers ask(ClusterOptions cluster, Surroundings surroundings) throws ClusterException {
-    refuse("members", "--endpoints");
-    try {
-      cluster.fallBackOn(Profiles.access(file, parsed()));
-    } catch (ProfileException | IllegalArgumentException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
-    ExistingMembers there = ExistingMembers.ask(cluster, surroundings);
-    names = new MemberNames(there.names());
-    set("members", there.size());
-    return there;
-  }
-
-  /**
-   * What it asks for.
-   *
-   * @throws UsageException if it cannot be carried out
-   */
-  Plan plan() {
-    try {
-      return Profiles.read(file, parsed(), names);
-    } catch (ProfileException | IllegalArgumentException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private List<ProfileOverride> parsed() {
-    return all.stream().map(ProfileOverride::parse).toList();
+  /** Reads the file. */
+  RunProfile read() {
+    return RunProfile.read(file, all);
   }
 }

@@ -3,6 +3,7 @@ package org.etcdbench.cli;
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.etcdbench.api.runner.RunRefusedException;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.scenario.ByteSizes;
@@ -104,7 +105,7 @@ final class Cli {
 
   private IExecutionExceptionHandler handler() {
     return (Exception e, CommandLine command, ParseResult result) -> {
-      if (e instanceof UsageException) {
+      if (e instanceof UsageException || e instanceof RunRefusedException) {
         err.println(e.getMessage());
         return ExitCode.USAGE;
       }

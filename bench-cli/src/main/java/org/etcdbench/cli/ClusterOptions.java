@@ -6,8 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.etcdbench.core.access.Access;
-import org.etcdbench.core.access.AccessSettings;
+import org.etcdbench.api.runner.Safety;
+import org.etcdbench.api.runner.Site;
+import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.MemberMachine;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,17 @@ final class ClusterOptions {
       paramLabel = "NAME",
       description = "With --cluster docker: the image with etcd; pulled if need be.")
   private @Nullable String image;
+
+  @Heading(Heading.Group.METRICS)
+  @Option(
+      names = "--metrics-urls",
+      paramLabel = "URL",
+      split = Options.COMMA,
+      splitSynopsisLabel = ",",
+      description =
+          "Where the members' metrics are, if not at their client URLs: in the order of the"
+              + " members, or each as member=URL.")
+  private List<String> metricsUrls = new ArrayList<>();
 
   /** Checks what picocli cannot. */
   void check(List<DriverKind> drivers) {
@@ -152,19 +164,6 @@ final class ClusterOptions {
     return cluster != null && cluster.startsWith("docker");
   }
 
-  Optional<String> image() {
-    return Optional.ofNullable(image);
-  }
-
-  boolean keep() {
-    return keep;
-  }
-
-  /** What is done about keys that earlier runs left. */
-  LeftoverOptions leftovers() {
-    return leftovers;
-  }
-
   WorkerOptions workers() {
     return workers;
   }
@@ -177,25 +176,38 @@ final class ClusterOptions {
     return endpoints.stream().map(text -> url(text, access.secured())).toList();
   }
 
-  /** Whether members that we start speak TLS, whatever the profile says. */
-  boolean tls() {
-    return tls;
+  List<String> metricsUrls() {
+    return List.copyOf(metricsUrls);
   }
 
-  /** Whether members that we start let in users only, whatever the profile says. */
-  boolean auth() {
-    return auth;
-  }
-
-  /** Has the profile say how members let us in, where no option does. */
-  void fallBackOn(AccessSettings profile) {
-    access.fallBackOn(profile);
-    access.check(urls());
-  }
-
-  /** How the members of {@code --endpoints} let us in. */
-  Access access(Surroundings surroundings) {
-    return access.access(surroundings);
+  /**
+   * Where the members run.
+   *
+   * @param members the etcd of managed members
+   * @param gentle whether an existing cluster gets a gentle load in place of the profile's
+   */
+  Site site(EtcdOptions members, boolean gentle, Surroundings surroundings) {
+    if (existing()) {
+      return new Site.Existing(
+          ofProfile -> {
+            access.fallBackOn(ofProfile);
+            access.check(urls());
+            return new Site.Existing.Endpoints(urls(), access.access(surroundings));
+          },
+          new Safety(
+              gentle,
+              keep,
+              leftovers.remove(),
+              safety.allowed(),
+              safety.hashUpToBytes(),
+              safety.quotaBytes()));
+    }
+    EtcdSecurity security = new EtcdSecurity(tls, auth);
+    return docker()
+        ? new Site.Containers(
+            new ContainerClusters(Optional.ofNullable(image), members.etcdVersion(), surroundings),
+            security)
+        : new Site.Local(members.local(), security);
   }
 
   /** What is allowed on the members of {@code --endpoints}. */

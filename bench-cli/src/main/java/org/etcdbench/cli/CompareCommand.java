@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparability;
 import org.etcdbench.report.compare.ComparedKey;
@@ -82,7 +83,7 @@ final class CompareCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Optional<ComparedKey> asked = Optional.ofNullable(by).map(CompareCommand::key);
-    List<BenchResult> results = paths.stream().map(Results::load).toList();
+    List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();
     Comparison comparison = comparison(asked.orElseGet(() -> telling(results)), results);
     Comparability comparability = new Comparability(results, comparison);
     boolean capacities =

@@ -1,6 +1,7 @@
 package org.etcdbench.cli;
 
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,7 +39,7 @@ final class DryRun {
 
   private DryRun() {}
 
-  static void print(Plan plan, PrintWriter out) {
+  static void print(Plan plan, Duration expected, PrintWriter out) {
     out.printf(
         Locale.ROOT,
         "%s: %d scenarios x %d runs = %d runs, about %s%n%n",
@@ -46,7 +47,7 @@ final class DryRun {
         plan.scenarios().size(),
         plan.runs(),
         plan.scenarios().size() * plan.runs(),
-        Clock.text(Estimate.of(plan)));
+        Clock.text(expected));
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));
     printAligned(rows, out);

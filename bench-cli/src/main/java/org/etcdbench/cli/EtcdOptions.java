@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.api.runner.LocalEtcd;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -55,6 +56,15 @@ final class EtcdOptions {
 
   Optional<Path> workDir() {
     return Optional.ofNullable(workDir);
+  }
+
+  /** The one etcd that local members run. */
+  LocalEtcd local() {
+    if (each().size() > 1) {
+      throw new UsageException(
+          "several of --etcd or --etcd-version are for run, where they take turns");
+    }
+    return new LocalEtcd(etcd, etcdVersion().orElse(null), workDir);
   }
 
   /** Each binary that is named, or each version; these alone if there is one at most. */

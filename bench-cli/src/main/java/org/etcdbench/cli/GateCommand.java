@@ -4,18 +4,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.etcdbench.api.runner.GateRunner;
+import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.format.GateJson;
 import org.etcdbench.report.format.GateText;
-import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.gate.GateRefusal;
-import org.etcdbench.report.gate.GateRefusal.Kind;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
-import org.etcdbench.report.gate.ResultGate;
 import org.etcdbench.report.gate.StartSpreads;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -101,64 +99,27 @@ final class GateCommand implements Callable<Integer> {
       throw new UsageException("give one result; several only with --pin, got: " + paths.size());
     }
     Path path = paths.get(0);
-    BenchResult result = Results.load(path);
-    String wanted = String.valueOf(baseline);
-    List<String> notThese = new ArrayList<>();
-    Optional<GateBaseline> found =
-        new BaselineSearch(
-                path, result, ignoreFingerprint, last, spreads.usual().isPresent(), notThese::add)
-            .find(wanted);
-    notThese.forEach(line -> err("# not the baseline: " + line));
+    BenchResult result = ResultFiles.load(path);
+    GateRunner.Answer answer =
+        new GateRunner(asked, spreads, patterns, last, ignoreFingerprint)
+            .judge(
+                result,
+                String.valueOf(baseline),
+                ResultPlace.of(path).folder(),
+                line -> err("# not the baseline: " + line));
     SideFiles side = new SideFiles(spec.commandLine().getErr());
-    if (found.isEmpty()) {
-      notThese.add(wanted + " is no result, has no good one before, and names none that is there");
-      return side.code(refuse(Kind.NOT_COMPARABLE, "no baseline", notThese, result, side));
+    if (answer instanceof GateRunner.Answer.Decided decided) {
+      decided.warnings().forEach(this::warn);
+      return side.code(decide(decided.report(), result, side));
     }
-    ResultGate gate =
-        Options.read(
-            RowChoice.ROWS, () -> new ResultGate(found.get(), result, asked, spreads, patterns));
-    return side.code(judge(gate, found.get(), result, side));
+    return side.code(refuse(((GateRunner.Answer.Refused) answer).refusal(), result, side));
   }
 
-  private int judge(ResultGate gate, GateBaseline found, BenchResult result, SideFiles side) {
-    List<String> other = gate.ofAnotherProfile();
-    if (!other.isEmpty()) {
-      return refuse(
-          Kind.NOT_COMPARABLE, "another profile than the baseline's", other, result, side);
-    }
-    List<String> invalid = gate.invalid();
-    if (!invalid.isEmpty()) {
-      return refuse(Kind.INVALID, "invalid result", invalid, result, side);
-    }
-    List<String> unusable = unusable(gate, found, result);
-    if (!unusable.isEmpty()) {
-      String what = "cannot compare with the baseline";
-      return refuse(Kind.NOT_COMPARABLE, what, unusable, result, side);
-    }
-    List<String> mismatches = gate.mismatches();
-    if (!mismatches.isEmpty() && !ignoreFingerprint) {
-      String what = "not comparable with the baseline, or not without --ignore-fingerprint";
-      return refuse(Kind.NOT_COMPARABLE, what, mismatches, result, side);
-    }
-    mismatches.forEach(this::warn);
-    gate.notes().forEach(this::warn);
-    return decide(gate.judge(), result, side);
-  }
-
-  /** Nothing is worse than itself, so that would pass unseen. */
-  private static List<String> unusable(ResultGate gate, GateBaseline found, BenchResult result) {
-    return found.results().stream().anyMatch(of -> of.id().equals(result.id()))
-        ? List.of("the baseline is the result itself: " + result.id())
-        : gate.invalidBaseline();
-  }
-
-  private int refuse(
-      Kind kind, String what, List<String> reasons, BenchResult result, SideFiles side) {
-    err(what + ":");
-    reasons.forEach(reason -> err("  " + reason));
-    files.write(
-        new GateRefusal(result.id(), result.profile().name(), kind, what, reasons), result, side);
-    return switch (kind) {
+  private int refuse(GateRefusal refusal, BenchResult result, SideFiles side) {
+    err(refusal.what() + ":");
+    refusal.reasons().forEach(reason -> err("  " + reason));
+    files.write(refusal, result, side);
+    return switch (refusal.kind()) {
       case NOT_COMPARABLE -> ExitCode.NOT_COMPARABLE;
       case INVALID -> ExitCode.INVALID;
     };

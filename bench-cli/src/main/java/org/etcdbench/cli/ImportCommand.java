@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.text.NoTextException;
@@ -98,7 +99,7 @@ final class ImportCommand implements Callable<Integer> {
               store.id(), surroundings.time().now(), Version.text(), imported, settings, given),
           store);
     } catch (IOException e) {
-      throw new FailedException("the result could not be kept: " + e.getMessage(), e);
+      throw new FailedException(ResultFiles.notSaved(e), e);
     }
   }
 
@@ -167,7 +168,9 @@ final class ImportCommand implements Callable<Integer> {
       output.print(summary);
     }
     PrintWriter err = spec.commandLine().getErr();
-    boolean written = KeptFormats.finish(result, store, err);
+    List<String> errors =
+        ResultFiles.write(result, store, line -> err.println("# WARNING: " + line));
+    errors.forEach(err::println);
     if (!detail.full() && !json.asked()) {
       output.printPlaces(summary, store.directory());
     }
@@ -178,6 +181,6 @@ final class ImportCommand implements Callable<Integer> {
       err.println(
           "# " + (all - usable) + " of " + all + " tests are invalid as imported; see --full");
     }
-    return written ? ExitCode.OK : ExitCode.FAILED;
+    return errors.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }
 }

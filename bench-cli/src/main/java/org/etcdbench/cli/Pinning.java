@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.Baselines;
 
@@ -26,7 +27,7 @@ record Pinning(String name, List<Path> paths, Consumer<String> tell) {
    * @throws UsageException if the name is none, or a result is where nobody would find it again
    */
   int pin() {
-    List<BenchResult> results = paths.stream().map(Results::load).toList();
+    List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();
     List<String> bad =
         results.stream().filter(result -> !result.valid()).map(BenchResult::id).toList();
     if (!bad.isEmpty()) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.ReportFormat;
@@ -103,7 +104,7 @@ final class ReportCommand implements Callable<Integer> {
     boolean series = chosen.stream().anyMatch(ReportFormat::showsSeries);
     List<KeptResult> loaded =
         results.stream()
-            .map(path -> Results.load(path, series))
+            .map(path -> KeptResult.load(path, series))
             .map(kept -> new KeptResult(with(slos, kept.result()), kept.series()))
             .toList();
     if (directory != null) {
@@ -121,7 +122,7 @@ final class ReportCommand implements Callable<Integer> {
   /** All are read before the first is printed, here too. */
   private int summarize(List<Slo> slos) {
     List<BenchResult> loaded =
-        results.stream().map(path -> with(slos, Results.load(path))).toList();
+        results.stream().map(path -> with(slos, ResultFiles.load(path))).toList();
     List<Summary> summaries = loaded.stream().map(Summary::of).toList();
     PrintWriter to = spec.commandLine().getOut();
     SummaryOutput output = new SummaryOutput(surroundings.screen(), to);

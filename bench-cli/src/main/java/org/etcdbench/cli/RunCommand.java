@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.Fork;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.RunProfile;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.api.runner.RunnerListener;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.store.LatestLink;
-import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.DriverKind;
@@ -22,7 +26,6 @@ import org.etcdbench.report.format.KeptResultJson;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -85,17 +88,6 @@ final class RunCommand implements Callable<Integer> {
   private List<String> drivers = new ArrayList<>();
 
   @Heading(Heading.Group.METRICS)
-  @Option(
-      names = "--metrics-urls",
-      paramLabel = "URL",
-      split = Options.COMMA,
-      splitSynopsisLabel = ",",
-      description =
-          "Where the members' metrics are, if not at their client URLs: in the order of the"
-              + " members, or each as member=URL.")
-  private List<String> metricsUrls = new ArrayList<>();
-
-  @Heading(Heading.Group.METRICS)
   @Option(names = "--no-metrics", description = "Do not read the members' metrics.")
   private boolean noMetrics;
 
@@ -115,7 +107,6 @@ final class RunCommand implements Callable<Integer> {
   @Mixin private JsonOption json;
 
   private List<String> overrides = List.of();
-  private @Nullable ExistingMembers existing;
 
   RunCommand(Surroundings surroundings) {
     this.surroundings = surroundings;
@@ -125,46 +116,36 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws ClusterException, InterruptedException {
     overrides = options.overrides();
     cluster.check(given());
-    boolean further = cluster.workers().further(surroundings.environment());
     takeVersionsOfProfile();
     List<Variant> variants = turns.variants(overrides, cluster.etcd());
     Optional<InetSocketAddress> served = Optional.ofNullable(prometheus).map(LiveMetrics::address);
+    RunSession session = new RunSession(surroundings, cluster, spec, options.out());
     if (variants.size() > 1) {
       if (served.isPresent() || cluster.workers().given()) {
         throw new UsageException(
             LiveMetrics.OPTION + " and --worker are not for versions or settings that take turns");
       }
-      List<TurnsRun.Turn> all = new ArrayList<>();
-      for (Variant variant : variants) {
-        all.add(new TurnsRun.Turn(variant, plan(variant.overrides())));
-      }
-      return new TurnsRun(surroundings, cluster, spec.commandLine(), options.out(), json.asked())
-          .run(all, dryRun);
+      return new TurnsRun(session, json.asked()).run(variants, this::profile, dryRun);
     }
-    Plan plan = plan(overrides);
-    if (!plan.source().script().isEmpty()) {
-      throw new UsageException(
-          "this profile has events, which happen to members under load: etcd-bench disturb "
-              + profile);
+    Runner runner = prepare(session);
+    if (comparesDrivers(runner.preview().plan())) {
+      forks = runner.preview().plan().runs();
+      runner = prepare(session);
     }
-    if (comparesDrivers(plan)) {
-      forks = plan.runs();
-      plan = plan(overrides);
-    }
-    if (plan.forked() && existing != null) {
-      throw new UsageException(
-          "forks are for members started for the run; with --endpoints give runs");
-    }
-    cluster.check(plan.drivers());
-    cluster.check(plan.machine());
-    if (existing != null && !further) {
-      notice(plan, existing).lines().forEach(line -> Verbosity.always(err()).println("# " + line));
-    }
+    session.announce(runner);
     if (dryRun) {
-      DryRun.print(plan, spec.commandLine().getOut());
+      DryRun.print(
+          runner.preview().plan(), runner.preview().expected(), spec.commandLine().getOut());
       return ExitCode.OK;
     }
-    return run(plan, served);
+    session.confirm(runner);
+    return run(session, runner, served);
+  }
+
+  private Runner prepare(RunSession session) throws ClusterException, InterruptedException {
+    boolean gentle =
+        cluster.existing() && !cluster.safety().saturate() && shipped().isUnchanged(file());
+    return session.prepare(profile(overrides), new Experiment.Run(), cluster.etcd(), gentle);
   }
 
   /** Versions that stand in the profile as a list take turns as if they had been given here. */
@@ -185,7 +166,7 @@ final class RunCommand implements Callable<Integer> {
    */
   private boolean comparesDrivers(Plan plan) {
     return given().size() > 1
-        && existing == null
+        && !cluster.existing()
         && plan.runs() > 1
         && runs == null
         && !plan.forked()
@@ -213,24 +194,15 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
-  private Plan plan(List<String> changes) throws ClusterException {
+  private RunProfile profile(List<String> changes) {
     ChosenProfile chosen = new ChosenProfile(file(), changes);
     chosen.set("runs", "--runs", Optional.ofNullable(runs).stream().toList());
     chosen.set("forks", "--forks", Optional.ofNullable(forks).stream().toList());
     chosen.set("slo", SloOption.NAME, slo);
     chosen.set("driver", "--driver", drivers);
     chosen.set("observe.metrics", "--no-metrics", noMetrics ? List.of("off") : List.of());
-    chosen.set("observe.metrics-urls", "--metrics-urls", metricsUrls);
     chosen.set(cluster);
-    if (cluster.existing()) {
-      ExistingMembers there = chosen.ask(cluster, surroundings);
-      existing = there;
-      if (gentle()) {
-        GentleLoad.overrides(overrides, there.size()).forEach(chosen::change);
-        GentleLoad.fewerLeases(overrides, chosen.plan()).ifPresent(chosen::change);
-      }
-    }
-    return chosen.plan();
+    return chosen.read();
   }
 
   private Path file() {
@@ -241,105 +213,70 @@ final class RunCommand implements Callable<Integer> {
     return new ShippedProfiles(surroundings.home());
   }
 
-  /** Whether nobody has said what load an existing cluster is to get. */
-  private boolean gentle() {
-    return cluster.existing()
-        && !cluster.safety().saturate()
-        && !GentleLoad.isStated(overrides)
-        && shipped().isUnchanged(file());
-  }
-
-  private LoadNotice notice(Plan plan, ExistingMembers there) {
-    return new LoadNotice(plan, there.size(), there.members(), gentle(), cluster.keep());
-  }
-
-  private PrintWriter err() {
-    return spec.commandLine().getErr();
-  }
-
-  private int run(Plan plan, Optional<InetSocketAddress> served)
+  private int run(RunSession session, Runner runner, Optional<InetSocketAddress> served)
       throws ClusterException, InterruptedException {
-    PrintWriter err = spec.commandLine().getErr();
+    Plan plan = runner.preview().plan();
     Optional<Fork> fork = Fork.of(surroundings.environment());
-    fork.ifPresent(of -> of.endWithParent(Thread.currentThread()));
     int before = fork.map(of -> of.repetition() - 1).orElse(0);
     boolean verbose = detail.full() || Verbosity.verbose(spec);
     Screen screen = verbose || Verbosity.quiet(spec) ? Screen.NONE : surroundings.screen();
-    ProgressLine line = new ProgressLine(err, screen, surroundings.time(), plan, before);
+    ProgressLine line = new ProgressLine(session.err(), screen, surroundings.time(), plan, before);
     RunListener progress =
-        verbose ? new Progress(err, surroundings.time(), plan, cluster.existing(), before) : line;
-    RunSession session = new RunSession(surroundings, cluster, err, line::say);
-    if (existing != null) {
-      session.confirm();
+        verbose
+            ? new Progress(session.err(), surroundings.time(), plan, cluster.existing(), before)
+            : line;
+    boolean measuresHere =
+        plan.forked() ? fork.isPresent() : !cluster.workers().further(surroundings.environment());
+    List<RunOutcome> outcomes;
+    if (served.isPresent() && measuresHere) {
+      try (LiveMetrics live = new LiveMetrics(served.get(), surroundings.time(), line::say)) {
+        outcomes = session.run(runner, listener(line, RunListener.both(progress, live)));
+        if (outcomes.get(0).result().status() == BenchResult.Status.COMPLETE) {
+          live.awaitLastScrape();
+        }
+      }
+    } else {
+      outcomes = session.run(runner, listener(line, progress));
     }
-    return session.keeping(
-        plan,
-        fork.map(Fork::folder).orElse(options.out()),
-        plan.source().name(),
-        store -> {
-          if (plan.forked() && fork.isEmpty()) {
-            List<String> args = root().getParseResult().originalArgs();
-            return finish(
-                new ForkedRun(plan, store, surroundings.time(), args, line::say).run(), store);
-          }
-          Integer repetition = fork.map(Fork::repetition).orElse(null);
-          Benchmark.End end =
-              session.measure(
-                  plan,
-                  store,
-                  progress,
-                  served,
-                  with -> new Benchmark(plan, with, repetition).run());
-          line.erase();
-          if (fork.isPresent()) {
-            end.failed().ifPresent(err::println);
-            store.finish(end.result());
-            return code(end.result());
-          }
-          return finish(end, store);
-        });
+    line.erase();
+    if (outcomes.isEmpty()) {
+      return ExitCode.OK;
+    }
+    RunOutcome outcome = outcomes.get(0);
+    int code = code(outcome.result());
+    if (fork.isEmpty() && outcome.measured()) {
+      Summary summary = Summary.of(outcome.result());
+      print(outcome, summary, session.err());
+      code = code == ExitCode.OK ? SloOption.code(summary) : code;
+    }
+    return session.end(outcome, code);
   }
 
-  private CommandLine root() {
-    CommandLine command = spec.commandLine();
-    while (command.getParent() != null) {
-      command = command.getParent();
-    }
-    return command;
+  private RunnerListener listener(ProgressLine line, RunListener runs) {
+    return new CommandListener(line::say, surroundings.leftovers(), List.of(runs));
   }
 
-  private int finish(Benchmark.End end, ResultStore store) throws IOException {
-    PrintWriter err = spec.commandLine().getErr();
-    BenchResult result = end.result();
-    if (result.scenarios().isEmpty()) {
-      err.println(end.failed().orElse("interrupted before anything was measured"));
-      return code(result);
+  private void print(RunOutcome outcome, Summary summary, PrintWriter err) {
+    PrintWriter out = spec.commandLine().getOut();
+    Optional<Path> directory = outcome.directory();
+    try {
+      if (json.asked()) {
+        KeptResultJson.write(outcome.result(), directory.map(Path::toString).orElse(""), out);
+      } else if (detail.full()) {
+        err.println();
+        ReportFormats.byName("text").write(outcome.result(), out);
+      } else {
+        SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
+        output.print(summary);
+        directory.ifPresent(saved -> output.printPlaces(summary, saved));
+      }
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
     }
-    Summary summary = Summary.of(result);
-    SummaryOutput output = new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
-    if (detail.full() && !json.asked()) {
-      err.println();
-      ReportFormats.byName("text").write(result, spec.commandLine().getOut());
-    } else if (!json.asked()) {
-      output.print(summary);
+    if (directory.isPresent() && (detail.full() || surroundings.screen().live() == null)) {
+      err.println("# Result: " + directory.get());
+      err.println("# Report: " + directory.get().resolve(ResultFiles.PAGE));
     }
-    boolean written = KeptFormats.finish(result, store, err);
-    LatestLink.pointTo(store.directory());
-    if (json.asked()) {
-      KeptResultJson.write(result, store.directory().toString(), spec.commandLine().getOut());
-    } else if (!detail.full()) {
-      output.printPlaces(summary, store.directory());
-    }
-    if (detail.full() || surroundings.screen().live() == null) {
-      err.println("# Result: " + store.directory());
-      err.println("# Report: " + store.directory().resolve(KeptFormats.PAGE));
-    }
-    end.failed().ifPresent(err::println);
-    int code = code(result);
-    if (code == ExitCode.OK) {
-      code = SloOption.code(summary);
-    }
-    return written || code != ExitCode.OK ? code : ExitCode.FAILED;
   }
 
   /** What a result comes to. */

@@ -2,128 +2,110 @@ package org.etcdbench.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.api.runner.RunOptions;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.RunProfile;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.api.runner.RunnerListener;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.ClusterProvider;
-import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.run.RunListener;
-import org.etcdbench.core.run.Session;
-import org.etcdbench.core.workers.Crew;
+import picocli.CommandLine.Model.CommandSpec;
 
-/** Finds the members that a plan is measured on, and keeps what came of it. */
-final class RunSession {
-  private final Surroundings surroundings;
-  private final ClusterOptions cluster;
-  private final PrintWriter err;
-  private final Consumer<String> say;
-  private Optional<Crew> crew = Optional.empty();
+/** Hands a command's options to the {@link Runner}, and prints its notices. */
+record RunSession(
+    Surroundings surroundings, ClusterOptions cluster, CommandSpec command, Path results) {
 
   /**
-   * For one command.
+   * Plans an experiment.
    *
-   * @param err gets warnings
-   * @param say gets what is done besides measuring
+   * @param etcd that managed members run
+   * @param gentle whether an existing cluster gets a gentle load in place of the profile's
    */
-  RunSession(
-      Surroundings surroundings, ClusterOptions cluster, PrintWriter err, Consumer<String> say) {
-    this.surroundings = surroundings;
-    this.cluster = cluster;
-    this.err = err;
-    this.say = say;
+  Runner prepare(RunProfile profile, Experiment experiment, EtcdOptions etcd, boolean gentle)
+      throws ClusterException, InterruptedException {
+    Runner runner =
+        Runner.prepare(
+            new RunOptions(
+                profile,
+                cluster.site(etcd, gentle, surroundings),
+                Optional.of(results),
+                cluster.workers().worker(surroundings.environment()),
+                Optional.empty(),
+                thisCommand(),
+                surroundings.environment(),
+                surroundings.time()),
+            experiment,
+            this::say);
+    for (Plan plan : runner.preview().plans()) {
+      cluster.check(plan.drivers());
+      cluster.check(plan.machine());
+    }
+    return runner;
   }
 
-  /** What is measured. */
-  interface Measuring {
-    Benchmark.End run(Session session) throws InterruptedException;
+  /** The same Java, with the same options and arguments. */
+  private List<String> thisCommand() {
+    List<String> words = new ArrayList<>();
+    words.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
+    words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    words.addAll(
+        List.of("-cp", System.getProperty("java.class.path", ""), "org.etcdbench.cli.Main"));
+    words.addAll(command.root().commandLine().getParseResult().originalArgs());
+    return words;
   }
 
-  /** What is done with a directory for a result; returns the exit code. */
-  interface Work {
-    int with(ResultStore store) throws ClusterException, IOException, InterruptedException;
+  PrintWriter err() {
+    return command.commandLine().getErr();
   }
 
-  /** Asks whether to begin, unless the command line says yes or nobody is there. */
-  void confirm() {
-    boolean first = !cluster.workers().further(surroundings.environment());
-    if (first && !cluster.safety().yes() && !surroundings.confirmation().ask("Start?")) {
+  /** Prints a line of progress. */
+  void say(String line) {
+    err().println("# " + line);
+    err().flush();
+  }
+
+  /** Prints what will happen to an existing cluster, also with {@code --quiet}. */
+  void announce(Runner runner) {
+    runner.preview().notice().forEach(line -> Verbosity.always(err()).println("# " + line));
+    runner.preview().warnings().forEach(line -> say("WARNING: " + line));
+  }
+
+  /** Asks before writing to an existing cluster, unless there is {@code --yes} or no terminal. */
+  void confirm(Runner runner) {
+    if (!runner.preview().notice().isEmpty()
+        && !cluster.safety().yes()
+        && !surroundings.confirmation().ask("Start?")) {
       throw new FailedException("not started; nothing was written", null);
     }
   }
 
-  /**
-   * Makes a directory for a result. Of several workers the first does, and the others do as it
-   * says.
-   *
-   * @throws FailedException if something cannot be written there
-   */
-  int keeping(Plan plan, Path folder, String name, Work work)
+  /** Runs the experiment; the list is empty on a worker other than the first. */
+  List<RunOutcome> run(Runner runner, RunnerListener listener)
       throws ClusterException, InterruptedException {
-    return new WorkerSession(surroundings, cluster, say)
-        .run(
-            plan,
-            name,
-            workers -> {
-              crew = workers;
-              return keeping(folder, name, work);
-            });
-  }
-
-  private int keeping(Path folder, String name, Work work)
-      throws ClusterException, InterruptedException {
-    try (ResultStore store = ResultStore.create(folder, surroundings.time().now(), name)) {
-      return work.with(store);
-    } catch (IOException | UncheckedIOException e) {
-      throw notKept("result", e);
+    try {
+      return runner.run(listener);
+    } catch (IOException e) {
+      throw new FailedException(ResultFiles.notSaved(e), e);
     }
   }
 
-  /** Something that is measured cannot be written to a disk. */
-  static FailedException notKept(String what, Exception e) {
-    Throwable cause = e instanceof UncheckedIOException ? e.getCause() : e;
-    String why = cause == null ? "unknown" : String.valueOf(cause.getMessage());
-    return new FailedException("the " + what + " could not be kept: " + why, e);
-  }
-
-  /** Measures, and keeps what there is after each run. */
-  Benchmark.End measure(Plan plan, ResultStore store, RunListener progress, Measuring measuring)
-      throws ClusterException, IOException, InterruptedException {
-    Clusters clusters = new Clusters(surroundings, cluster, say);
-    try (ClusterProvider provider = clusters.provider(plan, store)) {
-      return measuring.run(
-          new Session(
-                  store.id(),
-                  provider,
-                  Version.text(),
-                  surroundings.time(),
-                  RunListener.both(progress, new Keeper(store, err, surroundings.time())))
-              .leading(crew));
+  /** Prints what went wrong, and returns the exit code in view of files that were not written. */
+  int end(RunOutcome outcome, int code) {
+    outcome.saveErrors().forEach(err()::println);
+    outcome.failure().ifPresent(err()::println);
+    if (!outcome.measured() && outcome.failure().isEmpty()) {
+      err().println("interrupted before anything was measured");
     }
-  }
-
-  /** The same, and serves its requests to Prometheus meanwhile, if there is an address. */
-  Benchmark.End measure(
-      Plan plan,
-      ResultStore store,
-      RunListener progress,
-      Optional<InetSocketAddress> served,
-      Measuring measuring)
-      throws ClusterException, IOException, InterruptedException {
-    if (served.isEmpty()) {
-      return measure(plan, store, progress, measuring);
-    }
-    try (LiveMetrics live = new LiveMetrics(served.get(), surroundings.time(), say)) {
-      Benchmark.End end = measure(plan, store, RunListener.both(progress, live), measuring);
-      if (end.result().status() == BenchResult.Status.COMPLETE) {
-        live.awaitLastScrape();
-      }
-      return end;
-    }
+    boolean lost = outcome.measured() && outcome.directory().isEmpty();
+    return lost || (code == ExitCode.OK && !outcome.saveErrors().isEmpty())
+        ? ExitCode.FAILED
+        : code;
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.existing.ExistingSettings;
@@ -15,6 +16,9 @@ import picocli.CommandLine.Option;
 /** What whoever runs the members of {@code --endpoints} allows us to do. */
 @Heading(Heading.Group.EXISTING)
 final class SafetyOptions {
+
+  private static final long MIN_QUOTA_BYTES = 1 << 20;
+
   @Option(
       names = "--saturate",
       description =
@@ -43,6 +47,13 @@ final class SafetyOptions {
               + " database is larger; members read all their data for it. Default: 256MiB; 0B:"
               + " never.")
   private @Nullable String hashUpTo;
+
+  @Option(
+      names = "--quota",
+      paramLabel = "SIZE",
+      description =
+          "With --endpoints: the members' --quota-backend-bytes, such as 8GiB, if they do not report it. Without it a database may grow by only 8 MiB or 5%%.")
+  private @Nullable String quota;
 
   @Option(
       names = "--allow-unreachable",
@@ -86,6 +97,10 @@ final class SafetyOptions {
     checkLoad(existing);
     if (!existing && hashUpTo != null) {
       throw new UsageException("--hash-up-to is for --endpoints: local members are always asked");
+    }
+    if (quotaBytes().isPresent() && !existing) {
+      throw new UsageException(
+          "--quota is for --endpoints; set the quota of managed members with -p etcd.args=--quota-backend-bytes=N");
     }
     Set<Allowance> allowed = allowed();
     if (!existing && !allowed.isEmpty()) {
@@ -163,5 +178,21 @@ final class SafetyOptions {
     } catch (IllegalArgumentException e) {
       throw new UsageException("--hash-up-to: " + e.getMessage());
     }
+  }
+
+  /** The stated quota; empty if there is none. */
+  OptionalLong quotaBytes() {
+    String text = quota;
+    if (text == null) {
+      return OptionalLong.empty();
+    }
+    long bytes = Options.read("--quota", () -> ByteSizes.parse(text));
+    if (bytes < MIN_QUOTA_BYTES) {
+      throw new UsageException(
+          "--quota must be at least 1MiB; give a size with its unit, such as 8GiB, got: '"
+              + text
+              + "'");
+    }
+    return OptionalLong.of(bytes);
   }
 }

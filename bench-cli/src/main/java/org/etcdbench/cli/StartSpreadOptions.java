@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.report.gate.StartSpreads;
 import org.etcdbench.report.stats.StartSpread;
 import picocli.CommandLine.Option;
@@ -10,7 +11,6 @@ import picocli.CommandLine.Option;
 final class StartSpreadOptions {
   private static final String SPREAD = "--start-spread";
   private static final String LAST = "--last";
-  private static final int USUAL = 10;
 
   @Option(
       names = SPREAD,
@@ -25,7 +25,7 @@ final class StartSpreadOptions {
       paramLabel = "N",
       description =
           "How many good results of a folder are the baseline, at most. Default: ${DEFAULT-VALUE}.")
-  private int last = USUAL;
+  private int last = GateRunner.DEFAULT_LAST;
 
   /**
    * What is said of them.

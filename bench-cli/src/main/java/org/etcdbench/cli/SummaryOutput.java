@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.CapacityText;
@@ -76,7 +77,7 @@ final class SummaryOutput {
   /** Prints where the rest of a result is. */
   void printPlaces(Summary summary, Path directory) {
     out.println();
-    Path page = directory.resolve(KeptFormats.PAGE);
+    Path page = directory.resolve(ResultFiles.PAGE);
     if (Files.exists(page)) {
       out.println("Report:  " + page);
     }

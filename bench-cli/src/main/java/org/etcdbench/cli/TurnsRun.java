@@ -2,185 +2,110 @@ package org.etcdbench.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.GateRunner;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.RunProfile;
+import org.etcdbench.api.runner.Runner;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.store.LatestLink;
-import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.run.Benchmark;
-import org.etcdbench.core.run.InTurn;
+import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.run.RunListener;
-import org.etcdbench.core.scenario.DriverKind;
-import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.format.GateText;
 import org.etcdbench.report.format.TurnsJson;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
-import org.etcdbench.report.gate.Tolerances;
-import picocli.CommandLine;
 
 /**
  * Runs a profile on several clusters that take turns, keeps a result of each, and says whether the
  * others are worse than the first.
  */
 final class TurnsRun {
+  private final RunSession session;
   private final Surroundings surroundings;
-  private final ClusterOptions cluster;
-  private final Path folder;
   private final boolean json;
   private final PrintWriter out;
   private final PrintWriter err;
 
   /**
-   * To be run.
+   * A comparison that has not started.
    *
-   * @param folder where the results' directories are made
    * @param json whether the decision is printed for scripts
    */
-  TurnsRun(
-      Surroundings surroundings,
-      ClusterOptions cluster,
-      CommandLine command,
-      Path folder,
-      boolean json) {
-    this.surroundings = surroundings;
-    this.cluster = cluster;
-    this.folder = folder;
+  TurnsRun(RunSession session, boolean json) {
+    this.session = session;
+    this.surroundings = session.surroundings();
     this.json = json;
-    this.out = command.getOut();
-    this.err = command.getErr();
+    this.out = session.command().commandLine().getOut();
+    this.err = session.err();
   }
 
   /**
-   * One of the clusters.
+   * Runs it, and returns the exit code.
    *
-   * @param plan what is run on it
+   * @param profiles reads the profile with a variant's overrides
    */
-  record Turn(Variant variant, Plan plan) {}
-
-  /** A result that is being made. */
-  private record Running(ResultStore store, ProgressLine line, Benchmark benchmark) {}
-
-  /**
-   * Does so.
-   *
-   * @return the exit code
-   * @throws UsageException if these cannot take turns
-   */
-  int run(List<Turn> turns, boolean dryRun) throws ClusterException, InterruptedException {
-    check(turns);
-    if (dryRun) {
-      for (Turn turn : turns) {
-        out.println("# " + turn.variant().suffix());
-        DryRun.print(turn.plan(), out);
+  int run(List<Variant> variants, Function<List<String>, RunProfile> profiles, boolean dryRun)
+      throws ClusterException, InterruptedException {
+    List<Experiment.Compare.Variant> compared =
+        variants.stream()
+            .map(
+                one ->
+                    new Experiment.Compare.Variant(
+                        one.suffix(),
+                        profiles.apply(one.overrides()),
+                        session.cluster().site(one.etcd(), false, surroundings)))
+            .toList();
+    Runner runner =
+        session.prepare(
+            compared.get(0).profile(),
+            new Experiment.Compare(compared),
+            variants.get(0).etcd(),
+            false);
+    List<ProgressLine> lines = new ArrayList<>();
+    for (int i = 0; i < variants.size(); i++) {
+      Plan plan = runner.preview().plans().get(i);
+      String name = variants.get(i).suffix();
+      lines.add(
+          new ProgressLine(
+              err, surroundings.screen(), surroundings.time(), plan, name, variants.size()));
+      if (dryRun) {
+        out.println("# " + name);
+        DryRun.print(plan, Estimate.of(plan), out);
       }
+    }
+    if (dryRun) {
       return ExitCode.OK;
     }
+    List<RunOutcome> outcomes =
+        session.run(runner, new CommandListener(session::say, surroundings.leftovers(), lines));
+    lines.forEach(ProgressLine::erase);
     try {
-      return run(turns);
-    } catch (IOException | UncheckedIOException e) {
-      throw RunSession.notKept("results", e);
+      return finish(outcomes);
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
     }
   }
 
-  private void check(List<Turn> turns) {
-    if (cluster.existing()) {
-      throw new UsageException(
-          "clusters that take turns are started for the run; leave out --endpoints");
-    }
-    if (turns.get(0).plan().drivers().contains(DriverKind.LOOPBACK)) {
-      throw new UsageException(
-          "driver loopback sends nothing to any member, so there is nothing that could take turns");
-    }
-    if (turns.get(0).plan().forked()) {
-      throw new UsageException("clusters that take turns share a process: give runs, not forks");
-    }
-    List<String> tests = tests(turns.get(0));
-    for (Turn turn : turns) {
-      cluster.check(turn.plan().drivers());
-      cluster.check(turn.plan().machine());
-      if (!tests(turn).equals(tests)) {
-        throw new UsageException(
-            "what takes turns must run the same tests; to compare tests with each other give -p"
-                + " several values, as in -p members=3,5");
-      }
-    }
-  }
-
-  private static List<String> tests(Turn turn) {
-    return turn.plan().scenarios().stream().map(Scenario::id).toList();
-  }
-
-  private int run(List<Turn> turns) throws ClusterException, IOException, InterruptedException {
-    Deque<AutoCloseable> open = new ArrayDeque<>();
-    try {
-      List<Running> running = new ArrayList<>();
-      Clusters clusters = new Clusters(surroundings, cluster, line -> err.println("# " + line));
-      for (Turn turn : turns) {
-        running.add(prepare(turn, turns.size(), clusters, open));
-      }
-      List<Benchmark.End> ends = InTurn.run(running.stream().map(Running::benchmark).toList());
-      return finish(running, ends);
-    } finally {
-      close(open);
-    }
-  }
-
-  private Running prepare(Turn turn, int all, Clusters clusters, Deque<AutoCloseable> open)
-      throws ClusterException, IOException, InterruptedException {
-    Plan plan = turn.plan();
-    String suffix = turn.variant().suffix();
-    ResultStore store =
-        ResultStore.create(folder, surroundings.time().now(), plan.source().name() + "-" + suffix);
-    open.push(store);
-    ClusterProvider provider = clusters.provider(plan, store, turn.variant().etcd());
-    open.push(provider);
-    ProgressLine line =
-        new ProgressLine(err, surroundings.screen(), surroundings.time(), plan, suffix, all);
-    RunListener listener = RunListener.both(line, new Keeper(store, err, surroundings.time()));
-    return new Running(
-        store,
-        line,
-        new Benchmark(plan, store.id(), provider, Version.text(), surroundings.time(), listener));
-  }
-
-  /** The last first: they may use what the first has. */
-  private void close(Deque<AutoCloseable> open) {
-    while (!open.isEmpty()) {
-      try {
-        open.pop().close();
-      } catch (Exception e) {
-        err.println("# WARNING: " + e.getMessage());
-      }
-    }
-  }
-
-  private int finish(List<Running> running, List<Benchmark.End> ends) throws IOException {
-    running.forEach(of -> of.line().erase());
+  private int finish(List<RunOutcome> outcomes) throws IOException {
     int code = ExitCode.OK;
     List<BenchResult> results = new ArrayList<>();
     List<Path> directories = new ArrayList<>();
-    for (int i = 0; i < ends.size(); i++) {
-      BenchResult result = ends.get(i).result();
-      ResultStore store = running.get(i).store();
-      ends.get(i).failed().ifPresent(err::println);
-      int own = RunCommand.code(result);
+    for (RunOutcome outcome : outcomes) {
+      int own = RunCommand.code(outcome.result());
+      if (outcome.measured() || outcome.failure().isPresent()) {
+        own = session.end(outcome, own);
+      }
       code = code == ExitCode.OK ? own : code;
-      if (!result.scenarios().isEmpty()) {
-        boolean written = KeptFormats.finish(result, store, err);
-        code = written || code != ExitCode.OK ? code : ExitCode.FAILED;
-        LatestLink.pointTo(store.directory());
-        results.add(result);
-        directories.add(store.directory());
+      if (outcome.directory().isPresent()) {
+        results.add(outcome.result());
+        directories.add(outcome.directory().get());
       }
     }
     List<Gate> gates = code == ExitCode.OK ? gates(results) : List.of();
@@ -202,11 +127,7 @@ final class TurnsRun {
   }
 
   private static List<Gate> gates(List<BenchResult> results) {
-    GateRules rules =
-        new GateRules(
-            GateRules.DEFAULT_METRICS,
-            Tolerances.parse(List.of()),
-            GateRules.DEFAULT_MAX_ERROR_RATE);
+    GateRules rules = GateRunner.DEFAULT.rules();
     return results.stream()
         .skip(1)
         .map(result -> new Gate(results.get(0), result, rules, List.of()))

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.etcdbench.api.runner.LocalEtcd;
+import org.etcdbench.api.runner.RunRefusedException;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.local.LocalSecurity;
@@ -97,6 +99,8 @@ final class UpCommand implements Callable<Integer> {
     try {
       StandingCluster cluster = start(clusters);
       return foreground ? stay(clusters, cluster) : tell(cluster);
+    } catch (RunRefusedException e) {
+      throw e;
     } catch (IllegalArgumentException e) {
       throw new UsageException("--" + e.getMessage());
     }
@@ -115,16 +119,16 @@ final class UpCommand implements Callable<Integer> {
               + "', or give this one another --name",
           null);
     }
-    LocalEtcd local = new LocalEtcd(surroundings, etcdOptions);
-    EtcdBinary etcd = local.find("", line -> progress(line));
+    LocalEtcd local = etcdOptions.local();
+    EtcdBinary etcd = local.find("", surroundings.environment(), line -> progress(line));
     progress("starting " + members + " members");
     LocalSettings settings =
         new LocalSettings(
             etcd.path(),
             "etcd " + etcd.version(),
             etcdArgs,
-            local.workRoot(),
-            local.workRoot().resolve("failed"),
+            local.workRoot(surroundings.environment()),
+            local.workRoot(surroundings.environment()).resolve("failed"),
             security());
     return clusters.up(name, members, settings, foreground ? Life.ENDS_WITH_US : Life.OUTLIVES_US);
   }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.api.runner.WorkerSeat;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workload.WorkerShare;
@@ -101,6 +102,19 @@ final class WorkerOptions {
     return Optional.of(new WorkerShare(number - 1, count));
   }
 
+  /** The place of this process among the workers; empty if it is alone. */
+  Optional<WorkerSeat> worker(Map<String, String> environment) {
+    return seat(environment)
+        .map(
+            share ->
+                new WorkerSeat(
+                    share,
+                    rendezvous(),
+                    name(environment),
+                    patience(),
+                    new Version().getVersion()[0]));
+  }
+
   /** Whether this process is a worker, and not the first. */
   boolean further(Map<String, String> environment) {
     return seat(environment).filter(own -> own.index() > 0).isPresent();
@@ -136,20 +150,16 @@ final class WorkerOptions {
     }
   }
 
-  String name(Map<String, String> environment, String profile) {
+  private Optional<String> name(Map<String, String> environment) {
     if (name == null) {
-      return environment.containsKey("SLURM_JOB_ID")
-          ? "slurm-"
-              + environment.get("SLURM_JOB_ID")
-              + "."
-              + environment.getOrDefault("SLURM_STEP_ID", "0")
-          : profile;
+      return Optional.ofNullable(environment.get("SLURM_JOB_ID"))
+          .map(job -> "slurm-" + job + "." + environment.getOrDefault("SLURM_STEP_ID", "0"));
     }
     if (!name.matches("[A-Za-z0-9_.-]{1,100}")) {
       throw new UsageException(
           "--run-name must be letters, digits, '.', '-' and '_', got: '" + name + "'");
     }
-    return name;
+    return Optional.of(name);
   }
 
   Duration patience() {

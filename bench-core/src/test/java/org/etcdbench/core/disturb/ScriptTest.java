@@ -41,7 +41,7 @@ class ScriptTest {
     "kill-m7@20s, no member is called m7",
     "promote@20s, there is no learner",
     "promote@caught-up, nobody has joined",
-    "resume@20s, nobody is paused"
+    "resume@20s, is not paused"
   })
   void refusesWhatCannotBe(String event, String why) {
     assertThatThrownBy(() -> check(3, event)).hasMessageContaining(why);

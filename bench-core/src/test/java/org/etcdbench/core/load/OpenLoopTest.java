@@ -230,7 +230,7 @@ class OpenLoopTest {
     // the first that found no slot was due after 10 ms
     assertThat(result.windowNs()).isBetween(1_010_000_000L, 1_040_000_000L);
     assertThat(schedule(result).due()).isGreaterThan(1000);
-assertThat(result.unanswered()).isEqualTo(10);
+    assertThat(result.unanswered()).isEqualTo(10);
     assertThat(schedule(result).sent()).isEqualTo(10);
     assertThat(time.passed()).isLessThan(Duration.ofSeconds(5));
   }

@@ -59,7 +59,7 @@ class WriteRoomTest {
                 assertThat(trouble.kind()).isEqualTo(Trouble.Kind.QUOTA_NEAR);
                 assertThat(trouble.sentence())
                     .startsWith("the database of m2 had 3.0 MiB at ")
-                    .contains("we stop at 4.0 MiB", "what was written since then");
+                    .contains("we stop at 4.0 MiB", "the writes since then");
               });
     }
   }
@@ -104,8 +104,8 @@ class WriteRoomTest {
     WriteRoom.require(putsForSeconds(), 408_000);
     assertThatThrownBy(() -> WriteRoom.require(putsForSeconds(), 407_999))
         .isInstanceOf(ClusterException.class)
-        .hasMessageContaining("a database has room for 398.4 KiB more until 95% of its quota")
-        .hasMessageContaining("before anybody can look at it again may need 398.4 KiB");
+        .hasMessageContaining("a database has room for 398.4 KiB more before its size limit")
+        .hasMessageContaining("the first writes may need 398.4 KiB");
     // what writes little needs little
     WriteRoom.require(puts(new IterationLength.Requests(10)), 4_080);
   }

@@ -77,6 +77,11 @@ public record LocalSettings(
 
   /** The members' quota; empty if an argument says it in a form that we do not know. */
   OptionalLong quotaBytes() {
+    return quotaBytes(args);
+  }
+
+  /** The quota of managed members that get these further arguments. */
+  public static OptionalLong quotaBytes(List<String> args) {
     String last =
         new EtcdArgs(args).last("quota-backend-bytes").orElse(Long.toString(DEFAULT_QUOTA_BYTES));
     return NUMBER.matcher(last).matches()

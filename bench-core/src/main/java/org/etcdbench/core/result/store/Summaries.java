@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
@@ -177,8 +176,10 @@ public final class Summaries {
     }
     putJson(out, summary.searches());
     DisturbResult disturbance = summary.disturbance();
-out.writeBoolean(disturbance != null);
-if (disturbance != null) { putJson(out, disturbance); }
+    out.writeBoolean(disturbance != null);
+    if (disturbance != null) {
+      putJson(out, disturbance);
+    }
     return bytes.toByteArray();
   }
 

@@ -71,7 +71,7 @@ class FitnessTest {
     ClusterSnapshot cluster =
         cluster(
             List.of(member("m1", "3.5.16", 80, 100)),
-            List.of(member("m2", "3.5.16", 1, 0)),
+            List.of(member("m2", "3.5.16", 1, 100)),
             List.of(entry("m1"), entry("m2")));
 
     assertThat(refusals(cluster)).isEmpty();
@@ -121,7 +121,7 @@ class FitnessTest {
   void refusesAMemberThatWasAddedAndNeverStarted() {
     MemberEntry added = new MemberEntry("9", "", List.of("http://new:2380"), List.of(), false);
     ClusterSnapshot cluster =
-        cluster(List.of(member("m1", "3.5.16", 1, 0)), List.of(), List.of(entry("m1"), added));
+        cluster(List.of(member("m1", "3.5.16", 1, 100)), List.of(), List.of(entry("m1"), added));
 
     assertThat(refusals(cluster, Allowance.UNREACHABLE))
         .containsExactly(
@@ -132,8 +132,8 @@ class FitnessTest {
   void refusesMembersOfAnotherVersionThanTheProfileAsksFor() {
     ClusterSnapshot cluster =
         cluster(
-            List.of(member("m1", "3.5.16", 1, 0), member("m2", "3.4.30", 1, 0)),
-            List.of(member("m3", "3.5.9", 1, 0)),
+            List.of(member("m1", "3.5.16", 1, 100), member("m2", "3.4.30", 1, 100)),
+            List.of(member("m3", "3.5.9", 1, 100)),
             List.of(entry("m1"), entry("m2"), entry("m3")));
     Fitness fitness = new Fitness(cluster, views, EnumSet.of(Allowance.MIXED_VERSIONS));
 
@@ -148,8 +148,8 @@ class FitnessTest {
   void refusesMixedVersionsUnlessTheyAreAllowed() {
     ClusterSnapshot cluster =
         cluster(
-            List.of(member("m1", "3.5.16", 1, 0)),
-            List.of(member("m2", "3.4.30", 1, 0)),
+            List.of(member("m1", "3.5.16", 1, 100)),
+            List.of(member("m2", "3.4.30", 1, 100)),
             List.of(entry("m1"), entry("m2")));
 
     assertThat(refusals(cluster))
@@ -164,7 +164,7 @@ class FitnessTest {
     ClusterSnapshot cluster =
         new ClusterSnapshot(
             null,
-            List.of(member("m1", "3.5.16", 1, 0)),
+            List.of(member("m1", "3.5.16", 1, 100)),
             List.of(),
             List.of(entry("m1")),
             List.of(new ActiveAlarm("id-m1", "NOSPACE"), new ActiveAlarm("id-m1", "CORRUPT")),

@@ -1,4 +1,4 @@
-package org.etcdbench.cli;
+package org.etcdbench.api.runner;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +28,7 @@ import org.etcdbench.report.stats.StartSpread;
 final class BaselineSearch {
   private static final String WORKLOAD = "workload";
 
-  private final Path path;
+  private final Path resultsFolder;
   private final BenchResult result;
   private final boolean ignoreFingerprint;
   private final int last;
@@ -38,20 +38,20 @@ final class BaselineSearch {
   /**
    * For a result.
    *
-   * @param path its directory, or its {@code run.json}
+   * @param resultsFolder holds the pinned baselines, and other results that show the usual spread
    * @param ignoreFingerprint whether one of other circumstances will do
    * @param last how many of a folder are taken, at most
    * @param spreadGiven whether it is known how much results differ, so that others need not be read
    * @param notThis is told which result will not do, and why
    */
   BaselineSearch(
-      Path path,
+      Path resultsFolder,
       BenchResult result,
       boolean ignoreFingerprint,
       int last,
       boolean spreadGiven,
       Consumer<String> notThis) {
-    this.path = path;
+    this.resultsFolder = resultsFolder;
     this.result = result;
     this.ignoreFingerprint = ignoreFingerprint;
     this.last = last;
@@ -62,7 +62,7 @@ final class BaselineSearch {
   /**
    * The baseline; empty if there is none.
    *
-   * @throws UsageException if what is named cannot be read
+   * @throws RunRefusedException if what is named cannot be read
    */
   Optional<GateBaseline> find(String wanted) {
     List<Path> pinned = pinned(wanted);
@@ -74,16 +74,14 @@ final class BaselineSearch {
       return Optional.empty();
     }
     boolean folder = Files.isDirectory(named) && !Files.exists(named.resolve(ResultStore.RUN_JSON));
-    return folder ? ofFolder(named) : chosen(List.of(Results.load(named)));
+    return folder ? ofFolder(named) : chosen(List.of(ResultFiles.load(named)));
   }
 
   private List<Path> pinned(String name) {
     try {
-      return Baselines.isName(name)
-          ? new Baselines(ResultPlace.of(path).folder()).findAll(name)
-          : List.of();
+      return Baselines.isName(name) ? new Baselines(resultsFolder).findAll(name) : List.of();
     } catch (IOException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
+      throw new RunRefusedException(String.valueOf(e.getMessage()));
     }
   }
 
@@ -92,7 +90,7 @@ final class BaselineSearch {
       notThis.accept(pinned + ", which " + name + " names, is gone; --pin another");
       return Optional.empty();
     }
-    return Optional.of(Results.load(pinned));
+    return Optional.of(ResultFiles.load(pinned));
   }
 
   /** Too few say nothing of how much results differ: those beside the result do. */
@@ -104,7 +102,7 @@ final class BaselineSearch {
     List<BenchResult> others =
         enough
             ? List.of()
-            : lastGood(earlier(ResultPlace.of(path).folder(), why -> {}), why -> {}).stream()
+            : lastGood(earlier(resultsFolder, why -> {}), why -> {}).stream()
                 .filter(of -> results.stream().noneMatch(chosen -> chosen.id().equals(of.id())))
                 .toList();
     return Optional.of(new GateBaseline(results, others, List.of()));
@@ -117,7 +115,13 @@ final class BaselineSearch {
         ? Optional.empty()
         : Optional.of(
             new GateBaseline(
-                good, List.of(), earlier.stream().map(Earlier::summary).distinct().toList()));
+                good,
+                List.of(),
+                earlier.stream()
+                    .map(Earlier::summary)
+                    .filter(other -> other.kind() == result.kind())
+                    .distinct()
+                    .toList()));
   }
 
   private List<BenchResult> lastGood(List<Earlier> newestFirst, Consumer<String> notThese) {
@@ -160,7 +164,7 @@ final class BaselineSearch {
           .sorted()
           .toList();
     } catch (IOException | UncheckedIOException e) {
-      throw new UsageException("--baseline: cannot list " + folder + ": " + e.getMessage());
+      throw new RunRefusedException("--baseline: cannot list " + folder + ": " + e.getMessage());
     }
   }
 
@@ -184,6 +188,9 @@ final class BaselineSearch {
   }
 
   private Optional<String> whyNot(ResultSummary other) {
+    if (other.kind() != result.kind()) {
+      return Optional.of("is " + other.kind().noun() + ", not " + result.kind().noun());
+    }
     return other.profile().name().equals(result.profile().name())
         ? Optional.empty()
         : Optional.of("is of the profile " + other.profile().name());

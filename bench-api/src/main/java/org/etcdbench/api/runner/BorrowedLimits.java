@@ -1,4 +1,4 @@
-package org.etcdbench.cli;
+package org.etcdbench.api.runner;
 
 import java.io.IOException;
 import java.util.List;

@@ -1,9 +1,7 @@
-package org.etcdbench.cli;
+package org.etcdbench.api.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +22,7 @@ import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class KeeperTest {
+class ResultCheckpointerTest {
   @TempDir private Path directory;
 
   /** Members that died, as in a container, may leave nothing to read. */
@@ -40,24 +38,22 @@ class KeeperTest {
             told.add(run);
           }
         };
-    StringWriter err = new StringWriter();
+    List<String> warnings = new ArrayList<>();
     try (ResultStore store =
         ResultStore.create(directory, Instant.parse("2026-01-31T12:00:00Z"), "it")) {
-      RunListener.both(new Keeper(store, new PrintWriter(err, true), Time.SYSTEM), next)
+      RunListener.both(new ResultCheckpointer(store, warnings::add, Time.SYSTEM), next)
           .runWentWrong(Scenarios.put(3, 1), 2, cluster);
     }
 
     assertThat(told).containsExactly(2);
-    assertThat(err)
-        .hasToString(
-            "# WARNING: the members' logs could not be kept: the log of m1 cannot be read"
-                + System.lineSeparator());
+    assertThat(warnings)
+        .containsExactly("the members' logs could not be kept: the log of m1 cannot be read");
   }
 
   @Test
   void checkpointsThatTakeLongAreMadeLessOftenButAlwaysAtAnInterruption() throws Exception {
     BenchResult sample =
-        ResultStore.load(Repo.root().resolve("results/reference/20261220T081150Z-cluster-size"));
+        ResultStore.load(Path.of("..").resolve("results/reference/20261220T081150Z-cluster-size"));
     RunResult run = sample.scenarios().get(0).runs().get(0);
     // each reading is a second later, so a checkpoint takes one
     AtomicLong clock = new AtomicLong();
@@ -70,7 +66,7 @@ class KeeperTest {
     List<Integer> kept = new ArrayList<>();
 
     try (ResultStore store = ResultStore.create(directory, sample.startedAt(), "it")) {
-      Keeper keeper = new Keeper(store, new PrintWriter(new StringWriter()), slow);
+      ResultCheckpointer keeper = new ResultCheckpointer(store, warning -> {}, slow);
       BenchResult soFar =
           new BenchResult(
               BenchResult.SCHEMA_VERSION,

@@ -1,18 +1,18 @@
-package org.etcdbench.cli;
+package org.etcdbench.api.runner;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.store.ResultStore;
@@ -25,37 +25,41 @@ import org.etcdbench.core.time.Time;
  * Has each repetition of a benchmark measured by a process of its own, started with the same
  * command line, and keeps all of them as one result.
  */
-final class ForkedRun {
+final class ForkRunner {
   /** A process that is told to end keeps what it has and stops its members. */
   private static final long END_SECONDS = 60;
+
+  /** The exit code of a process that ended after SIGINT or SIGTERM. */
+  private static final int INTERRUPTED = 130;
 
   private final Plan plan;
   private final ResultStore store;
   private final Time time;
-  private final List<String> args;
+  private final List<String> command;
   private final Consumer<String> progress;
 
   /**
    * To be run.
    *
    * @param store gets all that is measured
-   * @param args of the command line
+   * @param command starts this program again with the same request
    * @param progress gets a line for each process
    */
-  ForkedRun(Plan plan, ResultStore store, Time time, List<String> args, Consumer<String> progress) {
+  ForkRunner(
+      Plan plan, ResultStore store, Time time, List<String> command, Consumer<String> progress) {
     this.plan = plan;
     this.store = store;
     this.time = time;
-    this.args = List.copyOf(args);
+    this.command = List.copyOf(command);
     this.progress = progress;
   }
 
   /**
    * Does so; an interruption of the calling thread ends it with what was measured.
    *
-   * @throws FailedException if not even the first process measured anything
+   * @throws ClusterException if not even the first process measured anything
    */
-  Benchmark.End run() throws IOException {
+  Benchmark.End run() throws ClusterException, IOException {
     Instant startedAt = time.now();
     Forks forks = new Forks(plan, store.id(), startedAt);
     Path folder = store.directory().resolve("forks");
@@ -68,7 +72,7 @@ final class ForkedRun {
         int code = carryOut(new Fork(fork, own));
         Optional<BenchResult> measured = add(own, forks);
         status = measured.map(BenchResult::status).orElse(Status.FAILED);
-        if (code == ExitCode.INTERRUPTED) {
+        if (code == INTERRUPTED) {
           status = Status.INTERRUPTED;
         }
         if (status == Status.FAILED) {
@@ -88,8 +92,8 @@ final class ForkedRun {
         .map(result -> new Benchmark.End(result, reason))
         .orElseThrow(
             () ->
-                new FailedException(
-                    reason == null ? "interrupted before anything was measured" : reason, null));
+                new ClusterException(
+                    reason == null ? "interrupted before anything was measured" : reason));
   }
 
   private Optional<BenchResult> add(Path folder, Forks forks) throws IOException {
@@ -102,7 +106,7 @@ final class ForkedRun {
       BenchResult measured = ResultStore.load(result.get());
       forks.add(measured);
       store.appendAll(result.get());
-      keepCertificates(result.get().resolve(Clusters.TLS));
+      keepCertificates(result.get().resolve(ClusterFactory.TLS));
       return Optional.of(measured);
     }
   }
@@ -110,7 +114,7 @@ final class ForkedRun {
   /** Each process makes its own for its members; the last ones stay, as one process leaves them. */
   private void keepCertificates(Path own) throws IOException {
     if (Files.exists(own)) {
-      Path kept = store.directory().resolve(Clusters.TLS);
+      Path kept = store.directory().resolve(ClusterFactory.TLS);
       delete(kept);
       Files.move(own, kept);
     }
@@ -118,7 +122,7 @@ final class ForkedRun {
 
   private int carryOut(Fork fork) throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder(command())
+        new ProcessBuilder(command)
             .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.INHERIT);
@@ -141,29 +145,12 @@ final class ForkedRun {
     } catch (InterruptedException e) {
       process.destroyForcibly();
     }
-    return ExitCode.INTERRUPTED;
-  }
-
-  /** This process once more: the same Java with the same options. */
-  private List<String> command() {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
-    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.add("-cp");
-    command.add(System.getProperty("java.class.path", ""));
-    command.add(Main.class.getName());
-    command.addAll(args);
-    return command;
+    return INTERRUPTED;
   }
 
   private static void delete(Path folder) throws IOException {
-    if (Files.notExists(folder)) {
-      return;
-    }
-    try (Stream<Path> all = Files.walk(folder)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
+    if (Files.exists(folder)) {
+      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 }

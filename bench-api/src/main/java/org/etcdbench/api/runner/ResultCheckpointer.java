@@ -1,12 +1,12 @@
-package org.etcdbench.cli;
+package org.etcdbench.api.runner;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.BenchResult;
@@ -22,7 +22,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
 /** Keeps on disk what has been measured so far. */
-final class Keeper implements RunListener {
+final class ResultCheckpointer implements RunListener {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
   /**
@@ -37,20 +37,20 @@ final class Keeper implements RunListener {
 
   private final Time time;
   private final ResultStore store;
-  private final PrintWriter err;
+  private final Consumer<String> warnings;
   private long nextNs;
   private int checkpoints;
 
   /**
    * Keeps it there.
    *
-   * @param err gets what could not be kept and is no result
+   * @param warnings gets what could not be kept and is no result
    */
-  Keeper(ResultStore store, PrintWriter err, Time time) {
+  ResultCheckpointer(ResultStore store, Consumer<String> warnings, Time time) {
     this.time = time;
     this.nextNs = time.nanoTime();
     this.store = store;
-    this.err = err;
+    this.warnings = warnings;
   }
 
   @Override
@@ -114,7 +114,7 @@ final class Keeper implements RunListener {
       cluster.keepLogs(store.memberLogs(scenario.id() + ".r" + run));
     } catch (IOException | UncheckedIOException e) {
       // what was measured is worth more than a log
-      err.println("# WARNING: the members' logs could not be kept: " + e.getMessage());
+      warnings.accept("the members' logs could not be kept: " + e.getMessage());
     }
   }
 

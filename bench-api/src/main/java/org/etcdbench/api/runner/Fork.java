@@ -1,4 +1,4 @@
-package org.etcdbench.cli;
+package org.etcdbench.api.runner;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,12 +11,12 @@ import java.util.Optional;
  * @param repetition its number, from 1
  * @param folder where its result is wanted
  */
-record Fork(int repetition, Path folder) {
+public record Fork(int repetition, Path folder) {
   private static final String REPETITION = "ETCD_BENCH_FORK";
   private static final String FOLDER = "ETCD_BENCH_FORK_DIR";
 
   /** What the environment says; empty if this process measures for itself. */
-  static Optional<Fork> of(Map<String, String> environment) {
+  public static Optional<Fork> of(Map<String, String> environment) {
     String repetition = environment.get(REPETITION);
     String folder = environment.get(FOLDER);
     return repetition == null || folder == null

@@ -1,0 +1,56 @@
+package org.etcdbench.api;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.core.capacity.Effort;
+
+/** What {@link Bench#capacity} searches for. Immutable: each method returns a new search. */
+public final class CapacitySearch {
+
+  private final List<String> targets;
+  private final Experiment.Capacity experiment;
+
+  private CapacitySearch(List<String> targets, Experiment.Capacity experiment) {
+    this.targets = targets;
+    this.experiment = experiment;
+  }
+
+  /**
+   * A search for the highest rate that meets all targets. It takes up to 15 minutes for each test.
+   *
+   * @param target such as {@code put.p99<20ms} or {@code errors<0.1%}
+   */
+  public static CapacitySearch meeting(String target, String... more) {
+    return new CapacitySearch(
+        Stream.concat(Stream.of(target), Stream.of(more)).toList(),
+        new Experiment.Capacity(Effort.STANDARD, null, null));
+  }
+
+  /** Never sends more than this rate. An existing cluster needs this or {@link #atLeast}. */
+  public CapacitySearch upTo(double perSec) {
+    return new CapacitySearch(
+        targets, new Experiment.Capacity(experiment.effort(), experiment.atLeastPerSec(), perSec));
+  }
+
+  /** Checks only whether this rate meets the targets. */
+  public CapacitySearch atLeast(double perSec) {
+    return new CapacitySearch(
+        targets, new Experiment.Capacity(experiment.effort(), perSec, experiment.maxPerSec()));
+  }
+
+  /** Takes up to 3 minutes for each test, and finds the rate to within 10%. */
+  public CapacitySearch quick() {
+    return new CapacitySearch(
+        targets,
+        new Experiment.Capacity(Effort.QUICK, experiment.atLeastPerSec(), experiment.maxPerSec()));
+  }
+
+  List<String> targets() {
+    return targets;
+  }
+
+  Experiment experiment() {
+    return experiment;
+  }
+}

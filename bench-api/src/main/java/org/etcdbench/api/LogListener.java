@@ -1,0 +1,32 @@
+package org.etcdbench.api;
+
+import org.etcdbench.api.runner.RunnerListener;
+import org.etcdbench.core.run.RunListener;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends the runner's notices to SLF4J. */
+final class LogListener implements RunnerListener, RunListener {
+
+  private static final Logger log = LoggerFactory.getLogger(EtcdBench.class);
+
+  @Override
+  public void progress(String line) {
+    log.info("{}", line);
+  }
+
+  @Override
+  public void warning(String line) {
+    log.warn("{}", line);
+  }
+
+  @Override
+  public RunListener runs(int plan) {
+    return this;
+  }
+
+  @Override
+  public void aftermath(String sentence) {
+    warning(sentence);
+  }
+}

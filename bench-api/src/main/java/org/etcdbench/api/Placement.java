@@ -1,0 +1,84 @@
+package org.etcdbench.api;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.etcdbench.api.runner.LocalEtcd;
+import org.etcdbench.api.runner.Safety;
+import org.etcdbench.api.runner.Site;
+import org.etcdbench.api.runner.WorkerSeat;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.AccessException;
+import org.etcdbench.core.access.AccessSettings;
+import org.etcdbench.core.cluster.Allowance;
+import org.etcdbench.core.cluster.existing.ExistingSettings;
+import org.etcdbench.core.run.EtcdSecurity;
+
+/**
+ * Where a {@link Bench} runs, and where it saves its results.
+ *
+ * @param urls of an existing cluster; empty for local members
+ * @param access overrides the profile's {@code access}
+ */
+record Placement(
+    List<URI> urls,
+    Optional<Access> access,
+    boolean gentle,
+    boolean allowGrowth,
+    OptionalLong quotaBytes,
+    Optional<Path> results,
+    Optional<WorkerSeat> worker) {
+
+  static final Placement LOCAL = of(List.of(), Optional.empty());
+
+  static Placement of(List<URI> urls, Optional<Access> access) {
+    return new Placement(
+        urls, access, false, false, OptionalLong.empty(), Optional.empty(), Optional.empty());
+  }
+
+  boolean local() {
+    return urls.isEmpty();
+  }
+
+  Placement protecting(boolean gentleLoad, boolean growth, OptionalLong quota) {
+    if (local()) {
+      throw new IllegalArgumentException(
+          "gentle, allowGrowth and quota apply only to an existing cluster");
+    }
+    return new Placement(urls, access, gentleLoad, growth, quota, results, worker);
+  }
+
+  Placement savingTo(Path folder) {
+    return new Placement(
+        urls, access, gentle, allowGrowth, quotaBytes, Optional.of(folder), worker);
+  }
+
+  Placement as(WorkerSeat seat) {
+    return new Placement(urls, access, gentle, allowGrowth, quotaBytes, results, Optional.of(seat));
+  }
+
+  Site site() {
+    return local()
+        ? new Site.Local(LocalEtcd.ANY, EtcdSecurity.NONE)
+        : new Site.Existing(
+            ofProfile -> new Site.Existing.Endpoints(urls, access.orElseGet(() -> read(ofProfile))),
+            new Safety(
+                gentle,
+                false,
+                false,
+                allowGrowth ? Set.of(Allowance.GROWTH) : Set.of(),
+                ExistingSettings.DEFAULT_HASH_UP_TO_BYTES,
+                quotaBytes));
+  }
+
+  private static Access read(AccessSettings settings) {
+    try {
+      return settings.read(user -> Optional.ofNullable(System.getenv("ETCD_BENCH_PASSWORD")));
+    } catch (AccessException e) {
+      throw new IllegalArgumentException("access." + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,227 @@
+package org.etcdbench.api.runner;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.etcdbench.core.capacity.Criterion;
+import org.etcdbench.core.capacity.RateSearch;
+import org.etcdbench.core.run.CapacityPlan;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Arrival;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Iterations;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the tests of a profile into capacity searches. */
+record CapacityPlanner(Experiment.Capacity asked) {
+
+  private static final String SLO = "--slo";
+
+  /** More than one generator sends; a search that reaches it has found no limit. */
+  private static final double MOST_PER_SEC = 200_000;
+
+  private static final int LEAST_IN_FLIGHT = 2000;
+
+  /** Starting members and measuring their idle latency. */
+  private static final Duration OVERHEAD = Duration.ofSeconds(20);
+
+  CapacityPlanner {
+    Double atLeast = asked.atLeastPerSec();
+    Double most = asked.maxPerSec();
+    checkRate("--at-least", atLeast);
+    checkRate("--max-rate", most);
+    if (atLeast != null && most != null && atLeast > most) {
+      throw new RunRefusedException(
+          String.format(
+              Locale.ROOT, "--at-least %.0f is more than --max-rate %.0f allows", atLeast, most));
+    }
+  }
+
+  /** A search on an existing cluster needs a highest rate. */
+  static void requireLimit(Experiment.Capacity asked) {
+    if (asked.atLeastPerSec() == null && asked.maxPerSec() == null) {
+      throw new RunRefusedException(
+          "say how many requests/s an existing cluster may get at the most, like --max-rate 2000:"
+              + " a search goes on until the cluster is too slow, for its other clients too");
+    }
+  }
+
+  private static void checkRate(String option, @Nullable Double rate) {
+    if (rate != null && !(rate >= 1 && rate <= MOST_PER_SEC)) {
+      throw new RunRefusedException(
+          String.format(
+              Locale.ROOT, "%s must be 1..%.0f requests/s, got: %s", option, MOST_PER_SEC, rate));
+    }
+  }
+
+  private double mostPerSec() {
+    return Optional.ofNullable(asked.maxPerSec())
+        .or(() -> Optional.ofNullable(asked.atLeastPerSec()))
+        .orElse(MOST_PER_SEC);
+  }
+
+  /** How long all searches take; an upper bound unless one rate is checked. */
+  Duration expected(CapacityPlan search) {
+    Duration each =
+        search.asked().isPresent() ? asked.effort().confirmation() : asked.effort().budget();
+    return each.plus(OVERHEAD)
+        .multipliedBy((long) search.plan().scenarios().size() * asked.effort().repetitions());
+  }
+
+  /** A plan that sends at least as much as the searches, whose last trial may exceed the budget. */
+  Plan atMost(CapacityPlan search) {
+    Iterations longest =
+        new Iterations(
+            1,
+            new IterationLength.Time(
+                asked.effort().budget().plus(asked.effort().longestTrial()).plus(OVERHEAD)));
+    return with(
+        search.plan(),
+        search.plan().scenarios().stream()
+            .map(test -> test.with(test.load(), test.warmup(), longest))
+            .toList(),
+        asked.effort().repetitions());
+  }
+
+  private static List<Criterion> criteria(List<Slo> targets) {
+    try {
+      return targets.stream().map(Criterion::of).toList();
+    } catch (IllegalArgumentException e) {
+      throw new RunRefusedException(SLO + ": " + e.getMessage());
+    }
+  }
+
+  /**
+   * The searches that a profile's tests call for. Tests that differ in their load alone are one.
+   *
+   * @throws RunRefusedException if a target is missing, or cannot be searched for
+   */
+  CapacityPlan plan(Plan profile) {
+    List<Slo> targets = profile.source().objectives();
+    if (targets.isEmpty()) {
+      throw new RunRefusedException(
+          "say which target is to hold, like --slo 'put.p99<20ms'; it may be repeated");
+    }
+    List<Criterion> criteria = criteria(targets);
+    List<Operation> operations =
+        profile.scenarios().stream()
+            .flatMap(scenario -> test(scenario, 1).operations().stream())
+            .distinct()
+            .toList();
+    for (Slo target : targets) {
+      checkOperation(target, operations);
+    }
+    checkRequests(criteria);
+    Map<List<Object>, Integer> conns = new LinkedHashMap<>();
+    Map<List<Object>, Scenario> tests = new LinkedHashMap<>();
+    for (Scenario scenario : profile.scenarios()) {
+      if (targets.stream()
+          .anyMatch(
+              slo -> slo.only().stream().allMatch(test(scenario, 1).operations()::contains))) {
+        if (scenario.operation().waitsForLeases()) {
+          throw new RunRefusedException(
+              scenario.operation().label()
+                  + " takes as long as leases last, at whatever rate: measure it with run");
+        }
+        List<Object> key = withoutLoad(scenario);
+        conns.merge(key, scenario.load().conns(), Math::max);
+        tests.putIfAbsent(key, scenario);
+      }
+    }
+    List<Scenario> searched = new ArrayList<>();
+    tests.forEach((key, scenario) -> searched.add(test(scenario, conns.getOrDefault(key, 1))));
+    return new CapacityPlan(
+        with(profile, searched, 1), targets, asked.effort(), asked.atLeastPerSec());
+  }
+
+  private static void checkOperation(Slo target, List<Operation> operations) {
+    Optional<Operation> only = target.only();
+    if (only.isPresent() && !operations.contains(only.get())) {
+      throw new RunRefusedException(
+          SLO
+              + " "
+              + target.text()
+              + ": the profile has no "
+              + only.get().label()
+              + ", only "
+              + String.join(", ", operations.stream().map(Operation::label).toList()));
+    }
+  }
+
+  /** A quantile needs requests beyond it. */
+  private void checkRequests(List<Criterion> criteria) {
+    Duration longest =
+        asked.atLeastPerSec() == null
+            ? asked.effort().longestTrial()
+            : asked.effort().confirmation();
+    for (Criterion criterion : criteria) {
+      double least = RateSearch.leastPerSec(List.of(criterion), longest);
+      if (mostPerSec() < least) {
+        throw new RunRefusedException(
+            String.format(
+                Locale.ROOT,
+                "%s %s needs %,d requests to be known, so at least %.0f/s in a trial of %d s; %.0f/s"
+                    + " are allowed: raise that, or take a lower quantile",
+                SLO,
+                criterion.slo().text(),
+                criterion.leastRequests(),
+                least,
+                longest.toSeconds(),
+                mostPerSec()));
+      }
+    }
+  }
+
+  private static List<Object> withoutLoad(Scenario scenario) {
+    return List.of(
+        scenario.members(),
+        scenario.driver(),
+        scenario.operation(),
+        scenario.readConsistency(),
+        scenario.listed(),
+        scenario.mixed(),
+        scenario.leases(),
+        scenario.watched(),
+        scenario.target(),
+        scenario.data());
+  }
+
+  /** Its rate is the highest allowed, and its time that of a whole search. */
+  private Scenario test(Scenario scenario, int conns) {
+    return scenario.with(
+        new OpenLoad(
+            conns,
+            new Rate.Constant(mostPerSec()),
+            Arrival.POISSON,
+            Math.max(LEAST_IN_FLIGHT, conns)),
+        new Iterations(0, new IterationLength.Time(Duration.ofSeconds(1))),
+        new Iterations(1, new IterationLength.Time(asked.effort().budget())));
+  }
+
+  private static Plan with(Plan profile, List<Scenario> tests, int runs) {
+    return new Plan(
+        profile.source(),
+        tests,
+        runs,
+        profile.etcdVersion(),
+        profile.etcdArgs(),
+        profile.maxErrorPct(),
+        profile.generatorWarmup(),
+        profile.iterationLimit(),
+        profile.security(),
+        profile.observe(),
+        profile.stopRules(),
+        profile.machine(),
+        profile.freshMembers(),
+        profile.warmUntilSteady());
+  }
+}

@@ -1,0 +1,161 @@
+package org.etcdbench.api.runner;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.binary.EtcdBinaries;
+import org.etcdbench.core.cluster.binary.EtcdBinary;
+import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.core.disturb.Action;
+import org.etcdbench.core.disturb.DisturbEvent;
+import org.etcdbench.core.disturb.Script;
+import org.etcdbench.core.run.DisturbPlan;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.EtcdArgs;
+
+/** Checks a script of events against the etcd versions that will run it, before anything starts. */
+record DisturbPlanner(
+    LocalEtcd etcd,
+    ClusterFactory clusters,
+    Map<String, String> environment,
+    Consumer<String> progress,
+    Consumer<String> warnings) {
+
+  /** etcd's upgrade guide for 3.6 requires at least this release. */
+  private static final Release BEFORE_3_6 = new Release(5, 26);
+
+  /** The minor and patch number of an etcd 3 release. */
+  record Release(int minor, int patch) {
+
+    static Release of(String version) {
+      String[] numbers = version.split("\\D", -1);
+      return new Release(Integer.parseInt(numbers[1]), Integer.parseInt(numbers[2]));
+    }
+
+    /** Whether it adds members while a voter is down ({@code mayAddMember} in server.go). */
+    boolean addsWhileVoterIsDown() {
+      return minor > 6 || (minor == 6 && patch >= 11) || (minor == 5 && patch >= 30);
+    }
+  }
+
+  static Script script(Plan plan) {
+    if (plan.source().script().isEmpty()) {
+      throw new RunRefusedException(
+          "say what to do, like --event kill-leader@30s; it may be repeated");
+    }
+    return RunRefusedException.checked(() -> Script.parse(plan.source().script()));
+  }
+
+  DisturbPlan plan(Plan plan, boolean allowQuorumLoss)
+      throws ClusterException, InterruptedException {
+    Script script = script(plan);
+    int members = plan.sizes().get(0);
+    // mistakes that do not depend on the version are reported before any download
+    RunRefusedException.checked(() -> new DisturbPlan(plan, script, Map.of()));
+    check(script, members, allowQuorumLoss, new Script.JoinRules(Integer.MAX_VALUE, true));
+    if (script.events().stream().anyMatch(event -> event.action() == Action.CUT_OFF)) {
+      requireCutOff();
+    }
+    String version = clusters.binary(etcd, plan.etcdVersion(), progress).version();
+    boolean addsWhileDown = Release.of(version).addsWhileVoterIsDown();
+    Map<String, Path> binaries = new HashMap<>();
+    for (DisturbEvent event : script.events()) {
+      if (event.action() == Action.UPGRADE) {
+        EtcdBinary target = clusters.binary(LocalEtcd.ANY, event.version(), progress);
+        checkUpgrade(event, version, target.version()).ifPresent(warnings);
+        requireArguments(event, target, plan.etcdArgs());
+        binaries.put(event.version(), target.path());
+        version = target.version();
+        addsWhileDown |= Release.of(version).addsWhileVoterIsDown();
+      }
+    }
+    check(
+        script, members, allowQuorumLoss, joinRules(new EtcdArgs(plan.etcdArgs()), addsWhileDown));
+    return new DisturbPlan(plan, script, binaries);
+  }
+
+  private static void check(
+      Script script, int members, boolean allowQuorumLoss, Script.JoinRules rules) {
+    try {
+      script.check(members, allowQuorumLoss, rules);
+    } catch (IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  static Script.JoinRules joinRules(EtcdArgs args, boolean addsWhileVoterIsDown) {
+    int maxLearners =
+        args.last("max-learners")
+            .or(() -> args.last("experimental-max-learners"))
+            .filter(text -> text.matches("\\d{1,9}"))
+            .map(Integer::parseInt)
+            .orElse(1);
+    boolean unchecked =
+        args.last("strict-reconfig-check").filter("false"::equalsIgnoreCase).isPresent();
+    return new Script.JoinRules(maxLearners, addsWhileVoterIsDown || unchecked);
+  }
+
+  /** Refuses an upgrade that etcd does not support, and returns a warning for a risky one. */
+  static Optional<String> checkUpgrade(DisturbEvent event, String from, String to) {
+    Release running = Release.of(from);
+    int steps = Release.of(to).minor() - running.minor();
+    if (steps < 0) {
+      throw new RunRefusedException(
+          "event "
+              + event.text()
+              + ": members cannot go back from etcd "
+              + from
+              + " to "
+              + to
+              + " by a restart; start with the older version, using --etcd-version");
+    }
+    if (steps > 1) {
+      throw new RunRefusedException(
+          "event "
+              + event.text()
+              + ": etcd upgrades one minor version at a time; upgrade from "
+              + from
+              + " to 3."
+              + (running.minor() + 1)
+              + " first");
+    }
+    return steps == 1
+            && running.minor() == BEFORE_3_6.minor()
+            && running.patch() < BEFORE_3_6.patch()
+        ? Optional.of(
+            "etcd's upgrade guide requires 3.5."
+                + BEFORE_3_6.patch()
+                + " or later before an upgrade to 3.6, and the members run "
+                + from)
+        : Optional.empty();
+  }
+
+  private void requireArguments(DisturbEvent event, EtcdBinary target, List<String> args)
+      throws InterruptedException {
+    Optional<String> rejection =
+        EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress)
+            .rejection(target, args);
+    if (rejection.isPresent()) {
+      throw new RunRefusedException(
+          "event "
+              + event.text()
+              + ": etcd "
+              + target.version()
+              + " does not accept etcd.args ("
+              + rejection.get()
+              + "); use flags that both versions have");
+    }
+  }
+
+  private static void requireCutOff() {
+    try {
+      LocalClusters.requireCutOff();
+    } catch (ClusterException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+}

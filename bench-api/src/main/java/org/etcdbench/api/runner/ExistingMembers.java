@@ -1,0 +1,131 @@
+package org.etcdbench.api.runner;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.MemberFacts;
+import org.etcdbench.core.cluster.binary.VersionPrefix;
+import org.etcdbench.core.cluster.existing.ExistingClusters;
+import org.etcdbench.core.cluster.existing.ExistingSettings;
+import org.etcdbench.core.cluster.existing.LeftoverCheck;
+import org.etcdbench.core.cluster.existing.RunPrefix;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.observe.metrics.FactsFromMetrics;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.run.Growth;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.time.Time;
+
+/**
+ * An existing cluster. Its size and member names override those of the profile.
+ *
+ * @param size how many members it has, including those without an endpoint
+ * @param names of the members behind the URLs, in the same order
+ * @param statuses of the same members
+ */
+record ExistingMembers(
+    List<URI> urls,
+    Access access,
+    Safety safety,
+    int size,
+    List<String> names,
+    List<MemberStatus> statuses,
+    Time time) {
+
+  /** Reads the members' status, unless the experiment cannot run on an existing cluster. */
+  static ExistingMembers ask(Site.Existing site, Experiment experiment, RunOptions options)
+      throws ClusterException {
+    if (experiment instanceof Experiment.Disturb) {
+      throw new RunRefusedException(
+          "nothing is done to an existing cluster; with --observe its clients are watched while you change it");
+    }
+    if (experiment instanceof Experiment.Compare) {
+      throw new RunRefusedException(
+          "clusters that take turns are started for the run; leave out --endpoints");
+    }
+    if (experiment instanceof Experiment.Capacity capacity) {
+      CapacityPlanner.requireLimit(capacity);
+    }
+    Site.Existing.Endpoints to = site.endpoints().apply(options.profile().access());
+    try (ExistingClusters there =
+        new ExistingClusters(
+            ExistingSettings.of(to.urls(), "names"),
+            to.access(),
+            MemberFacts.NONE,
+            options.time())) {
+      return new ExistingMembers(
+          to.urls(),
+          to.access(),
+          site.safety(),
+          there.size(),
+          there.names(),
+          there.statuses(),
+          options.time());
+    }
+  }
+
+  /** The members that report no quota, in their status or their metrics, if none was stated. */
+  List<String> withUnknownQuota(Plan plan) throws InterruptedException {
+    MemberFacts facts = facts(plan);
+    List<String> unknown = new ArrayList<>();
+    for (int i = 0; i < urls.size(); i++) {
+      if (statuses.get(i).quota().isEmpty()
+          && !hasQuota(facts.of(new Endpoint(names.get(i), urls.get(i))))) {
+        unknown.add(names.get(i));
+      }
+    }
+    return unknown;
+  }
+
+  private static boolean hasQuota(Optional<MemberFacts.Facts> facts) {
+    return facts.filter(known -> known.quotaBytes().isPresent()).isPresent();
+  }
+
+  private MemberFacts facts(Plan plan) {
+    MemberFacts metrics =
+        new FactsFromMetrics(
+            access,
+            time,
+            member -> plan.observe().urlOf(member.member(), urls.indexOf(member.uri())));
+    return member -> {
+      Optional<MemberFacts.Facts> reported = metrics.of(member);
+      return hasQuota(reported) || safety.quotaBytes().isEmpty()
+          ? reported
+          : Optional.of(
+              new MemberFacts.Facts(
+                  safety.quotaBytes(), reported.map(MemberFacts.Facts::peers).orElse(Map.of())));
+    };
+  }
+
+  ClusterProvider provider(Job job, String resultId, RunnerListener listener) {
+    // two machines may start in the same second; the process id and clock tell them apart
+    long mark = ProcessHandle.current().pid() * 31 ^ time.nanoTime();
+    ExistingSettings settings =
+        new ExistingSettings(
+            urls,
+            RunPrefix.runId(resultId, Long.hashCode(mark), safety.keepKeys()),
+            safety.keepKeys(),
+            safety.allowed(),
+            safety.hashUpToBytes(),
+            Growth.of(job.writes()).bytes(),
+            RunRefusedException.checked(() -> VersionPrefix.parse(job.plan().etcdVersion())));
+    if (!safety.keepKeys()) {
+      listener.keysMayRemain(
+          "keys may be left under "
+              + settings.prefix()
+              + "; remove them with the following, and your authentication options: "
+              + new RunPrefix(settings.prefix()).deletion(urls));
+    }
+    return new ExistingClusters(
+        settings,
+        access,
+        facts(job.plan()),
+        time,
+        new LeftoverCheck(safety.removeLeftovers(), listener::progress));
+  }
+}

@@ -1,0 +1,39 @@
+package org.etcdbench.api.runner;
+
+import java.time.Duration;
+import java.util.List;
+import org.etcdbench.core.capacity.Effort;
+import org.jspecify.annotations.Nullable;
+
+/** What to measure. Each kind has a row in the contract test of entry points and guards. */
+public sealed interface Experiment {
+
+  /** Runs the tests of the profile. */
+  record Run() implements Experiment {}
+
+  /**
+   * Searches for the highest rate that meets the profile's targets.
+   *
+   * @param atLeastPerSec the one rate to check; null to search
+   * @param maxPerSec the highest rate to send; null for no limit
+   */
+  record Capacity(Effort effort, @Nullable Double atLeastPerSec, @Nullable Double maxPerSec)
+      implements Experiment {}
+
+  /** Applies the profile's events to managed members under load. */
+  record Disturb(boolean allowQuorumLoss) implements Experiment {}
+
+  /** Puts a load on an existing cluster while its operator changes it. */
+  record Observe(Duration length) implements Experiment {}
+
+  /** Runs the same tests on several managed clusters, which take turns. */
+  record Compare(List<Variant> variants) implements Experiment {
+
+    /**
+     * One of the clusters.
+     *
+     * @param name is appended to the name of its result
+     */
+    public record Variant(String name, RunProfile profile, Site site) {}
+  }
+}

@@ -1,0 +1,148 @@
+package org.etcdbench.api.runner;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.compare.RowPattern;
+import org.etcdbench.report.gate.GateBaseline;
+import org.etcdbench.report.gate.GateRefusal;
+import org.etcdbench.report.gate.GateRefusal.Kind;
+import org.etcdbench.report.gate.GateReport;
+import org.etcdbench.report.gate.GateRules;
+import org.etcdbench.report.gate.ResultGate;
+import org.etcdbench.report.gate.StartSpreads;
+import org.etcdbench.report.gate.Tolerances;
+
+/**
+ * Compares a result with a baseline, for the {@code gate} command and the library.
+ *
+ * @param rows the rows to compare; empty for all
+ * @param last the most results of a folder that form the baseline
+ * @param ignoreFingerprint whether to compare results of different clusters, machines or workloads
+ */
+public record GateRunner(
+    GateRules rules,
+    StartSpreads spreads,
+    List<RowPattern> rows,
+    int last,
+    boolean ignoreFingerprint) {
+
+  /** How many results of a folder form the baseline by default. */
+  public static final int DEFAULT_LAST = 10;
+
+  /** The defaults of the {@code gate} command. */
+  public static final GateRunner DEFAULT =
+      new GateRunner(
+          new GateRules(
+              GateRules.DEFAULT_METRICS,
+              Tolerances.parse(List.of()),
+              GateRules.DEFAULT_MAX_ERROR_RATE),
+          StartSpreads.MEASURED,
+          List.of(),
+          DEFAULT_LAST,
+          false);
+
+  /** A decision, or why none is possible. */
+  public sealed interface Answer {
+
+    /** The results were compared. */
+    record Decided(GateReport report, List<String> warnings) implements Answer {}
+
+    /** The results cannot be compared. */
+    record Refused(GateRefusal refusal) implements Answer {}
+  }
+
+  /**
+   * Finds the baseline, and compares the result with it.
+   *
+   * @param baseline a pinned name, a result's directory, or a folder of results
+   * @param resultsFolder holds the pinned names
+   * @param skipped receives each result that cannot be the baseline, with the reason
+   * @throws RunRefusedException if a file cannot be read, or a row pattern matches nothing
+   */
+  public Answer judge(
+      BenchResult result, String baseline, Path resultsFolder, Consumer<String> skipped) {
+    List<String> reasons = new ArrayList<>();
+    Optional<GateBaseline> found =
+        new BaselineSearch(
+                resultsFolder,
+                result,
+                ignoreFingerprint,
+                last,
+                spreads.usual().isPresent(),
+                reasons::add)
+            .find(baseline);
+    reasons.forEach(skipped);
+    reasons.add(baseline + " is no result, has no good one before, and names none that is there");
+    return found
+        .map(known -> judge(result, known))
+        .orElseGet(() -> refuse(result, Kind.NOT_COMPARABLE, "no baseline", reasons));
+  }
+
+  /** Compares the result with a baseline that is already loaded. */
+  public Answer judge(BenchResult result, GateBaseline baseline) {
+    List<String> otherKinds =
+        baseline.results().stream()
+            .filter(other -> other.kind() != result.kind())
+            .map(
+                other ->
+                    other.id()
+                        + " is "
+                        + other.kind().noun()
+                        + ", and "
+                        + result.id()
+                        + " is "
+                        + result.kind().noun())
+            .toList();
+    if (!otherKinds.isEmpty()) {
+      return refuse(
+          result, Kind.NOT_COMPARABLE, "another kind of result than the baseline", otherKinds);
+    }
+    ResultGate gate = gate(result, baseline);
+    if (!gate.ofAnotherProfile().isEmpty()) {
+      return refuse(
+          result,
+          Kind.NOT_COMPARABLE,
+          "another profile than the baseline's",
+          gate.ofAnotherProfile());
+    }
+    if (!gate.invalid().isEmpty()) {
+      return refuse(result, Kind.INVALID, "invalid result", gate.invalid());
+    }
+    // nothing is worse than itself, so that mistake would pass unnoticed
+    List<String> unusable =
+        baseline.results().stream().anyMatch(other -> other.id().equals(result.id()))
+            ? List.of("the baseline is the result itself: " + result.id())
+            : gate.invalidBaseline();
+    if (!unusable.isEmpty()) {
+      return refuse(result, Kind.NOT_COMPARABLE, "cannot compare with the baseline", unusable);
+    }
+    List<String> mismatches = gate.mismatches();
+    if (!mismatches.isEmpty() && !ignoreFingerprint) {
+      return refuse(
+          result,
+          Kind.NOT_COMPARABLE,
+          "not comparable with the baseline, or not without --ignore-fingerprint",
+          mismatches);
+    }
+    return new Answer.Decided(
+        gate.judge(), Stream.concat(mismatches.stream(), gate.notes().stream()).toList());
+  }
+
+  private ResultGate gate(BenchResult result, GateBaseline baseline) {
+    try {
+      return new ResultGate(baseline, result, rules, spreads, rows);
+    } catch (IllegalArgumentException e) {
+      throw new RunRefusedException("--rows: " + e.getMessage());
+    }
+  }
+
+  private static Answer refuse(BenchResult result, Kind kind, String what, List<String> reasons) {
+    return new Answer.Refused(
+        new GateRefusal(result.id(), result.profile().name(), kind, what, reasons));
+  }
+}

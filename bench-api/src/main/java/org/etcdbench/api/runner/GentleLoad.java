@@ -1,0 +1,100 @@
+package org.etcdbench.api.runner;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.run.LoadFootprint;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.digits.Amounts;
+
+/** The light load that a built-in profile puts on an existing cluster unless the user sets one. */
+final class GentleLoad {
+
+  /** In each test, over all connections. A healthy cluster sustains hundreds of times as many. */
+  static final int REQUESTS_PER_SEC = 50;
+
+  /** Long enough for a few hundred requests, the fewest that have a 99th percentile. */
+  private static final String TIME = "10s";
+
+  private static final int MAX_CONNECTIONS = 100;
+  private static final int MAX_WATCHERS = 100;
+  private static final int MAX_LEASES = 1_000;
+  private static final long MAX_BYTES_PER_SEC = 2L << 20;
+  private static final long MAX_PREFILL_BYTES = 64L << 20;
+
+  private GentleLoad() {}
+
+  /** Whether the user's overrides set a load. */
+  static boolean isStated(RunProfile profile) {
+    return Stream.of("load", "clients", "rate").anyMatch(profile::sets);
+  }
+
+  /**
+   * The profile's tests under a gentle load. The user's overrides stay in force.
+   *
+   * @param members each gets one connection
+   */
+  static Plan plan(RunProfile profile, int members, MemberNames names) {
+    if (profile.sets("measurement.requests")) {
+      throw new RunRefusedException(
+          "-p measurement.requests does not go with the "
+              + REQUESTS_PER_SEC
+              + " requests/s that a shipped profile offers to an existing cluster: give"
+              + " -p measurement.time, a load of your own with -p load or -p rate, or --saturate");
+    }
+    RunProfile gentle =
+        profile
+            .with("rate", REQUESTS_PER_SEC)
+            .withDefault("conns", members)
+            .withDefault("measurement.time", TIME);
+    if (gentle.plan(names).scenarios().stream()
+        .anyMatch(test -> test.operation().endsLeasesAtOnce())) {
+      // a mass expiry delays all writes, whatever the rate, and its load lasts until it is over
+      gentle = gentle.withDefault("key-space", REQUESTS_PER_SEC);
+      gentle =
+          profile.sets("measurement.time") ? gentle : gentle.withDefault("iteration-limit", "1m");
+    }
+    Plan plan = gentle.plan(names);
+    return plan.with(plan.scenarios().stream().map(GentleLoad::perRaftEntry).toList());
+  }
+
+  /** An operation that needs several raft entries is sent correspondingly less often. */
+  private static Scenario perRaftEntry(Scenario test) {
+    int entries = test.sent().operation().raftEntries();
+    if (entries <= 1 || !(test.load() instanceof OpenLoad load)) {
+      return test;
+    }
+    Rate rate = new Rate.Constant(Math.floorDiv(REQUESTS_PER_SEC, entries));
+    return test.with(
+        new OpenLoad(load.conns(), rate, load.arrival(), load.maxInFlight()),
+        test.warmup(),
+        test.measurement());
+  }
+
+  /** What makes a load heavy despite its low request rate; empty if nothing does. */
+  static List<String> excess(LoadFootprint footprint) {
+    LoadFootprint.Peak peak = footprint.peak();
+    List<String> excess = new ArrayList<>();
+    if (peak.connections() > MAX_CONNECTIONS) {
+      excess.add(Amounts.number(peak.connections()) + " connections");
+    }
+    if (peak.watchers() > MAX_WATCHERS) {
+      excess.add(Amounts.number(peak.watchers()) + " watchers");
+    }
+    if (peak.leases() > MAX_LEASES) {
+      excess.add(Amounts.number(peak.leases()) + " leases");
+    }
+    if (peak.bytesPerSec() > MAX_BYTES_PER_SEC) {
+      excess.add(ByteSizes.format((long) peak.bytesPerSec()) + "/s of data");
+    }
+    if (footprint.prefill().largestBytes() > MAX_PREFILL_BYTES) {
+      excess.add("a prefill of " + ByteSizes.format(footprint.prefill().largestBytes()));
+    }
+    return excess;
+  }
+}

@@ -1,0 +1,189 @@
+package org.etcdbench.api.runner;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.etcdbench.core.cluster.PrefixKeys;
+import org.etcdbench.core.cluster.QuotaLimits;
+import org.etcdbench.core.observe.probe.LatencyLimit;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.run.LoadFootprint;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.WriteForecast;
+import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.digits.Decimals;
+
+/**
+ * Announces what an experiment will do to an existing cluster, before anything is written.
+ *
+ * @param plan every load that will be sent
+ */
+record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
+
+  /** For tests that run one after the other. */
+  List<String> ofRuns() {
+    int tests = plan.scenarios().size();
+    return lines(
+        Decimals.count(tests, "test")
+            + " x "
+            + Decimals.count(plan.runs(), "run")
+            + ", "
+            + rate()
+            + "; about "
+            + time()
+            + " in all",
+        stops());
+  }
+
+  /** The line that introduces a load that {@link GentleLoad} has made light. */
+  String gentle() {
+    return "Gentle load for an existing cluster: at most "
+        + GentleLoad.REQUESTS_PER_SEC
+        + " requests/s in each test; --saturate runs profile "
+        + plan.source().name()
+        + " as written";
+  }
+
+  /** For a capacity search. */
+  List<String> ofSearches() {
+    return lines(
+        "starts at a tenth of "
+            + count(footprint.peak().requestsPerSec())
+            + " requests/s or less, and never exceeds that rate",
+        stops());
+  }
+
+  /** For loads that run at the same time while the cluster changes. */
+  List<String> ofObservation(Duration length) {
+    String pauses =
+        limits().isEmpty()
+            ? "Does not pause when other clients are slow"
+            : "Pauses while a separate read is too slow (" + limits() + ")";
+    return lines(
+        "about "
+            + count(footprint.peak().requestsPerSec())
+            + " requests/s for up to "
+            + Durations.format(length),
+        pauses
+            + "; continues through leader changes; stops before a database is full, or on Ctrl-C");
+  }
+
+  /** The warning for members whose quota is unknown. */
+  static String unknownQuota(List<String> members) {
+    return "The quota of "
+        + String.join(", ", members)
+        + " is unknown, so a database may grow by only 8 MiB or 5%, whichever is more; "
+        + QuotaLimits.HOW_TO_STATE;
+  }
+
+  private List<String> lines(String load, String stops) {
+    List<String> lines = new ArrayList<>(List.of(members(), "Load: " + load, peak()));
+    LoadFootprint.Setup prefill = footprint.prefill();
+    if (prefill.keys() > 0) {
+      lines.add(
+          "Prefill: "
+              + count((double) prefill.keys())
+              + " keys, "
+              + ByteSizes.format(prefill.bytes())
+              + ", at up to "
+              + count(prefill.keysPerSec())
+              + " keys/s and "
+              + ByteSizes.format((long) prefill.bytesPerSec())
+              + "/s");
+    }
+    lines.add(writes());
+    lines.add(
+        cluster.safety().keepKeys()
+            ? "Cleanup: none; the keys are kept"
+            : "Cleanup: the keys are deleted after each run, at up to "
+                + count(PrefixKeys.DELETIONS_PER_SEC)
+                + " keys/s");
+    lines.add(stops);
+    return lines;
+  }
+
+  private String members() {
+    List<MemberStatus> members = cluster.statuses();
+    return "Cluster: "
+        + Decimals.count(cluster.size(), "member")
+        + (members.size() == cluster.size() ? "" : ", of which " + members.size() + " are used")
+        + ", etcd "
+        + members.stream().map(MemberStatus::version).distinct().collect(Collectors.joining(", "))
+        + ", at "
+        + members.stream().map(MemberStatus::endpoint).collect(Collectors.joining(", "));
+  }
+
+  private String rate() {
+    LoadFootprint.Peak peak = footprint.peak();
+    String most =
+        plan.scenarios().stream().map(Scenario::load).distinct().count() == 1 ? "" : "up to ";
+    List<String> rates = new ArrayList<>();
+    if (peak.requestsPerSec() > 0) {
+      rates.add(most + count(peak.requestsPerSec()) + " requests/s");
+    }
+    if (peak.clients() > 0) {
+      rates.add("full speed with " + most + Decimals.count((int) peak.clients(), "client"));
+    }
+    return String.join(", and ", rates);
+  }
+
+  private String time() {
+    long seconds = footprint.duration().toSeconds();
+    return seconds < 120 ? seconds + " s" : (seconds + 59) / 60 + " min";
+  }
+
+  private String peak() {
+    LoadFootprint.Peak peak = footprint.peak();
+    return "Peak: "
+        + Decimals.count((int) peak.connections(), "connection")
+        + (peak.watchers() == 0
+            ? ""
+            : ", "
+                + count(peak.watchers())
+                + " watchers ("
+                + count(peak.eventsPerSec())
+                + " events/s)")
+        + (peak.leases() == 0 ? "" : ", " + count(peak.leases()) + " leases")
+        + ", about "
+        + ByteSizes.format((long) peak.bytesPerSec())
+        + "/s of data";
+  }
+
+  private String writes() {
+    WriteForecast forecast = WriteForecast.of(plan);
+    String growth = ByteSizes.format(forecast.bytes()) + " in each member's database";
+    return footprint.raftEntries().isPresent()
+        ? "Writes: at most "
+            + count((double) footprint.raftEntries().getAsLong())
+            + " under /etcd-bench/, including prefill, leases and cleanup; up to "
+            + growth
+        : "Writes: as many as the cluster accepts, under /etcd-bench/; at an assumed rate "
+            + count(new BigDecimal(forecast.writes()).round(new MathContext(2)).doubleValue())
+            + ", and "
+            + growth;
+  }
+
+  private String limits() {
+    return plan.stopRules().latencies().stream()
+        .map(LatencyLimit::toString)
+        .collect(Collectors.joining(" or "));
+  }
+
+  private String stops() {
+    return plan.stopRules().leaderChange()
+        ? "Stops if the leader changes, or a separate read is too slow: --stop-if '"
+            + limits()
+            + "'"
+        : "Does not stop when other clients have to wait: --stop-if never";
+  }
+
+  private static String count(double value) {
+    return String.format(Locale.ROOT, "%,.0f", value);
+  }
+}

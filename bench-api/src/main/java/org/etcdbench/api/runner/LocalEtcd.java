@@ -1,0 +1,57 @@
+package org.etcdbench.api.runner;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.binary.BinaryRequest;
+import org.etcdbench.core.cluster.binary.EtcdBinaries;
+import org.etcdbench.core.cluster.binary.EtcdBinary;
+import org.etcdbench.core.cluster.binary.EtcdNotFoundException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The etcd that local members run, and where they store their data.
+ *
+ * @param binary null to search for one
+ * @param version that it must have; null for the profile's
+ * @param workDir null for a directory in the cache
+ */
+public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullable Path workDir) {
+
+  /** Whatever the profile asks for. */
+  public static final LocalEtcd ANY = new LocalEtcd(null, null, null);
+
+  /**
+   * Finds the binary, and downloads it if necessary.
+   *
+   * @param otherwise the version to use if this names none; empty for the default version
+   * @throws RunRefusedException if the path or version is wrong
+   * @throws ClusterException if no source has it
+   */
+  public EtcdBinary find(
+      String otherwise, Map<String, String> environment, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    try {
+      EtcdBinary etcd =
+          EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress)
+              .resolve(new BinaryRequest(binary, version == null ? otherwise : version));
+      Optional.ofNullable(etcd.notice()).ifPresent(progress);
+      progress.accept("etcd " + etcd.version() + ", " + etcd.origin() + ": " + etcd.path());
+      return etcd;
+    } catch (EtcdNotFoundException e) {
+      if (binary != null) {
+        throw RunRefusedException.because(e);
+      }
+      throw new ClusterException(String.valueOf(e.getMessage()), e);
+    } catch (IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  /** The directory under which members store their data. */
+  public Path workRoot(Map<String, String> environment) {
+    return workDir != null ? workDir : EtcdBinaries.defaultCacheDir(environment).resolve("work");
+  }
+}

@@ -1,0 +1,246 @@
+package org.etcdbench.api.runner;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.disturb.Action;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.run.Benchmark;
+import org.etcdbench.core.run.CapacityBenchmark;
+import org.etcdbench.core.run.CapacityPlan;
+import org.etcdbench.core.run.DisturbBenchmark;
+import org.etcdbench.core.run.DisturbPlan;
+import org.etcdbench.core.run.Estimate;
+import org.etcdbench.core.run.InTurn;
+import org.etcdbench.core.run.LoadFootprint;
+import org.etcdbench.core.run.ObserveBenchmark;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.Session;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.Scenario;
+
+/** Turns an experiment into the plans that it runs and the notice that announces them. */
+record Planner(
+    RunOptions options,
+    Optional<ExistingMembers> existing,
+    ClusterFactory clusters,
+    Consumer<String> progress) {
+
+  /** The smallest delay that routes peer traffic through the relay, where it can be cut. */
+  private static final String LEAST_PEER_DELAY = "100us";
+
+  /** Starting and stopping the members of a disturbed cluster, and the audit. */
+  private static final Duration DISTURB_OVERHEAD = Duration.ofSeconds(15);
+
+  /** Measures, with one session for each job. */
+  interface Body {
+    List<Benchmark.End> run(List<Session> sessions, RunnerListener listener);
+  }
+
+  /** An experiment that is ready to run. */
+  record Planned(List<Job> jobs, RunPreview preview, Body body) {}
+
+  Planned plan(Experiment experiment) throws ClusterException, InterruptedException {
+    if (experiment instanceof Experiment.Capacity capacity) {
+      return capacity(capacity);
+    }
+    if (experiment instanceof Experiment.Disturb disturb) {
+      return disturb(disturb);
+    }
+    if (experiment instanceof Experiment.Observe observe) {
+      return observe(observe.length());
+    }
+    return experiment instanceof Experiment.Compare compare ? compare(compare.variants()) : run();
+  }
+
+  private RunProfile profile() {
+    return existing
+        .map(there -> options.profile().without("members").with("members", there.size()))
+        .orElse(options.profile());
+  }
+
+  private MemberNames names() {
+    return existing.map(there -> new MemberNames(there.names())).orElse(MemberNames.ours());
+  }
+
+  private Plan withOwnTests(Plan plan) {
+    return options.ownTests().map(own -> own.addTo(plan)).orElse(plan);
+  }
+
+  private Planned run() throws InterruptedException {
+    Optional<ExistingMembers> gentle =
+        existing.filter(there -> there.safety().gentle() && !GentleLoad.isStated(profile()));
+    Plan plan =
+        withOwnTests(
+            gentle
+                .map(there -> GentleLoad.plan(profile(), there.size(), names()))
+                .orElseGet(() -> profile().plan(names())));
+    requireNoEvents(plan);
+    if (plan.forked() && existing.isPresent()) {
+      throw new RunRefusedException(
+          "forks are for members started for the run; with --endpoints give runs");
+    }
+    if (plan.forked() && options.forkCommand().isEmpty()) {
+      throw new RunRefusedException("forks need the command line; set runs instead");
+    }
+    LoadFootprint footprint = LoadFootprint.of(plan);
+    List<String> notice = new ArrayList<>(notice(plan, footprint, LoadNotice::ofRuns));
+    List<String> warnings = new ArrayList<>();
+    if (gentle.isPresent() && !notice.isEmpty()) {
+      List<String> excess = GentleLoad.excess(footprint);
+      if (excess.isEmpty()) {
+        notice.add(0, new LoadNotice(gentle.get(), plan, footprint).gentle());
+      } else {
+        warnings.add(
+            "This is a heavy load despite its low request rate: " + String.join(", ", excess));
+      }
+    }
+    Integer repetition = Fork.of(options.environment()).map(Fork::repetition).orElse(null);
+    return planned(
+        List.of(new Job(plan.source().name(), plan, options.site())),
+        existing.isPresent() ? footprint.duration() : Estimate.of(plan),
+        notice,
+        warnings,
+        (sessions, listener) -> List.of(new Benchmark(plan, sessions.get(0), repetition).run()));
+  }
+
+  private void requireNoEvents(Plan plan) {
+    if (!plan.source().script().isEmpty()) {
+      throw new RunRefusedException(
+          "this profile has events, which happen to members under load: etcd-bench disturb "
+              + plan.source().name());
+    }
+  }
+
+  private Planned capacity(Experiment.Capacity asked) throws InterruptedException {
+    CapacityPlanner planner = new CapacityPlanner(asked);
+    CapacityPlan search =
+        RunRefusedException.checked(() -> planner.plan(withOwnTests(profile().plan(names()))));
+    Plan plan = search.plan();
+    Plan most = planner.atMost(search);
+    return planned(
+        List.of(new Job(plan.source().name() + "-capacity", plan, options.site())),
+        planner.expected(search),
+        notice(most, LoadFootprint.of(most), LoadNotice::ofSearches),
+        List.of(),
+        (sessions, listener) ->
+            List.of(new CapacityBenchmark(search, sessions.get(0), listener.searches()).run()));
+  }
+
+  private Planned disturb(Experiment.Disturb asked) throws ClusterException, InterruptedException {
+    if (!(options.site() instanceof Site.Local local)) {
+      throw new RunRefusedException(
+          "only members that are started as processes on this machine are disturbed: leave out --cluster docker");
+    }
+    Plan given = profile().plan(names());
+    boolean cuts =
+        DisturbPlanner.script(given).events().stream()
+            .anyMatch(event -> event.action() == Action.CUT_OFF);
+    Plan plan =
+        cuts && given.machine().peerDelay().none()
+            ? profile().without("peer-delay").with("peer-delay", LEAST_PEER_DELAY).plan(names())
+            : given;
+    List<String> warnings = new ArrayList<>();
+    DisturbPlan disturb =
+        new DisturbPlanner(local.etcd(), clusters, options.environment(), progress, warnings::add)
+            .plan(plan, asked.allowQuorumLoss());
+    return planned(
+        List.of(new Job(plan.source().name() + "-disturbed", plan, local)),
+        disturb.expected().plus(DISTURB_OVERHEAD),
+        List.of(),
+        warnings,
+        (sessions, listener) ->
+            List.of(new DisturbBenchmark(disturb, sessions.get(0), listener.events()).run()));
+  }
+
+  private Planned observe(Duration length) throws InterruptedException {
+    if (existing.isEmpty()) {
+      throw new RunRefusedException("--observe watches an existing cluster: give --endpoints");
+    }
+    // the estimate of its writes uses these keys
+    Plan plan =
+        profile()
+            .with("runs", 1)
+            .with("warmup.iterations", 0)
+            .with("measurement.iterations", 1)
+            .with("measurement.time", Durations.format(length))
+            .with("iteration-limit", Durations.format(length.plusMinutes(1)))
+            .plan(names());
+    Plan all = RunRefusedException.checked(() -> ObserveBenchmark.allLoads(plan, length));
+    LoadFootprint footprint = LoadFootprint.concurrent(all, length);
+    return planned(
+        List.of(new Job(plan.source().name(), plan, all, options.site())),
+        footprint.duration(),
+        notice(all, footprint, notice -> notice.ofObservation(length)),
+        List.of(),
+        (sessions, listener) ->
+            List.of(new ObserveBenchmark(plan, length, sessions.get(0), listener.events()).run()));
+  }
+
+  private Planned compare(List<Experiment.Compare.Variant> variants) throws InterruptedException {
+    List<Job> jobs = new ArrayList<>();
+    for (Experiment.Compare.Variant variant : variants) {
+      Plan plan = variant.profile().plan(names());
+      requireNoEvents(plan);
+      jobs.add(new Job(plan.source().name() + "-" + variant.name(), plan, variant.site()));
+    }
+    Plan first = jobs.get(0).plan();
+    if (first.drivers().contains(DriverKind.LOOPBACK)) {
+      throw new RunRefusedException(
+          "driver loopback sends nothing to any member, so there is nothing that could take turns");
+    }
+    if (first.forked() || options.worker().isPresent()) {
+      throw new RunRefusedException(
+          "clusters that take turns share a process: give runs, not forks or workers");
+    }
+    if (jobs.stream()
+            .map(job -> job.plan().scenarios().stream().map(Scenario::id).toList())
+            .distinct()
+            .count()
+        > 1) {
+      throw new RunRefusedException(
+          "what takes turns must run the same tests; to compare tests with each other give -p several values, as in -p members=3,5");
+    }
+    return planned(
+        jobs,
+        Estimate.of(first).multipliedBy(jobs.size()),
+        List.of(),
+        List.of(),
+        (sessions, listener) ->
+            InTurn.run(
+                IntStream.range(0, jobs.size())
+                    .mapToObj(i -> new Benchmark(jobs.get(i).plan(), sessions.get(i), null))
+                    .toList()));
+  }
+
+  /** Only worker 1 announces a run. */
+  private List<String> notice(
+      Plan loads, LoadFootprint footprint, Function<LoadNotice, List<String>> lines) {
+    return existing
+        .filter(there -> options.worker().filter(seat -> seat.share().index() > 0).isEmpty())
+        .map(there -> lines.apply(new LoadNotice(there, loads, footprint)))
+        .orElse(List.of());
+  }
+
+  /** The checks that apply to every kind of experiment. */
+  private Planned planned(
+      List<Job> jobs, Duration expected, List<String> notice, List<String> warnings, Body body)
+      throws InterruptedException {
+    jobs.forEach(job -> ResourceCheck.of(job, options.environment()).require(job.plan()));
+    List<String> all = new ArrayList<>(warnings);
+    if (existing.isPresent() && !notice.isEmpty()) {
+      List<String> unknown = existing.get().withUnknownQuota(jobs.get(0).plan());
+      if (!unknown.isEmpty()) {
+        all.add(LoadNotice.unknownQuota(unknown));
+      }
+    }
+    return new Planned(
+        jobs, new RunPreview(jobs.stream().map(Job::plan).toList(), expected, notice, all), body);
+  }
+}

@@ -1,0 +1,137 @@
+package org.etcdbench.api.runner;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.observe.HostProbe;
+import org.etcdbench.core.quota.ScenarioWrites;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.digits.Decimals;
+
+/**
+ * Refuses a plan that cannot fit on this machine. Its estimates are lower bounds, so it refuses
+ * nothing that could have run.
+ *
+ * @param managed whether the members run on this machine
+ * @param freeDiskBytes where they store their data; empty if that is unknown
+ * @param memoryBytes physical memory; empty if that is unknown
+ * @param heapBytes the most that the load generator may use
+ */
+record ResourceCheck(
+    boolean managed, OptionalLong freeDiskBytes, OptionalLong memoryBytes, long heapBytes) {
+
+  /** The least that etcd adds to a pair in its database: the revision and the record's fields. */
+  private static final long RECORD_BYTES = 50;
+
+  /** The least that etcd's in-memory index adds to a key ({@code mvcc/key_index.go}). */
+  private static final long INDEX_BYTES = 100;
+
+  static ResourceCheck of(Job job, Map<String, String> environment) {
+    long memory = HostProbe.memoryBytes();
+    return new ResourceCheck(
+        !(job.site() instanceof Site.Existing),
+        job.site() instanceof Site.Local local
+            ? freeBytes(local.etcd().workRoot(environment))
+            : OptionalLong.empty(),
+        memory == 0 ? OptionalLong.empty() : OptionalLong.of(memory),
+        Runtime.getRuntime().maxMemory());
+  }
+
+  private static OptionalLong freeBytes(Path directory) {
+    return Stream.iterate(directory.toAbsolutePath(), Objects::nonNull, Path::getParent)
+        .filter(Files::exists)
+        .limit(1)
+        .mapToLong(path -> path.toFile().getUsableSpace())
+        .filter(bytes -> bytes > 0)
+        .findFirst();
+  }
+
+  void require(Plan plan) {
+    for (Scenario test : plan.scenarios()) {
+      requireHeap(test);
+      if (managed && test.driver() != DriverKind.LOOPBACK) {
+        requireRoom(test, LocalSettings.quotaBytes(plan.etcdArgs()));
+      }
+    }
+  }
+
+  private void requireRoom(Scenario test, OptionalLong quotaBytes) {
+    List<Data> sets = ScenarioWrites.prefilled(test).toList();
+    double database =
+        sets.stream()
+            .mapToDouble(
+                data ->
+                    data.keySpace() * (data.keySizeBytes() + data.meanValueBytes() + RECORD_BYTES))
+            .sum();
+    double index =
+        sets.stream()
+            .mapToDouble(data -> (double) data.keySpace() * (data.keySizeBytes() + INDEX_BYTES))
+            .sum();
+    String members = " for " + Decimals.count(test.members(), "member");
+    require(
+        test,
+        database * test.members(),
+        freeDiskBytes,
+        "of disk space" + members,
+        "is free; reduce key-space or value-size, or choose another disk with --work-dir");
+    require(
+        test,
+        index * test.members(),
+        memoryBytes,
+        "of memory" + members,
+        "is installed; reduce key-space");
+    require(
+        test,
+        database,
+        quotaBytes,
+        "in each database",
+        "is allowed by the quota; reduce key-space or value-size, or raise it with -p etcd.args=--quota-backend-bytes=N");
+  }
+
+  /** Each request in flight holds its value, and an outage fills every slot until the deadline. */
+  private void requireHeap(Scenario test) {
+    double bytes = 0;
+    for (Scenario kind : test.kinds()) {
+      double inFlight =
+          kind.load() instanceof OpenLoad open
+              ? Math.min(open.maxInFlight(), open.peakPerSec() * kind.deadline().toMillis() / 1000)
+              : kind.clients().orElseThrow();
+      bytes =
+          Math.max(
+              bytes, kind.operation().carriesValue() ? inFlight * kind.data().meanValueBytes() : 0);
+    }
+    require(
+        test,
+        bytes,
+        OptionalLong.of(heapBytes),
+        "of Java heap for its requests in flight",
+        "is available; reduce clients, max-in-flight or value-size, or raise -Xmx in ETCD_BENCH_JAVA_OPTS");
+  }
+
+  private static void require(
+      Scenario test, double bytes, OptionalLong limit, String what, String advice) {
+    if (limit.isPresent() && bytes > limit.getAsLong()) {
+      throw new RunRefusedException(
+          "test "
+              + test.id()
+              + " needs "
+              + ByteSizes.format((long) bytes)
+              + " "
+              + what
+              + ", but only "
+              + ByteSizes.format(limit.getAsLong())
+              + " "
+              + advice);
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package org.etcdbench.api.runner;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+
+/**
+ * What every experiment needs.
+ *
+ * @param results the folder in which to save results; empty to save nothing
+ * @param worker empty if this process sends all of the load
+ * @param ownTests tests of the calling program's code; empty if there are none
+ * @param forkCommand starts this program again with the same request; empty if that is impossible
+ * @param environment environment variables
+ */
+public record RunOptions(
+    RunProfile profile,
+    Site site,
+    Optional<Path> results,
+    Optional<WorkerSeat> worker,
+    Optional<OwnTests> ownTests,
+    List<String> forkCommand,
+    Map<String, String> environment,
+    Time time) {
+
+  /** Tests whose requests the calling program sends. */
+  public interface OwnTests {
+
+    /** The plan with these tests. */
+    Plan addTo(Plan plan);
+
+    /** The driver for one run of one of them. */
+    Driver driver(Scenario test);
+  }
+}

@@ -1,0 +1,76 @@
+package org.etcdbench.api.runner;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.core.access.AccessSettings;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileException;
+import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.run.Plan;
+
+/**
+ * A profile and the user's changes to it.
+ *
+ * @param fileName names it in messages, and names the result unless the text does
+ */
+public record RunProfile(String fileName, String text, List<ProfileOverride> overrides) {
+
+  /** Copies the list. */
+  public RunProfile {
+    overrides = List.copyOf(overrides);
+  }
+
+  /**
+   * Reads a file.
+   *
+   * @param overrides in the form of {@code -p}: {@code name=value,value}
+   */
+  public static RunProfile read(Path file, List<String> overrides) {
+    try {
+      List<ProfileOverride> parsed = overrides.stream().map(ProfileOverride::parse).toList();
+      return new RunProfile(file.toString(), Profiles.text(file), parsed);
+    } catch (ProfileException | IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  /** Adds an override. Setting a key twice is reported when the plan is read. */
+  RunProfile with(String key, Object value) {
+    ProfileOverride added = ProfileOverride.parse(key + "=" + value);
+    return new RunProfile(
+        fileName, text, Stream.concat(overrides.stream(), Stream.of(added)).toList());
+  }
+
+  /** Adds an override unless the user has set that key. */
+  RunProfile withDefault(String key, Object value) {
+    return sets(key) ? this : with(key, value);
+  }
+
+  RunProfile without(String key) {
+    return new RunProfile(
+        fileName, text, overrides.stream().filter(one -> !one.key().equals(key)).toList());
+  }
+
+  boolean sets(String key) {
+    return overrides.stream().anyMatch(override -> override.key().equals(key));
+  }
+
+  Plan plan(MemberNames names) {
+    try {
+      return Profiles.parse(fileName, text, overrides, names);
+    } catch (ProfileException | IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  /** Its {@code access} section. Refuses keys that only managed members can have. */
+  AccessSettings access() {
+    try {
+      return Profiles.access(fileName, text, overrides);
+    } catch (ProfileException | IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package org.etcdbench.api.runner;
+
+import com.google.common.io.Closer;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.run.Benchmark;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.run.Session;
+import org.etcdbench.core.workers.Crew;
+
+/**
+ * Runs an experiment. The command line and the library both measure only through this class, so
+ * they share every check, guard and file.
+ */
+public final class Runner {
+
+  private final RunOptions options;
+  private final Planner.Planned planned;
+  private final ClusterFactory clusters;
+
+  private Runner(RunOptions options, Planner.Planned planned, ClusterFactory clusters) {
+    this.options = options;
+    this.planned = planned;
+    this.clusters = clusters;
+  }
+
+  /**
+   * Plans an experiment. It reads the status of an existing cluster, but writes nothing and starts
+   * no member.
+   *
+   * @param progress receives slow steps, such as downloading an etcd binary
+   * @throws RunRefusedException if the request is invalid
+   * @throws ClusterException if the cluster or an etcd binary is unavailable
+   */
+  public static Runner prepare(RunOptions options, Experiment experiment, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    Optional<ExistingMembers> existing =
+        options.site() instanceof Site.Existing site
+            ? Optional.of(ExistingMembers.ask(site, experiment, options))
+            : Optional.empty();
+    ClusterFactory clusters = new ClusterFactory(options, existing);
+    return new Runner(
+        options, new Planner(options, existing, clusters, progress).plan(experiment), clusters);
+  }
+
+  /** The version of etcd-bench that results record. */
+  public static String version() {
+    return Objects.requireNonNullElse(
+        Runner.class.getPackage().getImplementationVersion(), "development");
+  }
+
+  /** What {@link #run} will do. */
+  public RunPreview preview() {
+    return planned.preview();
+  }
+
+  /** A provider of the first plan's clusters, for a caller that keeps its own members running. */
+  public ClusterProvider openClusters(RunnerListener listener)
+      throws ClusterException, IOException, InterruptedException {
+    Job job = planned.jobs().get(0);
+    return clusters.provider(
+        job, ResultDestination.open(Optional.empty(), job.name(), options), listener);
+  }
+
+  /**
+   * Measures, and saves the results. Interrupting the thread ends it with what was measured.
+   *
+   * @return one outcome for each plan; none on a worker other than the first
+   * @throws IOException if a result directory cannot be written
+   */
+  public List<RunOutcome> run(RunnerListener listener)
+      throws ClusterException, IOException, InterruptedException {
+    Optional<WorkerSeat> seat = options.worker();
+    return seat.isEmpty()
+        ? measureAndSave(Optional.empty(), listener)
+        : new WorkerCoordinator(
+                seat.get(), planned.jobs().get(0), clusters.existing(), options, listener)
+            .run(crew -> measureAndSave(Optional.of(crew), listener));
+  }
+
+  private List<RunOutcome> measureAndSave(Optional<Crew> crew, RunnerListener listener)
+      throws ClusterException, IOException, InterruptedException {
+    Optional<Fork> fork = Fork.of(options.environment());
+    fork.ifPresent(child -> child.endWithParent(Thread.currentThread()));
+    try (Closer closer = Closer.create()) {
+      List<ResultDestination> destinations = new ArrayList<>();
+      for (Job job : planned.jobs()) {
+        destinations.add(
+            closer.register(
+                ResultDestination.open(
+                    fork.map(Fork::folder).or(options::results), job.name(), options)));
+      }
+      Plan first = preview().plan();
+      List<Benchmark.End> ends =
+          first.forked() && fork.isEmpty()
+              ? List.of(
+                  new ForkRunner(
+                          first,
+                          destinations.get(0).store(),
+                          options.time(),
+                          options.forkCommand(),
+                          listener::progress)
+                      .run())
+              : measure(destinations, crew, listener);
+      List<RunOutcome> outcomes = new ArrayList<>();
+      for (int i = 0; i < ends.size(); i++) {
+        ResultDestination to = destinations.get(i);
+        outcomes.add(
+            fork.isPresent()
+                ? to.handToParent(ends.get(i))
+                : to.save(ends.get(i), listener::warning));
+      }
+      return outcomes;
+    } catch (UncheckedIOException e) {
+      throw Objects.requireNonNull(e.getCause());
+    }
+  }
+
+  private List<Benchmark.End> measure(
+      List<ResultDestination> destinations, Optional<Crew> crew, RunnerListener listener)
+      throws ClusterException, IOException, InterruptedException {
+    // closed in reverse order, because later providers borrow the CPU limits of the first
+    try (Closer closer = Closer.create()) {
+      List<Session> sessions = new ArrayList<>();
+      for (int i = 0; i < destinations.size(); i++) {
+        ResultDestination to = destinations.get(i);
+        ClusterProvider provider = clusters.provider(planned.jobs().get(i), to, listener);
+        closer.register((Closeable) provider::close);
+        sessions.add(
+            new Session(
+                to.id(),
+                provider,
+                version(),
+                options.time(),
+                RunListener.both(listener.runs(i), to.checkpointer(listener::warning)),
+                test -> options.ownTests().orElseThrow().driver(test),
+                crew));
+      }
+      return planned.body().run(sessions, listener);
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package org.etcdbench.api.runner;
+
+import org.etcdbench.core.run.CapacityListener;
+import org.etcdbench.core.run.DisturbListener;
+import org.etcdbench.core.run.RunListener;
+
+/** Receives what happens during an experiment, on the thread that runs it. */
+public interface RunnerListener {
+
+  /** A step other than measuring, such as finding an etcd binary. */
+  void progress(String line);
+
+  /** Something that the user must not miss. */
+  void warning(String line);
+
+  /** From now on, killing this process may leave keys. The advice says how to delete them. */
+  default void keysMayRemain(String advice) {}
+
+  /** The listener for the runs of one of the {@link RunPreview#plans}, by its index. */
+  RunListener runs(int plan);
+
+  /** The listener for a capacity search. */
+  default CapacityListener searches() {
+    return new CapacityListener() {};
+  }
+
+  /** The listener for the events of a disturbed or observed cluster. */
+  default DisturbListener events() {
+    return new DisturbListener() {};
+  }
+}

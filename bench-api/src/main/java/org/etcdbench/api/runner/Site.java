@@ -1,0 +1,59 @@
+package org.etcdbench.api.runner;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.AccessSettings;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.local.LocalSecurity;
+import org.etcdbench.core.run.EtcdSecurity;
+import org.etcdbench.core.run.Plan;
+import org.jspecify.annotations.Nullable;
+
+/** Where the members of an experiment run. */
+public sealed interface Site {
+
+  /**
+   * Processes on this machine.
+   *
+   * @param security applies in addition to the profile's
+   */
+  record Local(LocalEtcd etcd, EtcdSecurity security) implements Site {}
+
+  /**
+   * Containers on this machine. Their provider is an optional module, so the caller supplies it.
+   *
+   * @param security applies in addition to the profile's
+   */
+  record Containers(Factory factory, EtcdSecurity security) implements Site {
+
+    /** Prepares the provider. */
+    public interface Factory {
+
+      /**
+       * Returns a provider for a plan.
+       *
+       * @param failedLogs where to save the logs of members that do not start
+       * @param security null for members without TLS and authentication
+       */
+      ClusterProvider prepare(
+          Plan plan, Path failedLogs, @Nullable LocalSecurity security, Consumer<String> progress)
+          throws ClusterException, InterruptedException;
+    }
+  }
+
+  /**
+   * A cluster that is already running, and may be in production.
+   *
+   * @param endpoints combines the caller's access settings with those of the profile
+   */
+  record Existing(Function<AccessSettings, Endpoints> endpoints, Safety safety) implements Site {
+
+    /** The members' client URLs, and how to authenticate to them. */
+    public record Endpoints(List<URI> urls, Access access) {}
+  }
+}

@@ -1,0 +1,145 @@
+package org.etcdbench.api.runner;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.cluster.Board;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.run.EtcdSecurity;
+import org.etcdbench.core.run.FurtherWorker;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.workers.Crew;
+import org.etcdbench.core.workers.Hello;
+import org.etcdbench.core.workers.SharedLoad;
+import org.etcdbench.core.workload.WorkerShare;
+
+/** Gathers the workers of a run. Worker 1 runs the experiment, and the others send their share. */
+record WorkerCoordinator(
+    WorkerSeat seat,
+    Job job,
+    Optional<ExistingMembers> existing,
+    RunOptions options,
+    RunnerListener listener) {
+
+  /** What worker 1 does. */
+  interface Lead {
+    List<RunOutcome> with(Crew crew) throws ClusterException, IOException, InterruptedException;
+  }
+
+  /** Returns the outcomes on worker 1, and none on the others. */
+  List<RunOutcome> run(Lead lead) throws ClusterException, IOException, InterruptedException {
+    check();
+    List<URI> urls = existing.map(ExistingMembers::urls).orElse(List.of());
+    Access access = existing.map(ExistingMembers::access).orElse(Access.OPEN);
+    try (Crew crew = gather(urls, access)) {
+      if (seat.share().index() == 0) {
+        return lead(crew, lead);
+      }
+      listener.progress("All have come; worker 1 on " + crew.host(0) + " keeps the result");
+      new FurtherWorker(crew, urls, access, options.time()).run(job.plan());
+      return List.of();
+    }
+  }
+
+  private List<RunOutcome> lead(Crew crew, Lead lead)
+      throws ClusterException, IOException, InterruptedException {
+    int workers = seat.share().workers();
+    for (Scenario test : job.plan().scenarios()) {
+      int senders = SharedLoad.senders(test, workers);
+      if (senders < workers) {
+        listener.warning(
+            senders
+                + " of "
+                + workers
+                + " workers send "
+                + test.id()
+                + ": each needs a connection, a client and a watcher of its own, and locks and expiry take one clock");
+      }
+    }
+    boolean complete = false;
+    try {
+      List<RunOutcome> outcomes = lead.with(crew);
+      complete = outcomes.get(0).result().status() == BenchResult.Status.COMPLETE;
+      return outcomes;
+    } finally {
+      crew.dismiss(
+          complete
+              ? Optional.empty()
+              : Optional.of("worker 1 has ended the run early, and says why"));
+    }
+  }
+
+  private void check() {
+    Plan plan = job.plan();
+    if (plan.forked() || plan.drivers().contains(DriverKind.LOOPBACK)) {
+      throw new RunRefusedException(
+          "--worker goes with neither forks nor driver loopback; give --runs, and another driver");
+    }
+    if (existing.isEmpty() && seat.rendezvous().isEmpty()) {
+      throw new RunRefusedException(
+          "--worker: workers meet at an etcd that runs already; give --endpoints, or --rendezvous");
+    }
+    boolean open =
+        job.site() instanceof Site.Local local
+            && local.security().equals(EtcdSecurity.NONE)
+            && plan.security().equals(EtcdSecurity.NONE);
+    if (existing.isEmpty() && !open) {
+      throw new RunRefusedException(
+          "--worker: other workers cannot get into members that the first starts in containers, or"
+              + " with --tls or --auth; start them before, and give --endpoints");
+    }
+  }
+
+  private Crew gather(List<URI> urls, Access access) throws ClusterException, InterruptedException {
+    BenchResult.ProfileSource source = job.plan().source();
+    WorkerShare share = seat.share();
+    String name = seat.runName().orElse(source.name());
+    // members that worker 1 starts listen on its loopback
+    Object members = existing.isPresent() ? new TreeSet<>(urls) : machine();
+    String work =
+        List.of(job.name(), source.text(), new TreeSet<>(source.overrides()), members).toString();
+    Hello hello =
+        new Hello(
+            share.workers(),
+            seat.build(),
+            UUID.nameUUIDFromBytes(work.getBytes(StandardCharsets.UTF_8)).toString(),
+            options.environment().getOrDefault("SLURMD_NODENAME", machine()));
+    listener.progress(
+        "Worker "
+            + (share.index() + 1)
+            + " of "
+            + share.workers()
+            + " of run "
+            + name
+            + " waits for the others");
+    // another etcd does not get the password
+    Board board =
+        seat.rendezvous().isEmpty()
+            ? Board.open(urls, access, name, options.time())
+            : Board.open(seat.rendezvous(), new Access(access.tls(), null), name, options.time());
+    try {
+      return Crew.gather(board, share.index(), hello, seat.patience(), options.time());
+    } catch (IllegalArgumentException e) {
+      throw new RunRefusedException("--run-name " + name + ": " + e.getMessage());
+    }
+  }
+
+  /** As the kernel has it: a name server may take long. */
+  private static String machine() {
+    try {
+      return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+    } catch (IOException e) {
+      return "an unknown machine";
+    }
+  }
+}

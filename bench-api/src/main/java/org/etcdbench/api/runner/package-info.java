@@ -1,0 +1,10 @@
+/**
+ * The one runner behind the command line and the library: it plans an experiment, announces it,
+ * opens clusters, coordinates workers and saves the result.
+ *
+ * <p>Internal: programs use {@link org.etcdbench.api.EtcdBench}.
+ */
+@NullMarked
+package org.etcdbench.api.runner;
+
+import org.jspecify.annotations.NullMarked;

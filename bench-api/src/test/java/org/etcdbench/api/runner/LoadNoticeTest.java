@@ -1,0 +1,82 @@
+package org.etcdbench.api.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.run.LoadFootprint;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.Test;
+
+class LoadNoticeTest {
+
+  private static List<MemberStatus> members(int count) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(
+            i ->
+                new MemberStatus(
+                    "m" + i,
+                    "http://etcd-" + i + ":2379",
+                    "id" + i,
+                    "3.5.21",
+                    i == 1,
+                    false,
+                    2,
+                    9,
+                    9,
+                    20_000,
+                    20_000,
+                    List.of()))
+        .toList();
+  }
+
+  private static List<String> notice(Plan plan, int named, boolean keep) {
+    Safety safety = new Safety(false, keep, false, Set.of(), 0, OptionalLong.empty());
+    ExistingMembers cluster =
+        new ExistingMembers(
+            List.of(), Access.OPEN, safety, 3, List.of(), members(named), Time.SYSTEM);
+    return new LoadNotice(cluster, plan, LoadFootprint.of(plan)).ofRuns();
+  }
+
+  @Test
+  void announcesTheClusterTheLoadThePrefillAndTheCleanup() {
+    Plan plan =
+        TestProfiles.plan(
+            """
+            runs: 2
+            warmup: { iterations: 0 }
+            measurement: { iterations: 1, time: 10s }
+            scenarios: [{ operation: [put, range], rate: 50, target: all, key-space: 2000 }]
+            """);
+
+    assertThat(notice(plan, 3, false))
+        .containsExactly(
+            "Cluster: 3 members, etcd 3.5.21, at http://etcd-1:2379, http://etcd-2:2379, http://etcd-3:2379",
+            "Load: 2 tests x 2 runs, 50 requests/s; about 63 s in all",
+            "Peak: 1 connection, about 12.9 KiB/s of data",
+            "Prefill: 4,000 keys, 1.0 MiB, at up to 1,000 keys/s and 1.0 MiB/s",
+            "Writes: at most 6,038 under /etcd-bench/, including prefill, leases and cleanup; up to 3.3 MiB in each member's database",
+            "Cleanup: the keys are deleted after each run, at up to 5,000 keys/s",
+            "Stops if the leader changes, or a separate read is too slow: --stop-if 'p99>100ms'");
+  }
+
+  @Test
+  void promisesNoBoundForALoadAtFullSpeed() {
+    Plan plan =
+        TestProfiles.plan(
+            "scenarios: [{ operation: put, load: [1/1, 10/100] }]", "runs=1", "stop-if=never");
+
+    assertThat(String.join("\n", notice(plan, 2, true)))
+        .contains(
+            "3 members, of which 2 are used, ",
+            "2 tests x 1 run, full speed with up to 100 clients; ",
+            "Writes: as many as the cluster accepts",
+            "the keys are kept")
+        .endsWith("Does not stop when other clients have to wait: --stop-if never");
+  }
+}
