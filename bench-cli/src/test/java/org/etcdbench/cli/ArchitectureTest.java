@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -16,11 +17,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.etcdbench.core.load.Loops;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The arrows of the design: cli → report → core, and which library is used where. */
+/** The arrows of the design: cli → api → report → core, and which library is used where. */
 class ArchitectureTest {
   private static final String CLI = "org.etcdbench.cli..";
   private static final String REPORT = "org.etcdbench.report..";
@@ -73,6 +75,40 @@ class ArchitectureTest {
                             "org.etcdbench.core.text",
                             "org.etcdbench.core.scenario")
                         .negate()))
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyTheRunnerStartsBenchmarksAndOnlyTheCliKnowsTheCli() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("org.etcdbench.api.runner", "org.etcdbench.core.run")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("org\\.etcdbench\\.core\\.run\\.(\\w*Benchmark|FurtherWorker|Session)")
+        .check(CLASSES);
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(CLI)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(CLI)
+        .check(CLASSES);
+  }
+
+  /** It requires guards, so no load can start without them. */
+  @Test
+  void onlyActiveLoadMakesTheLoopsOfALoad() {
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("ActiveLoad")
+        .should()
+        .callConstructorWhere(
+            DescribedPredicate.describe(
+                "of Loops",
+                call ->
+                    call.getTargetOwner().isEquivalentTo(Loops.class)
+                        && !call.getOriginOwner().isEquivalentTo(Loops.class)))
         .check(CLASSES);
   }
 
@@ -146,7 +182,7 @@ class ArchitectureTest {
         .resideInAPackage("org.etcdbench.report.html")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("org.etcdbench.report.format")
+        .resideInAPackage("org.etcdbench.report.format..")
         .check(CLASSES);
   }
 

@@ -44,7 +44,7 @@ class CapacityIT {
                 results.toString())
             .endsWith(ExitCode.OK);
 
-    Path saved = Repo.list(results).get(0);
+    Path saved = results.resolve("latest");
     assertThat(ResultStore.load(saved).searches())
         .extracting(CapacityResult::askedVerdict)
         .containsExactly(TrialVerdict.HOLDS);

@@ -34,9 +34,9 @@ class DisturbIT {
                 directory.resolve("work").toString(),
                 "--out",
                 results.toString())
-            .endsWith(ExitCode.OK);
+            .measures(results);
 
-    Path saved = Repo.list(results).get(0);
+    Path saved = results.resolve("latest");
     DisturbResult disturbance = ResultStore.load(saved).disturbed().orElseThrow();
     assertThat(disturbance.steps())
         .singleElement()

@@ -74,7 +74,8 @@ class ExistingClusterRunIT {
     CliRun run = run(true, "quick", "-p", "measurement.time=300ms", "-p", "operation=put");
 
     assertThat(run.err())
-        .startsWith("# Gentle load for an existing cluster: 50 requests/s in each test; --saturate")
+        .startsWith(
+            "# Gentle load for an existing cluster: at most 50 requests/s in each test; --saturate")
         .contains("# Cluster: 1 member, etcd 3.", member.url(), "# Writes: ", "# Stops if ");
     assertThat(ResultStore.load(Repo.list(results).get(0)).scenarios())
         .isNotEmpty()
@@ -102,7 +103,7 @@ class ExistingClusterRunIT {
 
     assertThat(run.err())
         .startsWith("# Cluster: 1 member, ")
-        .contains("full speed with 3 clients", "Writes: 50 under");
+        .contains("full speed with 3 clients", "Writes: at most ");
     assertThat(ResultStore.load(Repo.list(results).get(0)).scenarios())
         .singleElement()
         .satisfies(row -> assertThat(row.scenario().load().label()).isEqualTo("2/3"));

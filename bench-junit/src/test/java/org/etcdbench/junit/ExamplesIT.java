@@ -8,6 +8,7 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -65,13 +66,23 @@ class ExamplesIT {
 
   @Test
   void theDocumentShowsThese() throws IOException {
-    String source = Files.readString(Path.of("src/test/java/org/etcdbench/junit/ExamplesIT.java"));
+    StringBuilder sources =
+        new StringBuilder(
+            Files.readString(Path.of("src/test/java/org/etcdbench/junit/ExamplesIT.java")));
+    try (DirectoryStream<Path> others =
+        Files.newDirectoryStream(
+            Path.of("../bench-api/src/test/java/org/etcdbench/api"), "*Example*.java")) {
+      for (Path example : others) {
+        sources.append(Files.readString(example));
+      }
+    }
+    String source = sources.toString();
 
     assertThat(
             Pattern.compile("(?s)```java(.*?)```")
                 .matcher(Files.readString(Path.of("../docs/library.md")))
                 .results())
-        .hasSize(2)
+        .hasSize(8)
         .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
   }
 }

@@ -36,8 +36,11 @@ class GentleLoadTest {
               assertThat(load.peakPerSec() * Math.max(1, scenario.sent().operation().raftEntries()))
                   .isBetween(48.0, 50.0);
               assertThat(load.conns()).isEqualTo(3);
-              assertThat(scenario.measurement().length())
-                  .isEqualTo(new IterationLength.Time(Duration.ofSeconds(10)));
+              assertThat(((IterationLength.Time) scenario.measurement().length()).duration())
+                  .isEqualTo(
+                      scenario.operation().endsLeasesAtOnce()
+                          ? scenario.ttl()
+                          : Duration.ofSeconds(10));
             });
     assertThat(GentleLoad.excess(LoadFootprint.of(plan))).isEmpty();
   }

@@ -230,7 +230,7 @@ final class MemberTimeline implements AutoCloseable {
    * What the cluster says who belongs to it, where somebody else may change that: new members are
    * followed from now on.
    */
-  private synchronized void listed(List<ListedMember> now) {
+  synchronized void listed(List<ListedMember> now) {
     long nowNs = time.nanoTime();
     for (ListedMember member : now) {
       ListedMember before = listed.put(member.id(), member);

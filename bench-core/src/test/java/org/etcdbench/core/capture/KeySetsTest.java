@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.reading.KeyChange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,8 +57,14 @@ class KeySetsTest {
       })
   void hidesALevelThatMayBeTheNameOfOneObject(String key) {
     assertThat(path(key)).doesNotContain("SECRET").containsPattern("#[0-9a-f]{6}");
-    assertThat(path(key)).isEqualTo(path(key));
-    assertThat(path(key)).isNotEqualTo(path(key.replace("SECRET", "SACRED")));
+    KeySets oneCapture = new KeySets();
+    byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+    assertThat(oneCapture.of(bytes)).isSameAs(oneCapture.of(bytes));
+    assertThat(Stream.generate(() -> new KeySets().of(bytes).path()).limit(3).distinct())
+        .as("each capture has its own salt")
+        .hasSizeGreaterThan(1);
+    assertThat(KeyLevel.last(key, new byte[1]))
+        .isNotEqualTo(KeyLevel.last(key.replace("SECRET", "SACRED"), new byte[1]));
   }
 
   /** So that a profile, run and captured, comes back as it was. */

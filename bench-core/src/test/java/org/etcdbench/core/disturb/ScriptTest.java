@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScriptTest {
   private static void check(int members, String... events) {
@@ -51,5 +52,36 @@ class ScriptTest {
   void refusesTimesThatGoBack() {
     assertThatThrownBy(() -> Script.parse(List.of("compact@2m", "compact@1m")))
         .hasMessageContaining("compact@1m comes before");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill-leader@1s resume, is not paused",
+    "stop-m2@1s resume-m2, is not paused",
+    "pause-m2@1s kill-m2 resume, is not paused",
+    "add-member@1s add-member, 1 learner at a time",
+    "add-member@1s replace-m1, 1 learner at a time",
+    "pause-follower@1s add-member, while a voter is down",
+    "cut-off-m1@1s add-member, while a voter is down"
+  })
+  void refusesWhatEtcdWouldRefuse(String events, String why) {
+    Script script = Script.parse(List.of(events.split(" ")));
+
+    assertThatThrownBy(() -> script.check(5, false, new Script.JoinRules(1, false)))
+        .hasMessageContaining(why);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pause-leader@1s resume add-member",
+        "pause-leader@1s resume-m2",
+        "kill-m2@1s replace-m2 promote add-member"
+      })
+  void acceptsChangesOnceTheClusterIsWhole(String events) {
+    Script script = Script.parse(List.of(events.split(" ")));
+
+    assertThatCode(() -> script.check(3, false, new Script.JoinRules(1, false)))
+        .doesNotThrowAnyException();
   }
 }

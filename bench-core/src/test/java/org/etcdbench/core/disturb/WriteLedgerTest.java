@@ -52,4 +52,16 @@ class WriteLedgerTest {
     assertThat(audit.ghosts()).isEqualTo(1);
     assertThat(audit.examples()).isEqualTo(List.of("write 2 is not at m2"));
   }
+
+  /** At its quota, etcd applies a write and then returns an error. */
+  @Test
+  void aRefusedWriteThatWasAppliedIsNotALostWrite() {
+    WriteLedger applied = new WriteLedger();
+    applied.ended(0, Outcome.REJECTED);
+
+    applied.found("m1", BitSet.valueOf(new long[] {1}));
+
+    assertThat(applied.audit().ghosts()).isEqualTo(1);
+    assertThat(applied.audit().clean()).isTrue();
+  }
 }

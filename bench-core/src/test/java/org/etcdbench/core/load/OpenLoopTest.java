@@ -326,4 +326,31 @@ class OpenLoopTest {
               assertThat(seen.mean()).isBetween(4.85, 5.15);
             });
   }
+
+  @Test
+  void dropsABacklogThatWouldOutlastTheIterationAndSaysSo() {
+    // three slots complete 30 requests a second, and 1,000 are due
+    LoopResult result = run(FakeDriver.answeringAfter(time, Duration.ofMillis(100)), 3, SECOND);
+
+    assertThat(time.passed()).isLessThan(Duration.ofMillis(2200));
+    assertThat(result.stopped().orElseThrow().kind()).isEqualTo(StopReason.Kind.OVERLOADED);
+    assertThat(schedule(result).due()).isEqualTo(1000);
+    assertThat(result.unanswered()).isZero();
+  }
+
+  @Test
+  void sendsNoBacklogAfterAGuardHasStoppedIt() {
+    LoopResult result =
+        run(
+                FakeDriver.answeringAfter(time, Duration.ofMillis(100)),
+                THOUSAND,
+                Arrival.CONSTANT,
+                3,
+                List.of(Duration.ofMinutes(1)),
+                () ->
+                    Optional.of("the quota is near").filter(why -> time.passed().toMillis() >= 450))
+            .get(0);
+
+    assertThat(only(result, Outcome.OK).count()).isEqualTo(15);
+  }
 }

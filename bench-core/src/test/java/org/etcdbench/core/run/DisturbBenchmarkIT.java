@@ -1,6 +1,7 @@
 package org.etcdbench.core.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -13,10 +14,13 @@ import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterChanges;
+import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.disturb.WriteLedger;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbResult;
@@ -42,6 +46,8 @@ import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real members that join, change places and die while writes go on. */
 @Timeout(180)
@@ -100,7 +106,8 @@ class DisturbBenchmarkIT {
       assertThat(disturbed.steps().get(1).what()).startsWith("m4 became a voter");
       DisturbStep killed = disturbed.steps().get(2);
       assertThat(killed.what()).endsWith(", the leader, was killed");
-      assertThat(killed.seen()).anyMatch(seen -> seen.what().contains(" leads instead of "));
+      assertThat(killed.seen())
+          .anyMatch(seen -> seen.kind() == DisturbStep.SeenChange.Kind.BECAME_LEADER);
       RequestImpact noticed = killed.impacts().get(0);
       // an election takes one election timeout of a second to two, and a busy machine longer
       assertThat(noticed.gapMs()).isBetween(500.0, 8000.0);
@@ -160,6 +167,35 @@ class DisturbBenchmarkIT {
       WriteAudit audit = ledger.audit();
       assertThat(audit.lost()).isEqualTo(Map.of("m1", 25L));
       assertThat(audit.examples()).first().isEqualTo("write 40 is not at m1");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10240, 600", "1400000, 5"})
+  void auditsMoreDataThanFitsInOneResponse(int valueBytes, int count) throws Exception {
+    Scenario audited =
+        AuditedKeys.of(
+                Profiles.parse(
+                    "large.yaml",
+                    "scenarios: [{ operation: put, rate: 1, value-size: " + valueBytes + " }]",
+                    List.of(),
+                    MemberNames.ours()))
+            .orElseThrow();
+    WriteLedger ledger = new WriteLedger();
+    try (LocalClusters clusters = clusters();
+        Cluster cluster = clusters.open(1, "large")) {
+      write(cluster, audited, ledger, 0, count);
+
+      AuditedKeys.check(audited, cluster, cluster.endpoints(), ledger, Time.SYSTEM);
+
+      assertThat(ledger.audit())
+          .isEqualTo(new WriteAudit(count, 0, 0, Map.of(), 0, List.of(), List.of("m1")));
+
+      cluster.memberControl().orElseThrow().kill("m1");
+      assertThatThrownBy(
+              () -> AuditedKeys.check(audited, cluster, cluster.endpoints(), ledger, Time.SYSTEM))
+          .isInstanceOf(ClusterException.class)
+          .hasMessageStartingWith("the audit for lost writes could not run: m1: ");
     }
   }
 

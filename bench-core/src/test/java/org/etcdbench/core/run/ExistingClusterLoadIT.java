@@ -230,7 +230,7 @@ class ExistingClusterLoadIT {
             text ->
                 assertThat(text)
                     .startsWith(
-                        "stopped after run 1 of 3, to spare the cluster's other clients: "));
+                        "stopped after run 1 of 3, to protect the cluster's other clients: "));
     RunResult run = onlyRun(end);
     assertThat(run.findings())
         .filteredOn(finding -> finding.code() == Code.PROBE_LATENCY)

@@ -19,6 +19,7 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.tier.SystemTest;
@@ -61,6 +62,10 @@ class ObserveBenchmarkIT {
               .run();
 
       assertThat(end.failed()).isEmpty();
+      assertThat(end.result().status()).isEqualTo(BenchResult.Status.INTERRUPTED);
+      assertThat(end.result().disturbed().orElseThrow().audited())
+          .as("the audit after the interruption")
+          .hasValueSatisfying(audit -> assertThat(audit.asked()).containsExactly("m1"));
       assertThat(script.pauses).singleElement().asString().contains("stop-if max>1s");
       assertThat(script.revisionAtTheEndOfThePause)
           .as("no write during the pause")

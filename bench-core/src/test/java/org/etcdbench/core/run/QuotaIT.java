@@ -30,6 +30,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(180)
 class QuotaIT extends RunsOnExistingMembers {
   private static final long MIB = 1 << 20;
+
+  /** A wrong {@code --quota} is the one way for a load to fill a database by itself. */
+  private static final MemberFacts OVERSTATED =
+      member -> Optional.of(new MemberFacts.Facts(OptionalLong.of(1024 * MIB), Map.of()));
+
   private static final String QUOTA = "--quota-backend-bytes=";
 
   @Test
@@ -39,11 +44,11 @@ class QuotaIT extends RunsOnExistingMembers {
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
       raw.put("theirs", "theirs");
       long startedNs = Time.SYSTEM.nanoTime();
-      // who does not know the quota cannot stop before it
+
       Benchmark.End end =
           run(
               puts(3, 20_000, new IterationLength.Time(Duration.ofSeconds(60))),
-              existing(cluster, Set.of(), MemberFacts.NONE),
+              existing(cluster, Set.of(), OVERSTATED),
               2);
 
       assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs))
@@ -60,7 +65,6 @@ class QuotaIT extends RunsOnExistingMembers {
       assertThat(of(run, Code.NO_SPACE))
           .anySatisfy(text -> assertThat(text).contains("NOSPACE of member", "has "))
           .anySatisfy(text -> assertThat(text).contains("mvcc: database space exceeded"));
-      assertThat(of(run, Code.QUOTA_UNKNOWN)).hasSize(1);
       assertThat(of(run, Code.LEFT_BEHIND)).isEmpty();
       assertThat(of(run, Code.AFTERMATH))
           .singleElement()
@@ -83,7 +87,7 @@ class QuotaIT extends RunsOnExistingMembers {
       Benchmark.End end =
           run(
               puts(3, 20_000, new IterationLength.Time(Duration.ofSeconds(60))),
-              existing(cluster, all, MemberFacts.NONE),
+              existing(cluster, all, OVERSTATED),
               1);
 
       RunResult run = onlyRun(end.result());
@@ -183,7 +187,7 @@ class QuotaIT extends RunsOnExistingMembers {
           .hasValueSatisfying(
               text ->
                   assertThat(text)
-                      .contains("more until 95% of its quota", "before anybody can look"));
+                      .contains("more before its size limit", "the first writes may need"));
       assertThat(raw.revision()).isEqualTo(1);
     }
   }

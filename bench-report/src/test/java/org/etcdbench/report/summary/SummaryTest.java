@@ -208,4 +208,21 @@ class SummaryTest {
     assertThat(summary.missed()).isTrue();
     assertThat(summary.objectives().get(0).outcomes().get(1).worst()).isCloseTo(3.2, within(0.1));
   }
+
+  @Test
+  void anInvalidRowCanMissATargetButNeverMeetsIt() {
+    BenchResult result =
+        new ResultSamples()
+            .row(ResultSamples.put(3), 5, 1.6)
+            .row(ResultSamples.put(7), 5, 3.2, ELECTION)
+            .build();
+
+    assertThat(
+            Summary.of(result, List.of(Slo.parse("put.mean<1s"), Slo.parse("put.mean<2ms")))
+                .objectives())
+        .extracting(of -> of.outcomes().stream().map(Objective.Outcome::verdict).toList())
+        .containsExactly(
+            List.of(Objective.Verdict.MET, Objective.Verdict.UNKNOWN),
+            List.of(Objective.Verdict.MET, Objective.Verdict.MISSED));
+  }
 }

@@ -203,4 +203,16 @@ class FitnessTest {
                 + " give --allow-growth if history is compacted meanwhile");
     assertThat(refusals(cluster, Allowance.GROWTH)).isEmpty();
   }
+
+  @Test
+  void limitsGrowthWhereTheQuotaIsUnknown() {
+    ClusterSnapshot cluster =
+        cluster(List.of(member("m1", "3.5.16", 1, 0)), List.of(), List.of(entry("m1")));
+
+    assertThat(refusals(cluster))
+        .singleElement()
+        .asString()
+        .contains("only 8.0 MiB", "--metrics-urls", "--quota");
+    assertThat(refusals(cluster, Allowance.GROWTH)).isEmpty();
+  }
 }

@@ -1,0 +1,29 @@
+package org.etcdbench.api;
+
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.etcdbench.core.tier.SystemTest;
+import org.junit.jupiter.api.Test;
+
+/** An example of {@code docs/library.md}. */
+@SystemTest
+class DisturbExampleIT {
+
+  @Test
+  void killsTheLeaderAndAuditsTheWrites() {
+    Result result =
+        EtcdBench.local(3)
+            .measure("put")
+            .set("target", "all")
+            .conns(3)
+            .rate(50)
+            .warmup(ofMillis(200))
+            .disturb("kill-leader@2s");
+
+    long lost = result.lostWrites();
+
+    assertThat(lost).isZero();
+    assertThat(result.toString()).contains("the leader, was killed");
+  }
+}

@@ -1,0 +1,366 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.FutureTask;
+import org.etcdbench.core.Await;
+import org.etcdbench.core.FreePorts;
+import org.etcdbench.core.access.Tls;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.LearnerProcess;
+import org.etcdbench.core.cluster.RawEtcd;
+import org.etcdbench.core.cluster.SlowLink;
+import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.core.cluster.local.LocalSecurity;
+import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.observe.Trouble;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.DisturbResult;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Triggers every guard through one entry point, on real members that hold another application's
+ * key. {@link EntryPointsTest} checks that no entry point and no guard is missing.
+ */
+@SystemTest
+abstract class GuardContract {
+
+  private static final String THEIRS = "/registry/pods/default/a";
+  private static final long QUOTA_BYTES = 12 << 20;
+  private static final String SMALL_QUOTA = "--quota-backend-bytes=" + QUOTA_BYTES;
+
+  /** Only a guard can end a load this long before the test times out. */
+  private static final Duration ENDLESS = Duration.ofMinutes(5);
+
+  /** What protects an existing cluster, with the kinds of trouble that it reports. */
+  enum Guard {
+    ACTIVE_ALARM,
+    NEW_ALARM(Trouble.Kind.NO_SPACE, Trouble.Kind.ALARM),
+    GROWTH_ESTIMATE,
+    QUOTA(Trouble.Kind.QUOTA_NEAR),
+    UNKNOWN_QUOTA,
+    STATED_QUOTA,
+    METRICS_URLS,
+    PROFILE_ACCESS,
+    PREFILL,
+    SLOW_CLIENTS(Trouble.Kind.PROBE_LATENCY),
+    LEADER_CHANGE(Trouble.Kind.LEADER_CHANGED),
+    LOST_MEMBER(Trouble.Kind.MEMBER_LOST),
+    LEARNER;
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    final List<Trouble.Kind> reports;
+
+    Guard(Trouble.Kind... reports) {
+      this.reports = List.of(reports);
+    }
+  }
+
+  @TempDir(factory = EtcdForTests.TempDirs.class)
+  private Path directory;
+
+  private final EntryPoint entry;
+  private final boolean observes;
+  private LocalClusters clusters;
+  private Cluster cluster;
+  private RawEtcd raw;
+  private List<URI> urls;
+  private String settings = "stop-if: never";
+  private boolean allowGrowth;
+  private OptionalLong quotaBytes = OptionalLong.empty();
+
+  GuardContract(EntryPoint.Caller caller, EntryPoint.Kind kind) {
+    this.entry = new EntryPoint(caller, kind);
+    this.observes = kind == EntryPoint.Kind.OBSERVE;
+  }
+
+  EntryPoint entry() {
+    return entry;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void protectsTheCluster(Guard guard) throws Throwable {
+    Executable check =
+        switch (guard) {
+          case ACTIVE_ALARM -> this::refusesAnActiveAlarm;
+          case NEW_ALARM -> this::stopsAtANewAlarm;
+          case GROWTH_ESTIMATE -> () -> refusesToExceedTheQuota(() -> start(1, SMALL_QUOTA));
+          case QUOTA -> () -> stopsBeforeTheQuota(() -> start(1, SMALL_QUOTA), "database");
+          case UNKNOWN_QUOTA ->
+              () -> stopsBeforeTheQuota(this::startWithMetricsElsewhere, "--metrics-urls");
+          case STATED_QUOTA -> () -> refusesToExceedTheQuota(this::stateTheQuota);
+          case METRICS_URLS -> () -> refusesToExceedTheQuota(this::nameTheMetricsUrl);
+          case PROFILE_ACCESS -> () -> refusesToExceedTheQuota(this::startWithAUserInTheProfile);
+          case PREFILL -> this::stopsThePrefillForSlowClients;
+          case SLOW_CLIENTS -> this::yieldsToSlowClients;
+          case LEADER_CHANGE -> this::noticesALeaderChange;
+          case LOST_MEMBER -> this::noticesALostMember;
+          case LEARNER -> this::sendsNothingToALearnerAndSavesTheResult;
+        };
+    check.execute();
+
+    assertThat(raw.all())
+        .as("keys afterwards")
+        .extracting(pair -> pair.getKey().toStringUtf8())
+        .containsExactly(THEIRS);
+  }
+
+  @AfterEach
+  void stopTheMembers() throws ClusterException {
+    raw.close();
+    cluster.close();
+    clusters.close();
+  }
+
+  private void refusesAnActiveAlarm() throws Exception {
+    start(1);
+    raw.raiseNoSpace();
+
+    requireRefusal(call("operation: put", 50, ENDLESS), "active alarm: NOSPACE");
+  }
+
+  private void stopsAtANewAlarm() throws Exception {
+    start(1);
+
+    EntryPoint.Outcome outcome =
+        duringTheLoad("operation: put, target: all", ENDLESS, raw::raiseNoSpace);
+
+    requireStop(outcome, "NOSPACE");
+  }
+
+  private void refusesToExceedTheQuota(Executable start) throws Throwable {
+    start.execute();
+
+    requireRefusal(
+        call("operation: put, target: all, value-size: 20KiB", 100, ENDLESS), "quota of 12.0 MiB");
+  }
+
+  private void stopsBeforeTheQuota(Executable start, String advice) throws Throwable {
+    start.execute();
+    allowGrowth = true;
+    long before = raw.revision();
+
+    requireStop(
+        call("operation: put, target: all, value-size: 20KiB, key-space: 100", 100, ENDLESS),
+        advice);
+
+    assertThat(raw.revision()).as("the load has run").isGreaterThan(before + 50);
+    assertThat(cluster.snapshot(false).raised()).isEmpty();
+    raw.put(THEIRS, "still writable");
+  }
+
+  private void stopsThePrefillForSlowClients() throws Exception {
+    start(1);
+    try (SlowLink link = slowLink()) {
+      long before = raw.revision();
+
+      requireStop(
+          call("operation: range, target: all, key-space: 100_000", 50, ENDLESS),
+          "prefill was stopped");
+
+      assertThat(raw.revision() - before)
+          .as("transactions of 100 keys via %s", link.url())
+          .isLessThan(500);
+    }
+  }
+
+  private void yieldsToSlowClients() throws Exception {
+    start(1);
+    try (SlowLink link = slowLink()) {
+      Duration length = observes ? Duration.ofSeconds(6) : ENDLESS;
+
+      EntryPoint.Outcome outcome = call("operation: put, target: all", 50, length);
+
+      if (observes) {
+        assertThat(outcome.saved().orElseThrow().scenarios().get(0).runs().get(0).measured())
+            .as("the load via %s was paused", link.url())
+            .singleElement()
+            .matches(iteration -> iteration.windowNs() < length.toNanos() * 2 / 3);
+      } else {
+        requireStop(outcome, "stop-if max>1ms");
+      }
+    }
+  }
+
+  private void noticesALeaderChange() throws Exception {
+    start(3);
+    settings = "stop-if: 'max>1m'";
+    String follower = follower();
+
+    EntryPoint.Outcome outcome =
+        duringTheLoad(
+            "operation: put, target: all",
+            observes ? Duration.ofSeconds(6) : ENDLESS,
+            () -> cluster.changes().orElseThrow().moveLeader(follower));
+
+    requireStopUnlessObserving(outcome, "leader");
+  }
+
+  private void noticesALostMember() throws Exception {
+    start(3);
+    String leader = cluster.control().leadership().leader();
+    String follower = follower();
+    raw.close();
+    raw =
+        new RawEtcd(
+            cluster.endpoints().stream()
+                .filter(one -> one.member().equals(leader))
+                .findFirst()
+                .orElseThrow());
+
+    EntryPoint.Outcome outcome =
+        duringTheLoad(
+            "operation: put, target: " + leader,
+            observes ? Duration.ofSeconds(7) : ENDLESS,
+            () -> cluster.memberControl().orElseThrow().kill(follower));
+
+    requireStopUnlessObserving(
+        outcome, follower + (observes ? " stopped responding" : " was lost"));
+  }
+
+  private void sendsNothingToALearnerAndSavesTheResult() throws Exception {
+    start(1);
+    try (LearnerProcess learner =
+        LearnerProcess.join(EtcdForTests.any(), directory, cluster.endpoints().get(0))) {
+      urls = List.of(urls.get(0), learner.endpoint().uri());
+
+      EntryPoint.Outcome outcome =
+          call("operation: put, target: all, conns: 2", 4, Duration.ofSeconds(2));
+
+      assertThat(outcome.codes()).as(outcome.text()).contains(Finding.Code.LEARNER_LEFT_OUT);
+      assertThat(outcome.saved().orElseThrow().scenarios())
+          .allMatch(row -> row.errors() == 0 && row.requests() > 0);
+      assertThat(Repo.list(directory.resolve("results/latest")))
+          .extracting(file -> file.getFileName().toString())
+          .contains("run.json", "results.csv", "latency.hlog", "timeseries.csv", "report.html");
+    }
+  }
+
+  private void start(int members, String... args) throws Exception {
+    start(members, EtcdForTests.settings(EtcdForTests.any(), directory.resolve("work"), args));
+  }
+
+  private void start(int members, LocalSettings local) throws Exception {
+    clusters = LocalClusters.prepare(local, Time.SYSTEM);
+    cluster = clusters.open(members, "theirs");
+    urls = cluster.endpoints().stream().map(Endpoint::uri).toList();
+    raw = new RawEtcd(cluster.endpoints().get(0), cluster.access());
+    raw.put(THEIRS, "theirs");
+  }
+
+  /** As k3s and RKE2 do. Returns the URL that serves the metrics. */
+  private String startWithMetricsElsewhere() throws Exception {
+    String http = "http://127.0.0.1:" + FreePorts.next();
+    start(1, SMALL_QUOTA, "--listen-client-http-urls=" + http);
+    return http;
+  }
+
+  private void stateTheQuota() throws Exception {
+    startWithMetricsElsewhere();
+    quotaBytes = OptionalLong.of(QUOTA_BYTES);
+  }
+
+  private void nameTheMetricsUrl() throws Exception {
+    settings = "observe: { metrics-urls: ['" + startWithMetricsElsewhere() + "'] }";
+  }
+
+  private void startWithAUserInTheProfile() throws Exception {
+    LocalSecurity security = new LocalSecurity(true, true, directory.resolve("tls"));
+    start(
+        1,
+        EtcdForTests.secured(EtcdForTests.any(), directory.resolve("work"), security, SMALL_QUOTA));
+    raw.addUser("bench", "secret", "/etcd-bench/");
+    Tls tls = cluster.access().tls().files();
+    settings =
+        String.format(
+            "access: { cacert: '%s', cert: '%s', key: '%s', user: bench, password-file: '%s' }",
+            tls.caCert(),
+            tls.cert(),
+            tls.key(),
+            Files.writeString(directory.resolve("password"), "secret"));
+  }
+
+  /** Every probe through it exceeds the limit. */
+  private SlowLink slowLink() throws IOException {
+    SlowLink link = SlowLink.to(urls.get(0));
+    link.delayResponses(Duration.ofMillis(2));
+    urls = List.of(link.url());
+    settings = "stop-if: 'max>1ms'";
+    return link;
+  }
+
+  private String follower() throws ClusterException {
+    return cluster.control().leadership().leader().equals("m3") ? "m2" : "m3";
+  }
+
+  private EntryPoint.Outcome call(String test, int perSec, Duration length) throws IOException {
+    Path profile =
+        Files.writeString(
+            directory.resolve("guarded.yaml"),
+            String.format(
+                "{ runs: 1, generator-warmup: 0s, warmup: { iterations: 0 }, measurement: { iterations: 1, time: %s }, %s, scenarios: [{ %s, rate: %d }] }",
+                Durations.format(length), settings, test, perSec));
+    return entry.call(
+        new EntryPoint.Request(
+            profile, urls, perSec, length, allowGrowth, quotaBytes, directory.resolve("results")));
+  }
+
+  private interface Fault {
+    void inject() throws Exception;
+  }
+
+  /** Injects a fault once the guards have seen the healthy cluster under load. */
+  private EntryPoint.Outcome duringTheLoad(String test, Duration length, Fault fault)
+      throws Exception {
+    long before = raw.revision();
+    FutureTask<EntryPoint.Outcome> outcome = new FutureTask<>(() -> call(test, 50, length));
+    new Thread(outcome, "entry-point").start();
+    Await.until("writes", () -> outcome.isDone() || raw.revision() > before + 25);
+    fault.inject();
+    return outcome.get();
+  }
+
+  private void requireRefusal(EntryPoint.Outcome outcome, String reason) {
+    requireStop(outcome, reason);
+    assertThat(raw.revision())
+        .as("nothing was written after the other application's key")
+        .isEqualTo(2);
+  }
+
+  private static void requireStop(EntryPoint.Outcome outcome, String reason) {
+    assertThat(outcome.succeeded()).as(outcome.text()).isFalse();
+    assertThat(outcome.text()).contains(reason);
+  }
+
+  /** Observing is exempt: it reports the change, continues, and audits its writes. */
+  private void requireStopUnlessObserving(EntryPoint.Outcome outcome, String reason) {
+    if (!observes) {
+      requireStop(outcome, reason);
+      return;
+    }
+    BenchResult result = outcome.saved().orElseThrow();
+    DisturbResult disturbance = result.disturbed().orElseThrow();
+    assertThat(result.status()).as(outcome.text()).isEqualTo(BenchResult.Status.COMPLETE);
+    assertThat(disturbance.steps()).anyMatch(step -> step.what().contains(reason));
+    assertThat(disturbance.audited().orElseThrow().clean()).isTrue();
+  }
+}

@@ -1,0 +1,8 @@
+package org.etcdbench.cli;
+
+class GuardedCliCapacityIT extends GuardContract {
+
+  GuardedCliCapacityIT() {
+    super(EntryPoint.Caller.CLI, EntryPoint.Kind.CAPACITY);
+  }
+}

@@ -1,0 +1,8 @@
+package org.etcdbench.cli;
+
+class GuardedLibraryObserveIT extends GuardContract {
+
+  GuardedLibraryObserveIT() {
+    super(EntryPoint.Caller.LIBRARY, EntryPoint.Kind.OBSERVE);
+  }
+}

@@ -1,0 +1,8 @@
+package org.etcdbench.cli;
+
+class GuardedLibraryRunIT extends GuardContract {
+
+  GuardedLibraryRunIT() {
+    super(EntryPoint.Caller.LIBRARY, EntryPoint.Kind.RUN);
+  }
+}

@@ -1,0 +1,69 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.etcdbench.api.EtcdBench;
+import org.etcdbench.api.Result;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResultKind;
+import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.core.result.store.Summaries;
+import org.etcdbench.report.trend.TestBed;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs, capacity searches and disturbances of one profile in one folder. */
+class ResultKindsTest {
+
+  @TempDir private Path folder;
+
+  private final Result disturbance =
+      EtcdBench.load(
+          Repo.root()
+              .resolve(
+                  "bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c/disturb"));
+
+  /** The same rows and profile as the disturbance, a day earlier, but without its events. */
+  private Path earlierRun() throws IOException {
+    BenchResult rows = disturbance.details();
+    return KeptResults.keep(folder, rows.startedAt().minus(Duration.ofDays(1)).toString(), rows);
+  }
+
+  @Test
+  void gateNeverComparesADisturbanceWithARun() throws IOException {
+    Path run = earlierRun();
+    disturbance.keep(folder);
+    String latest = folder.resolve("latest").toString();
+
+    assertThat(
+            CliRun.runBare("gate", "--baseline", folder.toString(), latest)
+                .endsWith(ExitCode.NOT_COMPARABLE)
+                .err())
+        .contains("is a run, not a disturbance");
+    assertThat(
+            CliRun.runBare("gate", "--ignore-fingerprint", "--baseline", run.toString(), latest)
+                .endsWith(ExitCode.NOT_COMPARABLE)
+                .err())
+        .contains("another kind of result");
+  }
+
+  @Test
+  void trendKeepsADisturbanceOutOfTheSeriesOfRuns() throws IOException {
+    List<ResultSummary> both = new ArrayList<>();
+    for (Path result : List.of(earlierRun(), disturbance.keep(folder))) {
+      // the second reading comes from the cache
+      new Summaries().load(result);
+      both.add(new Summaries().load(result));
+    }
+
+    assertThat(both)
+        .extracting(ResultSummary::kind)
+        .containsExactly(ResultKind.RUN, ResultKind.DISTURBANCE);
+    assertThat(TestBed.of(both.get(0))).isNotEqualTo(TestBed.of(both.get(1)));
+  }
+}

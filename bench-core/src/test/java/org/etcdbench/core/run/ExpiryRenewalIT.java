@@ -1,0 +1,73 @@
+package org.etcdbench.core.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.RawEtcd;
+import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.verdict.LeaseChecks;
+import org.junit.jupiter.api.Test;
+
+/** Where the leases of a mass expiry are renewed. */
+@SystemTest
+class ExpiryRenewalIT {
+
+  private static final String STREAMS =
+      "grpc_server_started_total{grpc_method=\"LeaseKeepAlive\",grpc_service=\"etcdserverpb.Lease\",grpc_type=\"bidi_stream\"}";
+
+  @Test
+  void usesSeveralStreamsToTheLeaderAndRecordsTheSpread() throws Exception {
+    Plan plan =
+        Profiles.parse(
+            "expiry.yaml",
+            "{ warmup: { iterations: 0 }, measurement: { iterations: 1 }, scenarios: [{ operation: expiry, target: followers, key-space: 200, ttl: 3s, rate: 10 }] }",
+            List.of(),
+            MemberNames.ours());
+    Scenario test = plan.scenarios().get(0);
+    try (LocalClusters clusters = EtcdForTests.clusters("ExpiryRenewalIT");
+        Cluster cluster = clusters.open(3, "leases")) {
+      String leader = cluster.control().leadership().leader();
+
+      RunResult run =
+          ScenarioRuns.carryOut(
+                  Time.SYSTEM,
+                  new RunListener() {},
+                  plan.iterationLimit(),
+                  cluster,
+                  ScenarioDrivers.open(test, cluster, false, Time.SYSTEM),
+                  test,
+                  1,
+                  plan.observe(),
+                  1,
+                  List.of())
+              .run();
+
+      assertThat(run.findings())
+          .anyMatch(
+              finding ->
+                  finding
+                      .message()
+                      .startsWith("the deadlines of the 200 leases were spread over "));
+      for (Endpoint member : cluster.endpoints()) {
+        try (RawEtcd raw = new RawEtcd(member)) {
+          assertThat(raw.counter(STREAMS)).isEqualTo(member.member().equals(leader) ? 4 : 0);
+        }
+      }
+    }
+    assertThat(LeaseChecks.of(test, Duration.ofMillis(600)).code())
+        .isEqualTo(Finding.Code.LEASE_DEADLINES);
+    assertThat(LeaseChecks.of(test, Duration.ofMillis(601)).code())
+        .isEqualTo(Finding.Code.LEASES_STAGGERED);
+  }
+}

@@ -1,0 +1,79 @@
+package org.etcdbench.report.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.etcdbench.core.result.DisturbResult;
+import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.DisturbStep.SeenChange;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.WriteAudit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DisturbAnswerTest {
+
+  private static final WriteAudit CLEAN =
+      new WriteAudit(10, 0, 0, Map.of(), 0, List.of(), List.of("m1"));
+
+  private static DisturbAnswer answer(DisturbResult disturbance, Finding... findings) {
+    return DisturbAnswer.of(
+            new ResultSamples()
+                .row(ResultSamples.put(3), 1, 1.6, findings)
+                .build()
+                .withDisturbance(disturbance))
+        .orElseThrow();
+  }
+
+  @Test
+  void writesWithoutAnAuditAreNoResult() {
+    DisturbAnswer answer = answer(new DisturbResult(List.of(), null));
+
+    assertThat(answer.standing()).isEqualTo(DisturbAnswer.Standing.PARTIAL);
+    assertThat(answer.sentences())
+        .containsExactly("The audit did not run, so it is unknown whether writes were lost.");
+  }
+
+  @Test
+  void aViolatedLockIsInvalid() {
+    DisturbAnswer answer =
+        answer(
+            new DisturbResult(List.of(), CLEAN),
+            new Finding(Finding.Code.PROMISE_BROKEN, "2 clients held a lock"));
+
+    assertThat(answer.standing()).isEqualTo(DisturbAnswer.Standing.INVALID);
+    assertThat(answer.sentences()).contains("PROMISE_BROKEN: 2 clients held a lock.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"17.0, in at most 7.0 s", "19.5, in 9.5 s"})
+  void aMemberThatIsCurrentAtItsFirstResponseHasOnlyAnUpperBound(
+      double caughtUpSeconds, String time) {
+    List<SeenChange> seen =
+        List.of(
+            new SeenChange(11.2, "", SeenChange.Kind.SNAPSHOT_RECEIVED, "m4"),
+            new SeenChange(17.0, "", SeenChange.Kind.FIRST_RESPONSE, "m4"),
+            new SeenChange(caughtUpSeconds, "", SeenChange.Kind.CAUGHT_UP, "m4"));
+    DisturbStep added = new DisturbStep("replace@10s", "", null, 10, 0.1, List.of(), seen, "m4");
+
+    assertThat(answer(new DisturbResult(List.of(added), CLEAN)).sentences())
+        .contains(
+            "m4 caught up "
+                + time
+                + "; it received a snapshot after 1.2 s and first responded after 7.0 s.");
+  }
+
+  @Test
+  void readsTheJoinFromTheTextOfAResultWithoutTypedEvents() {
+    List<SeenChange> seen =
+        List.of(new SeenChange(17, "m4 answers"), new SeenChange(17, "m4 has caught up"));
+    DisturbStep added =
+        new DisturbStep("add-member@10s", "m4 joined as a learner", null, 10, 0.1, List.of(), seen);
+
+    assertThat(answer(new DisturbResult(List.of(added), CLEAN)).sentences())
+        .contains("m4 caught up in at most 7.0 s; it first responded after 7.0 s.");
+  }
+}
