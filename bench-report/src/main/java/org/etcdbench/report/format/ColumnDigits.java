@@ -1,10 +1,12 @@
 package org.etcdbench.report.format;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToIntFunction;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.digits.RatioText;
+import org.etcdbench.report.metric.Measured;
+import org.etcdbench.report.table.FigureColumn;
 
 /**
  * Prints the cells of one column of figures, all with the same decimals.
@@ -20,25 +22,17 @@ final class ColumnDigits<L> {
     this.digits = digits;
   }
 
-  /** Milliseconds: the least value decides. */
-  static <L> ColumnDigits<L> ms(List<L> lines, ToDoubleFunction<L> value) {
-    return of(lines, value, Decimals::forMs);
-  }
-
-  /** Requests per second: likewise. */
-  static <L> ColumnDigits<L> rate(List<L> lines, ToDoubleFunction<L> value) {
-    return of(lines, value, Decimals::forRate);
+  /** The smallest value in the column decides the number of decimals. */
+  static <L> ColumnDigits<L> of(
+      FigureColumn column, List<L> lines, Function<L, Measured> measured) {
+    ToDoubleFunction<L> value = line -> column.value(measured.apply(line));
+    double[] values = lines.stream().mapToDouble(value).toArray();
+    return fixed(column.isLatency() ? Decimals.forMs(values) : Decimals.forRate(values), value);
   }
 
   /** So many decimals, whatever the values. */
   static <L> ColumnDigits<L> fixed(int digits, ToDoubleFunction<L> value) {
     return new ColumnDigits<>(value, digits);
-  }
-
-  private static <L> ColumnDigits<L> of(
-      List<L> lines, ToDoubleFunction<L> value, ToIntFunction<double[]> digits) {
-    double[] column = lines.stream().mapToDouble(value).toArray();
-    return new ColumnDigits<>(value, digits.applyAsInt(column));
   }
 
   String cell(L line) {

@@ -12,9 +12,9 @@ import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.DifferenceText;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
-import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.table.FigureColumn;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
 import org.etcdbench.report.table.RowGroup;
@@ -116,14 +116,13 @@ final class ComparisonTable {
   private List<Column> columns() {
     List<Column> columns = new ArrayList<>();
     if (any(Row::open)) {
-      ColumnDigits<Row> offered = ColumnDigits.rate(rows, row -> row.value(Metrics.OFFERED));
-      columns.add(Column.plain("offered", offered::cell));
+      columns.add(Column.plain(FigureColumn.OFFERED.name(), digits(FigureColumn.OFFERED)::cell));
     }
-    columns.add(estimated("qps", ColumnDigits.rate(rows, Row::qps), Metrics.QPS));
+    columns.add(estimated(FigureColumn.QPS));
     columns.add(Column.plain("\u00b1", row -> percent(Metrics.QPS.errorPct95(row.result()))));
-    columns.add(time("mean", Metrics.LATENCY_MEAN));
-    columns.add(time("p50", Metrics.LATENCY_P50));
-    columns.add(time("p99", Metrics.LATENCY_P99));
+    for (FigureColumn latency : List.of(FigureColumn.MEAN, FigureColumn.P50, FigureColumn.P99)) {
+      columns.add(estimated(latency));
+    }
     if (any(row -> !row.open())) {
       String unmarked = any(ComparisonTable::breaksLittlesLaw) ? " " : "";
       columns.add(Column.plain("Little", row -> little(row, unmarked)));
@@ -131,16 +130,16 @@ final class ComparisonTable {
     return columns;
   }
 
-  private Column time(String header, Metric metric) {
-    return estimated(header, ColumnDigits.ms(rows, row -> row.ms(metric)), metric);
+  private ColumnDigits<Row> digits(FigureColumn column) {
+    return ColumnDigits.of(column, rows, Row::measured);
   }
 
-  private static Column estimated(String header, ColumnDigits<Row> digits, Metric metric) {
+  private Column estimated(FigureColumn column) {
     return new Column(
-        header,
-        digits::cell,
-        pair -> DifferenceText.cell(pair.by(metric)),
-        pair -> DifferenceText.interval(pair.by(metric), "-"));
+        column.name(),
+        digits(column)::cell,
+        pair -> DifferenceText.cell(pair.by(column.metric())),
+        pair -> DifferenceText.interval(pair.by(column.metric()), "-"));
   }
 
   private static String remark(Pair pair) {

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.table.FigureColumn;
 import org.etcdbench.report.table.PhaseLine;
 
 /** The phases of all loads that have them, each over all runs. One thread writes one table. */
@@ -59,15 +60,13 @@ final class PhaseTable {
   }
 
   private static List<Figure> columns(List<PhaseLine> lines) {
-    ColumnDigits<PhaseLine> offered = ColumnDigits.rate(lines, line -> line.value(Metrics.OFFERED));
-    return List.of(
-        new Figure("offered", offered::cell),
-        new Figure("qps", ColumnDigits.rate(lines, line -> line.value(Metrics.QPS))::cell),
-        new Figure("mean", ColumnDigits.ms(lines, line -> line.ms(Metrics.LATENCY_MEAN))::cell),
-        new Figure("p50", ColumnDigits.ms(lines, line -> line.ms(Metrics.LATENCY_P50))::cell),
-        new Figure("p99", ColumnDigits.ms(lines, line -> line.ms(Metrics.LATENCY_P99))::cell),
-        new Figure("p99.9", ColumnDigits.ms(lines, line -> line.ms(Metrics.LATENCY_P999))::cell),
-        new Figure("backlog", PhaseLine::backlog));
+    List<Figure> columns = new ArrayList<>();
+    for (FigureColumn column : FigureColumn.ALL) {
+      columns.add(
+          new Figure(column.name(), ColumnDigits.of(column, lines, PhaseLine::measured)::cell));
+    }
+    columns.add(new Figure("backlog", PhaseLine::backlog));
+    return columns;
   }
 
   private static List<String> cells(String first, List<String> figures, String last) {

@@ -11,13 +11,13 @@ import org.etcdbench.core.result.Cause;
 import org.etcdbench.report.chart.Call;
 import org.etcdbench.report.chart.Interval;
 import org.etcdbench.report.chart.IntervalChart;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.html.Table.Cell;
 import org.etcdbench.report.html.Table.Head;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Change;
+import org.etcdbench.report.table.FigureColumn;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
 
@@ -53,20 +53,17 @@ final class ComparisonPart {
   private Table table(boolean compared) {
     RowTable table = new RowTable(reading);
     table.texts(
-        Head.figures("offered/s", "requests per second that were due"),
-        row -> Amounts.number(row.value(Metrics.OFFERED)));
+        Head.figures(FigureColumn.OFFERED.heading(), "requests per second that were due"),
+        row -> FigureColumn.OFFERED.cell(row.measured()));
     table.compared(
-        Head.figures("requests/s"),
-        row -> Amounts.number(row.qps()),
+        Head.figures(FigureColumn.QPS.heading()),
+        row -> FigureColumn.QPS.cell(row.measured()),
         // at a rate it is what was asked for
         pair -> pair.base().open() ? Cell.EMPTY : change(pair, Metrics.QPS));
     table.texts(
         Head.figures("\u00b1", "half the 95% confidence interval of the requests/s"),
         row -> Decimals.percent(row.qpsErrorPct(), 1));
-    latency(table, "mean (ms)", Metrics.LATENCY_MEAN);
-    latency(table, "p50 (ms)", Metrics.LATENCY_P50);
-    latency(table, "p99 (ms)", Metrics.LATENCY_P99);
-    latency(table, "p99.9 (ms)", Metrics.LATENCY_P999);
+    FigureColumn.ALL.stream().filter(FigureColumn::isLatency).forEach(c -> latency(table, c));
     table.texts(
         Head.figures("errors"),
         row -> row.hasData() ? Decimals.format(row.measured().errors(), 0) : "");
@@ -76,9 +73,11 @@ final class ComparisonPart {
     return table.table("All tests", compared ? basis() : "");
   }
 
-  private static void latency(RowTable table, String head, Metric metric) {
+  private static void latency(RowTable table, FigureColumn column) {
     table.compared(
-        Head.figures(head), row -> Amounts.ms(row.ms(metric)), pair -> change(pair, metric));
+        Head.figures(column.heading()),
+        row -> column.cell(row.measured()),
+        pair -> change(pair, column.metric()));
   }
 
   private static Cell change(Pair pair, Metric metric) {
