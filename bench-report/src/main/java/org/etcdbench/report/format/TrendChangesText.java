@@ -1,24 +1,20 @@
 package org.etcdbench.report.format;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.table.TrendLine;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendChange;
 import org.etcdbench.report.trend.TrendChange.Meaning;
 import org.etcdbench.report.trend.TrendEvent;
-import org.etcdbench.report.trend.TrendPoint;
-import org.etcdbench.report.trend.TrendSeries;
 import org.etcdbench.report.trend.TrendSpike;
 
 /** The changes and spikes of a trend, by the result at which they came, latest first. */
@@ -29,30 +25,6 @@ final class TrendChangesText {
   /** Older ones interest nobody each morning; {@code --json} has them. */
   private static final int MOST_SPIKES = 10;
 
-  private record Change(TrendSeries series, TrendChange change) {
-    TrendPoint point() {
-      return series.points().get(change.index());
-    }
-  }
-
-  private record Spike(TrendSeries series, TrendSpike spike) {
-    TrendPoint point() {
-      return series.points().get(spike.index());
-    }
-  }
-
-  /** A result, latest first. */
-  private record At(Instant startedAt, String id) implements Comparable<At> {
-    static At of(TrendPoint point) {
-      return new At(point.startedAt(), point.resultId());
-    }
-
-    @Override
-    public int compareTo(At other) {
-      return Comparator.comparing(At::startedAt).thenComparing(At::id).compare(other, this);
-    }
-  }
-
   private TrendChangesText() {}
 
   static void write(Trend trend, Appendable out) throws IOException {
@@ -61,19 +33,17 @@ final class TrendChangesText {
   }
 
   private static void writeChanges(Trend trend, Appendable out) throws IOException {
-    Map<At, List<Change>> changes = new TreeMap<>();
-    for (TrendSeries series : trend.series()) {
-      for (TrendChange change : series.changes()) {
-        Change entry = new Change(series, change);
-        changes.computeIfAbsent(At.of(entry.point()), at -> new ArrayList<>()).add(entry);
-      }
+    Map<String, List<TrendLine<TrendChange>>> changes = new LinkedHashMap<>();
+    for (TrendLine<TrendChange> line : TrendLine.changes(trend)) {
+      String result = MINUTE.format(line.point().startedAt()) + "  " + line.point().resultId();
+      changes.computeIfAbsent(result, key -> new ArrayList<>()).add(line);
     }
     TextGrid grid = new TextGrid(6);
     changes.forEach(
-        (at, entries) -> {
+        (result, entries) -> {
           grid.addText("");
-          grid.addText(MINUTE.format(at.startedAt()) + "  " + at.id());
-          entries.forEach(entry -> grid.addCells(cells(entry)));
+          grid.addText(result);
+          entries.forEach(entry -> grid.addCells(changeCells(entry)));
           events(entries).forEach(event -> grid.addText("  " + event));
         });
     if (!changes.isEmpty()) {
@@ -82,20 +52,19 @@ final class TrendChangesText {
     }
   }
 
-  private static List<String> cells(Change entry) {
-    TrendChange change = entry.change();
+  private static List<String> changeCells(TrendLine<TrendChange> entry) {
+    TrendChange change = entry.finding();
     String meaning = change.meaning() == Meaning.WORSE ? "WORSE" : "better";
     return List.of(
         String.format(Locale.ROOT, "  %-7s %s", meaning, entry.series().row()),
         entry.series().metric().name(),
-        TrendValue.of(entry.series().metric(), change.before(), change.after()),
-        Decimals.signedPercent(change.changePct(), 1),
+        TrendValue.of(entry.series().metric(), entry.before(), entry.after()),
+        entry.change(),
         TrendValue.pValue(change.pValue()),
-        confirmation(entry));
+        confirmation(change));
   }
 
-  private static String confirmation(Change entry) {
-    TrendChange change = entry.change();
+  private static String confirmation(TrendChange change) {
     if (change.confirmed()) {
       return "confirmed: " + change.pointsBefore() + " before, " + change.pointsAfter() + " after";
     }
@@ -106,11 +75,11 @@ final class TrendChangesText {
   }
 
   /** What else changed there, with how far away. */
-  private static Set<String> events(List<Change> entries) {
+  private static Set<String> events(List<TrendLine<TrendChange>> entries) {
     Set<String> texts = new LinkedHashSet<>();
-    for (Change entry : entries) {
-      for (TrendEvent event : entry.series().eventsNear(entry.change())) {
-        int distance = event.index() - entry.change().index();
+    for (TrendLine<TrendChange> entry : entries) {
+      for (TrendEvent event : entry.series().eventsNear(entry.finding())) {
+        int distance = event.index() - entry.finding().index();
         String results = Math.abs(distance) == 1 ? " result " : " results ";
         String where =
             distance == 0
@@ -123,19 +92,15 @@ final class TrendChangesText {
   }
 
   private static void writeSpikes(Trend trend, Appendable out) throws IOException {
-    List<Spike> spikes = new ArrayList<>();
-    for (TrendSeries series : trend.series()) {
-      series.spikes().forEach(spike -> spikes.add(new Spike(series, spike)));
-    }
-    spikes.sort(Comparator.comparing(spike -> At.of(spike.point())));
+    List<TrendLine<TrendSpike>> spikes = TrendLine.spikes(trend);
     if (spikes.isEmpty()) {
       return;
     }
     out.append(
         "\nSpikes: single results far from those around them; no changes, and in no level\n");
     TextGrid grid = new TextGrid(5);
-    for (Spike spike : spikes.subList(0, Math.min(MOST_SPIKES, spikes.size()))) {
-      grid.addCells(cells(spike));
+    for (TrendLine<TrendSpike> spike : spikes.subList(0, Math.min(MOST_SPIKES, spikes.size()))) {
+      grid.addCells(spikeCells(spike));
     }
     grid.write(out);
     if (spikes.size() > MOST_SPIKES) {
@@ -143,15 +108,12 @@ final class TrendChangesText {
     }
   }
 
-  private static List<String> cells(Spike entry) {
-    TrendSeries series = entry.series();
-    TrendSpike spike = entry.spike();
-    String value = TrendValue.of(series.metric(), spike.usual(), entry.point().value());
+  private static List<String> spikeCells(TrendLine<TrendSpike> entry) {
     return List.of(
-        "  " + entry.point().resultId() + "  " + series.row(),
-        series.metric().name(),
-        value,
-        Decimals.signedPercent(spike.changePct(), 1),
-        spike.last() ? "the latest: may become a change, wait" : "");
+        "  " + entry.point().resultId() + "  " + entry.series().row(),
+        entry.series().metric().name(),
+        TrendValue.of(entry.series().metric(), entry.before(), entry.after()),
+        entry.change(),
+        entry.finding().last() ? "the latest: may become a change, wait" : "");
   }
 }

@@ -9,7 +9,8 @@ import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.summary.TrendRow;
-import org.etcdbench.report.trend.TrendChange;
+import org.etcdbench.report.table.FigureColumn;
+import org.etcdbench.report.table.TrendCells;
 import org.etcdbench.report.trend.TrendSeries;
 
 /** What many results come to, in one screen: the verdict, then the tests that changed. */
@@ -50,30 +51,21 @@ final class TrendSummaryText {
   }
 
   private static TextGrid grid(List<TrendRow> rows) {
-    String latency =
-        rows.get(0).latency().map(series -> TrendAnswer.name(series.metric()) + " (ms)").orElse("");
+    String members = TrendCells.membersHeading(rows);
+    String latency = TrendCells.latencyHeading(rows).map(name -> name + " (ms)").orElse("");
     TextGrid grid = new TextGrid(7);
-    boolean sizes = rows.stream().anyMatch(row -> !row.members().isEmpty());
     grid.addCells(
-        List.of(
-            "", sizes ? "members" : "", "requests/s", "change", latency, "change", "over time"));
+        List.of("", members, FigureColumn.QPS.heading(), "change", latency, "change", "over time"));
     String before = "";
     for (TrendRow row : rows) {
       List<String> cells = new ArrayList<>();
       cells.add(row.name().equals(before) ? "" : RowWords.capitalized(row.name()));
       cells.add(row.members());
-      cells.add(row.throughput().map(series -> Amounts.number(series.latestLevel())).orElse(""));
+      cells.add(TrendCells.throughput(row));
       cells.add(change(row.throughput()));
-      cells.add(
-          row.latency()
-              .map(series -> Amounts.ms(series.latestLevel() / Decimals.NS_PER_MS))
-              .orElse(""));
+      cells.add(TrendCells.latencyMs(row).map(Amounts::ms).orElse(""));
       cells.add(change(row.latency()));
-      cells.add(
-          row.throughput()
-              .or(row::latency)
-              .map(series -> Sparkline.of(values(series), BARS))
-              .orElse(""));
+      cells.add(Sparkline.of(TrendCells.history(row), BARS));
       grid.addCells(cells);
       before = row.name();
     }
@@ -81,17 +73,6 @@ final class TrendSummaryText {
   }
 
   private static String change(Optional<TrendSeries> series) {
-    return series
-        .flatMap(TrendRow::change)
-        .map(change -> Amounts.change(change.after() / change.before()) + doubt(change))
-        .orElse("");
-  }
-
-  private static String doubt(TrendChange change) {
-    return change.waits() ? "?" : "";
-  }
-
-  private static double[] values(TrendSeries series) {
-    return series.points().stream().mapToDouble(point -> point.value()).toArray();
+    return series.flatMap(TrendRow::change).map(TrendCells::change).orElse("");
   }
 }

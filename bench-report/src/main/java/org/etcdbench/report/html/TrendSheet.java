@@ -16,10 +16,11 @@ import org.etcdbench.report.html.Sheet.Picture;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.summary.TrendAnswer.Remark;
 import org.etcdbench.report.summary.TrendRow;
+import org.etcdbench.report.table.FigureColumn;
+import org.etcdbench.report.table.TrendCells;
 import org.etcdbench.report.trend.TestBed;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendChange;
-import org.etcdbench.report.trend.TrendSeries;
 
 /** Lays out what many results come to: the verdict, and each test as a line with its figures. */
 final class TrendSheet {
@@ -79,34 +80,24 @@ final class TrendSheet {
             entries.add(
                 new Sheet.Entry(
                     RowWords.capitalized(name), lines.stream().map(TrendSheet::line).toList())));
-    boolean sizes = rows.stream().anyMatch(row -> !row.members().isEmpty());
-    String latency =
-        rows.get(0).latency().map(series -> TrendAnswer.name(series.metric())).orElse("");
-    return new Picture(title, sizes ? "members" : "", "requests/s", latency, true, entries);
+    String members = TrendCells.membersHeading(rows);
+    String latency = TrendCells.latencyHeading(rows).orElse("");
+    return new Picture(title, members, FigureColumn.QPS.heading(), latency, true, entries);
   }
 
   private static Sheet.Line line(TrendRow row) {
-    Optional<TrendSeries> drawn = row.throughput().or(row::latency);
-    double[] values =
-        drawn.stream()
-            .flatMap(series -> series.points().stream())
-            .mapToDouble(point -> point.value())
-            .toArray();
+    Optional<TrendChange> change = row.throughput().or(row::latency).flatMap(TrendRow::change);
+    double[] values = TrendCells.history(row);
     return new Sheet.Line(
         row.members(),
         values.length == 0 ? "" : Spark.svg(values),
-        row.throughput().map(series -> Amounts.number(series.latestLevel())).orElse(""),
-        drawn.flatMap(TrendRow::change).map(TrendSheet::cell).orElse(Table.Cell.EMPTY),
-        row.latency()
-            .map(series -> Amounts.time(series.latestLevel() / Decimals.NS_PER_MS))
-            .orElse(""));
+        TrendCells.throughput(row),
+        change.map(TrendSheet::cell).orElse(Table.Cell.EMPTY),
+        TrendCells.latencyMs(row).map(Amounts::time).orElse(""));
   }
 
   private static Table.Cell cell(TrendChange change) {
-    String text = Amounts.change(change.after() / change.before());
-    boolean worse = change.meaning() == TrendChange.Meaning.WORSE;
-    return change.waits()
-        ? new Table.Cell(text + "?", "", Tone.NEUTRAL)
-        : new Table.Cell(text, "", worse ? Tone.BAD : Tone.GOOD);
+    Tone confirmed = change.meaning() == TrendChange.Meaning.WORSE ? Tone.BAD : Tone.GOOD;
+    return new Table.Cell(TrendCells.change(change), "", change.waits() ? Tone.NEUTRAL : confirmed);
   }
 }
