@@ -10,7 +10,6 @@ import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Metric.Better;
-import org.etcdbench.report.text.SpreadsheetText;
 import org.etcdbench.report.trend.TestBed;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendPoint;
@@ -97,20 +96,8 @@ public final class OtavaFiles {
     List<String> header = new ArrayList<>(List.of("time"));
     header.addAll(ATTRIBUTES);
     columns.forEach(series -> header.add(name(series)));
-    append(header, out);
-    for (List<String> line : lines) {
-      append(line, out);
-    }
-  }
-
-  private static void append(List<String> cells, Appendable out) throws IOException {
-    out.append(String.join(",", cells.stream().map(OtavaFiles::quoted).toList())).append('\n');
-  }
-
-  private static String quoted(String text) {
-    String cell = SpreadsheetText.write(text);
-    boolean plain = cell.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
-    return plain ? cell : '"' + cell.replace("\"", "\"\"") + '"';
+    CsvFormat.writeLines(List.of(header), out);
+    CsvFormat.writeLines(lines, out);
   }
 
   /**

@@ -12,8 +12,8 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
 /**
- * The figures of a scenario under the names, and with the meanings, of the columns of {@link
- * CsvFormat}; NaN where there are none.
+ * The figures of a scenario in CSV, JSON and JUnit output; NaN where there are none. {@link
+ * CsvFormat} documents their meanings.
  *
  * @param row the scenario
  * @param measured all that was measured of it
@@ -24,7 +24,11 @@ record RowFigures(ScenarioResult row, Measured measured) {
   private static final int PCT_DIGITS = 2;
   private static final int MS_DIGITS = 3;
 
-  private record Figure(String name, int digits, ToDoubleFunction<RowFigures> value) {}
+  record Figure(String name, int digits, ToDoubleFunction<RowFigures> value) {
+    String text(RowFigures figures) {
+      return Decimals.format(value.applyAsDouble(figures), digits);
+    }
+  }
 
   private static final List<Figure> ALL =
       List.of(
@@ -53,6 +57,10 @@ record RowFigures(ScenarioResult row, Measured measured) {
     return new RowFigures(row, Measured.of(row));
   }
 
+  static Figure named(String name) {
+    return ALL.stream().filter(figure -> figure.name().equals(name)).findFirst().orElseThrow();
+  }
+
   /** Hands over each figure by name: counts as whole numbers, others as they are, NaN included. */
   void forEach(BiConsumer<String, Long> counts, BiConsumer<String, Double> others) {
     for (Figure figure : ALL) {
@@ -69,7 +77,7 @@ record RowFigures(ScenarioResult row, Measured measured) {
   Map<String, String> texts() {
     Map<String, String> texts = new LinkedHashMap<>();
     for (Figure figure : ALL) {
-      String text = Decimals.format(figure.value().applyAsDouble(this), figure.digits());
+      String text = figure.text(this);
       if (!text.isEmpty()) {
         texts.put(figure.name(), text);
       }
