@@ -56,18 +56,19 @@ final class HtmlFormat implements ReportFormat {
   public void write(
       BenchResult result, List<SeriesEntry> series, Set<String> beside, Appendable out)
       throws IOException {
-    Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
-    Remarks remarks =
-        new Remarks(
-            ComparisonText.whatIsLacking(result).orElse(""),
-            new Preamble(result)
-                .facts().entrySet().stream()
-                    .map(fact -> new Remarks.Named(fact.getKey(), fact.getValue()))
-                    .toList(),
-            GeneratorText.sentences(comparison),
-            new ClusterText(result).lines(),
-            new MemberLogText(result).lines(),
-            new FindingsText(result).remarks());
-    HtmlReport.write(title, result, series, remarks, beside, out);
+    HtmlReport.write(title, result, series, comparison -> remarks(result, comparison), beside, out);
+  }
+
+  private static Remarks remarks(BenchResult result, Comparison comparison) {
+    return new Remarks(
+        ComparisonText.whatIsLacking(result).orElse(""),
+        new Preamble(result)
+            .facts().entrySet().stream()
+                .map(fact -> new Remarks.Named(fact.getKey(), fact.getValue()))
+                .toList(),
+        GeneratorText.sentences(comparison),
+        new ClusterText(result).lines(),
+        new MemberLogText(result).lines(),
+        new FindingsText(result).remarks());
   }
 }

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
+import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.summary.DisturbAnswer;
 
 /**
@@ -45,6 +47,22 @@ public final class HtmlReport {
       BenchResult result,
       List<SeriesEntry> series,
       Remarks remarks,
+      Set<String> beside,
+      Appendable out)
+      throws IOException {
+    write(title, result, series, comparison -> remarks, beside, out);
+  }
+
+  /**
+   * Writes the page with remarks that depend on the comparison it shows.
+   *
+   * @throws IOException if {@code out} does
+   */
+  public static void write(
+      String title,
+      BenchResult result,
+      List<SeriesEntry> series,
+      Function<Comparison, Remarks> remarks,
       Set<String> beside,
       Appendable out)
       throws IOException {

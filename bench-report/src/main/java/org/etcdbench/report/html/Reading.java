@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -57,10 +58,13 @@ record Reading(
   }
 
   static Reading of(
-      BenchResult result, List<SeriesEntry> series, Remarks remarks, Set<String> beside) {
+      BenchResult result,
+      List<SeriesEntry> series,
+      Function<Comparison, Remarks> remarks,
+      Set<String> beside) {
     ScenarioKey key = Comparison.mostTelling(result);
     Comparison comparison = Comparison.by(key, result);
-    Summary summary = Summary.of(result);
+    Summary summary = Summary.of(result, comparison, result.profile().objectives());
     List<Group> groups = new ArrayList<>();
     for (RowGroup group : RowGroup.of(comparison)) {
       // the summary has a test for each group
@@ -69,7 +73,7 @@ record Reading(
     }
     Map<String, List<SeriesEntry>> byScenario =
         series.stream().collect(Collectors.groupingBy(SeriesEntry::scenario));
-    return new Reading(result, summary, key, groups, byScenario, remarks, beside);
+    return new Reading(result, summary, key, groups, byScenario, remarks.apply(comparison), beside);
   }
 
   Stream<Row> rows() {

@@ -68,7 +68,11 @@ public record Summary(
 
   /** The same with other targets. */
   public static Summary of(BenchResult result, List<Slo> slos) {
-    Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
+    return of(result, Comparison.by(Comparison.mostTelling(result), result), slos);
+  }
+
+  /** The same, for callers that already have the result's comparison. */
+  public static Summary of(BenchResult result, Comparison comparison, List<Slo> slos) {
     return new Summarizer(List.of(result), comparison, slos).summary();
   }
 

@@ -137,7 +137,7 @@ class SweepTest {
 
   private static Reading reading(ResultSamples samples) {
     BenchResult result = samples.build();
-    return Reading.of(result, List.of(), NONE, Set.of());
+    return Reading.of(result, List.of(), comparison -> NONE, Set.of());
   }
 
   private static Scenario put(int members, int conns, int clients, int valueBytes) {
