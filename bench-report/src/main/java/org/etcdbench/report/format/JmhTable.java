@@ -6,10 +6,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.etcdbench.core.result.BenchResult;
 
 /**
  * JMH's table of results, as JMH 1.37 prints it (its {@code TextResultFormat}), for any rows. Names
@@ -79,6 +82,32 @@ final class JmhTable {
 
     private boolean hasError() {
       return !Double.isNaN(error) && !ScoreText.isApproximate(score);
+    }
+  }
+
+  /** Writes the table and a blank line, or nothing if no scenario measured a throughput. */
+  static void write(BenchResult result, Appendable out) throws IOException {
+    List<Row> rows = JmhBenchmark.of(result).stream().map(JmhBenchmark::tableRow).toList();
+    if (!rows.isEmpty()) {
+      writeNarrow(rows, out);
+      out.append('\n');
+    }
+  }
+
+  /** JMH's table, but for the parameters that all rows share: they would only make it wide. */
+  private static void writeNarrow(List<Row> rows, Appendable out) throws IOException {
+    SortedMap<String, String> shared = new TreeMap<>(rows.get(0).params());
+    rows.forEach(row -> shared.entrySet().retainAll(row.params().entrySet()));
+    if (rows.size() > 1 && !shared.isEmpty()) {
+      out.append("# In all tests: ");
+      out.append(
+          shared.entrySet().stream()
+              .map(param -> param.getKey() + " = " + param.getValue())
+              .collect(Collectors.joining(", ")));
+      out.append("\n\n");
+      new JmhTable(rows.stream().map(row -> row.without(shared.keySet())).toList()).write(out);
+    } else {
+      new JmhTable(rows).write(out);
     }
   }
 

@@ -33,7 +33,7 @@ class JmhGoldenTest {
   @Test
   void writesTheBenchmarkThatJmhWroteToTheLastBit() throws IOException {
     StringBuilder ours = new StringBuilder();
-    JmhFormat.write(throughput().stream().map(JmhGoldenTest::benchmark).toList(), ours);
+    JmhJson.write(throughput().stream().map(JmhGoldenTest::benchmark).toList(), ours);
 
     // as doubles, as newer JDKs print some doubles with fewer digits
     JsonMapper doubles = new JsonMapper();
@@ -50,7 +50,7 @@ class JmhGoldenTest {
   void laysJsonOutAsJmhDoes() throws IOException {
     ArrayNode objects = MAPPER.createArrayNode();
     throughput().forEach(objects::add);
-    String ours = MAPPER.writer(JmhFormat.prettyPrinter()).writeValueAsString(objects);
+    String ours = MAPPER.writer(JmhJson.prettyPrinter()).writeValueAsString(objects);
 
     String withoutEnd = ours.substring(0, ours.length() - "\n]".length());
     assertThat(JSON).startsWith(withoutEnd);
