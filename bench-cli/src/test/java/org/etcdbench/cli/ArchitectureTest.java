@@ -163,6 +163,7 @@ class ArchitectureTest {
         "org.etcdbench.core.cluster.local",
         "org.etcdbench.core.observe.logs",
         "org.etcdbench.report.format",
+        "org.etcdbench.report.format.jmh",
         "org.etcdbench.report.html",
         "org.etcdbench.report.imported",
         "org.etcdbench.report.operator",

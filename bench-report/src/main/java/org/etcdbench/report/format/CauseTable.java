@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Growth;
+import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.table.BottleneckColumns;
 import org.etcdbench.report.table.Row;
 import org.etcdbench.report.table.RowColumn;

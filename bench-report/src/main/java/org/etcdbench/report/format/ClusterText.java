@@ -13,6 +13,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.format.terminal.Wrap;
 
 /**
  * What runs did to their clusters, where it is worth a line: databases that became unlike in size,

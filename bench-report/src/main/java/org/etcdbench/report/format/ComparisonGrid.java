@@ -3,6 +3,8 @@ package org.etcdbench.report.format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.etcdbench.report.format.terminal.TextGrid;
+import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
 import org.etcdbench.report.table.RowGroup;

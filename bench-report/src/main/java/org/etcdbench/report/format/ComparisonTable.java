@@ -11,6 +11,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.DifferenceText;
 import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;

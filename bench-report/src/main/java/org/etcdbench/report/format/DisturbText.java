@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.report.format.terminal.TextGrid;
+import org.etcdbench.report.format.terminal.Tint;
+import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.table.DisturbCells;
 

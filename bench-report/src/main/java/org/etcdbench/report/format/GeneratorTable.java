@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.table.GeneratorColumns;

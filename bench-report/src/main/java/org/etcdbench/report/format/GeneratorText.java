@@ -16,6 +16,7 @@ import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.format.terminal.Wrap;
 
 /**
  * How far the generator can be trusted, in a sentence each over all rows of a comparison: for how

@@ -2,6 +2,7 @@ package org.etcdbench.report.format;
 
 import java.io.IOException;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.format.jmh.JmhJson;
 
 /** {@code jmh.json}, for tools that read JMH's results. */
 final class JmhFormat implements ReportFormat {

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.MemberEvents;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.format.terminal.Wrap;
 
 /**
  * What members logged while they were measured that says why they were slow, of each kind the

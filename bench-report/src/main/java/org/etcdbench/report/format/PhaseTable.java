@@ -8,6 +8,8 @@ import java.util.function.Function;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.format.terminal.TextGrid;
+import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.table.FigureColumn;
 import org.etcdbench.report.table.PhaseLine;

@@ -5,6 +5,7 @@ import java.util.List;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.SizeSentence;
 import org.etcdbench.report.compare.SizeSentences;
+import org.etcdbench.report.format.terminal.Wrap;
 
 /** What cluster sizes cost and bring, in sentences, below the step from one to the other. */
 final class SizeText {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.format.jmh.JmhTable;
 import org.etcdbench.report.summary.DisturbAnswer;
 
 /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.table.TrendLine;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendChange;

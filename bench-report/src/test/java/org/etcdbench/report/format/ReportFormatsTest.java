@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * These golden files are what users' scripts rely on: change them on purpose only, and say so in
  * the message of the commit.
  */
-class ReportFormatsTest {
+public class ReportFormatsTest {
   private static final List<String> FORMATS =
       List.of(
           "summary",
@@ -159,7 +159,7 @@ class ReportFormatsTest {
         .allSatisfy(metric -> assertThat(reference).contains("`" + metric.name() + "`"));
   }
 
-  static BenchResult sample(String name) {
+  public static BenchResult sample(String name) {
     return switch (name) {
       case "troubled" -> troubled();
       case "drivers" -> drivers();

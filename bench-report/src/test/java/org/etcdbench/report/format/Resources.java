@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Golden files; with {@code -Dgolden.write} what the code writes now becomes what is expected. */
-final class Resources {
+public final class Resources {
   private static final Path SOURCES = Path.of("src/test/resources/org/etcdbench/report/format");
 
   private Resources() {}
@@ -28,7 +28,7 @@ final class Resources {
     assertThat(ours).isEqualTo(read(name));
   }
 
-  static String read(String name) {
+  public static String read(String name) {
     try (InputStream in = Resources.class.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalArgumentException("no golden file " + name);

@@ -11,6 +11,7 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.format.terminal.Sparkline;
 import org.etcdbench.report.trend.Nights;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendSettings;

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.jmh;
 
 import java.io.IOException;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.etcdbench.core.result.BenchResult;
  * JMH's table of results, as JMH 1.37 prints it (its {@code TextResultFormat}), for any rows. Names
  * are printed as they are given: JMH shortens the packages of classes, which ours are not.
  */
-final class JmhTable {
+public final class JmhTable {
   private static final String BENCHMARK = "Benchmark";
   private static final String NOT_APPLICABLE = "N/A";
   private static final String PLUS_MINUS = " \u00b1";
@@ -86,7 +86,7 @@ final class JmhTable {
   }
 
   /** Writes the table and a blank line, or nothing if no scenario measured a throughput. */
-  static void write(BenchResult result, Appendable out) throws IOException {
+  public static void write(BenchResult result, Appendable out) throws IOException {
     List<Row> rows = JmhBenchmark.of(result).stream().map(JmhBenchmark::tableRow).toList();
     if (!rows.isEmpty()) {
       writeNarrow(rows, out);

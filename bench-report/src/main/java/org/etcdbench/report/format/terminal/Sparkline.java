@@ -1,9 +1,9 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.terminal;
 
 import java.util.Arrays;
 
 /** A line of values as a line of text: each is a bar of one of eight heights. */
-final class Sparkline {
+public final class Sparkline {
   private static final String BARS = "\u2581\u2582\u2583\u2584\u2585\u2586\u2587\u2588";
 
   /** A difference of less than this share of a value is not worth a step. */
@@ -12,7 +12,7 @@ final class Sparkline {
   private Sparkline() {}
 
   /** The last values, at most so many; the least and the greatest of them set the scale. */
-  static String of(double[] values, int atMost) {
+  public static String of(double[] values, int atMost) {
     double[] last = Arrays.copyOfRange(values, Math.max(0, values.length - atMost), values.length);
     double least = Arrays.stream(last).min().orElse(0);
     double greatest = Arrays.stream(last).max().orElse(0);

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.format.Resources;
 import org.junit.jupiter.api.Test;
 
 /** Holds our JMH formats against what JMH 1.37 itself wrote of one benchmark in all its modes. */

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.terminal;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  * Lines of cells under each other, some columns flush left, the others right. Text may stand
  * between the lines, and heads above several columns. Built by one thread.
  */
-final class TextGrid {
+public final class TextGrid {
   private static final String GAP = "  ";
 
   private final int columns;
@@ -18,12 +18,12 @@ final class TextGrid {
   private final List<Line> lines = new ArrayList<>();
 
   /** A grid of so many columns, at least 2, of which the first and the last are flush left. */
-  TextGrid(int columns) {
+  public TextGrid(int columns) {
     this(columns, Set.of(0, columns - 1));
   }
 
   /** A grid of so many columns, of which these, from 0, are flush left. */
-  TextGrid(int columns, Set<Integer> left) {
+  public TextGrid(int columns, Set<Integer> left) {
     this.columns = columns;
     this.left = Set.copyOf(left);
   }
@@ -42,10 +42,10 @@ final class TextGrid {
    * @param text may be empty
    * @param columns how many, at least 1
    */
-  record Head(String text, int columns) {}
+  public record Head(String text, int columns) {}
 
   /** Adds a line with a cell for each column. */
-  void addCells(List<String> cells) {
+  public void addCells(List<String> cells) {
     if (cells.size() != columns) {
       throw new IllegalArgumentException("cells must be " + columns + ", got: " + cells.size());
     }
@@ -53,7 +53,7 @@ final class TextGrid {
   }
 
   /** Adds a line whose heads stand above all columns together. */
-  void addHeads(List<Head> heads) {
+  public void addHeads(List<Head> heads) {
     int above = heads.stream().mapToInt(Head::columns).sum();
     if (above != columns) {
       throw new IllegalArgumentException("heads must be above " + columns + ", got: " + above);
@@ -62,16 +62,16 @@ final class TextGrid {
   }
 
   /** Adds a line that is no part of the grid. */
-  void addText(String text) {
+  public void addText(String text) {
     lines.add(new Text(text));
   }
 
   /** The longest line of cells. */
-  int width() {
+  public int width() {
     return IntStream.of(widths()).sum() + GAP.length() * (columns - 1);
   }
 
-  void write(Appendable out) throws IOException {
+  public void write(Appendable out) throws IOException {
     int[] widths = widths();
     for (Line line : lines) {
       out.append(text(line, widths).stripTrailing()).append('\n');

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.jmh;
 
 import java.util.Collections;
 import java.util.List;

@@ -1,9 +1,9 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.terminal;
 
 import java.util.regex.Pattern;
 
 /** Colours for a terminal, by what they mean. What is coloured has no control characters. */
-enum Tint {
+public enum Tint {
   NONE(""),
   STRONG("1"),
   GOOD("32"),
@@ -20,19 +20,19 @@ enum Tint {
   }
 
   /** The text in this colour, if there are any. */
-  String of(String text, boolean colours) {
+  public String of(String text, boolean colours) {
     return this == NONE || !colours || text.isBlank()
         ? text
         : "\u001b[" + code + "m" + text + "\u001b[0m";
   }
 
   /** How many columns a text takes. */
-  static int width(String text) {
+  public static int width(String text) {
     return CODES.matcher(text).replaceAll("").length();
   }
 
   /** A text of which no character does anything but show. */
-  static String plain(String text) {
+  public static String plain(String text) {
     return CONTROL.matcher(text).replaceAll("?");
   }
 }

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.jmh;
 
 import com.fasterxml.jackson.core.PrettyPrinter;
 import com.fasterxml.jackson.core.StreamWriteFeature;
@@ -20,7 +20,7 @@ import org.etcdbench.report.stats.Sample;
  * layout, and the texts that stand for numbers that are not finite. How a scenario becomes a
  * benchmark is told at {@link JmhBenchmark}.
  */
-final class JmhJson {
+public final class JmhJson {
 
   /** The version whose format this is: readers look at it to know what to expect. */
   static final String JMH_VERSION = "1.37";
@@ -43,7 +43,7 @@ final class JmhJson {
   private JmhJson() {}
 
   /** Writes one benchmark for each scenario that measured a throughput. */
-  static void write(BenchResult result, Appendable out) throws IOException {
+  public static void write(BenchResult result, Appendable out) throws IOException {
     write(JmhBenchmark.of(result), out);
   }
 
