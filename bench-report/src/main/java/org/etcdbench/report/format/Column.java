@@ -21,7 +21,7 @@ record Column(
 
   /** A column of figures, with the ratios of what stands there if these are to be shown. */
   static Column of(RowColumn column) {
-    ColumnDigits<Row> digits = ColumnDigits.fixed(column.digits(), column.value());
+    ColumnDigits<Row> digits = new ColumnDigits<>(column.digits(), column.value());
     return new Column(
         column.name(),
         digits::cell,

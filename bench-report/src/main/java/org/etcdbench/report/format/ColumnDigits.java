@@ -13,26 +13,14 @@ import org.etcdbench.report.table.FigureColumn;
  *
  * @param <L> a line of the table
  */
-final class ColumnDigits<L> {
-  private final ToDoubleFunction<L> value;
-  private final int digits;
-
-  private ColumnDigits(ToDoubleFunction<L> value, int digits) {
-    this.value = value;
-    this.digits = digits;
-  }
-
+record ColumnDigits<L>(int digits, ToDoubleFunction<L> value) {
   /** The smallest value in the column decides the number of decimals. */
   static <L> ColumnDigits<L> of(
       FigureColumn column, List<L> lines, Function<L, Measured> measured) {
     ToDoubleFunction<L> value = line -> column.value(measured.apply(line));
     double[] values = lines.stream().mapToDouble(value).toArray();
-    return fixed(column.isLatency() ? Decimals.forMs(values) : Decimals.forRate(values), value);
-  }
-
-  /** So many decimals, whatever the values. */
-  static <L> ColumnDigits<L> fixed(int digits, ToDoubleFunction<L> value) {
-    return new ColumnDigits<>(value, digits);
+    int digits = column.isLatency() ? Decimals.forMs(values) : Decimals.forRate(values);
+    return new ColumnDigits<>(digits, value);
   }
 
   String cell(L line) {

@@ -1,10 +1,10 @@
 package org.etcdbench.report.format;
 
+import com.google.common.collect.Streams;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
@@ -17,8 +17,6 @@ import org.etcdbench.report.table.PhaseLine;
 /** The phases of all loads that have them, each over all runs. One thread writes one table. */
 final class PhaseTable {
   private static final int REMARKS_WIDTH = 22;
-
-  private record Figure(String header, Function<PhaseLine, String> cell) {}
 
   private final List<ScenarioResult> rows;
   private final RowLabels labels;
@@ -48,33 +46,22 @@ final class PhaseTable {
   }
 
   private static TextGrid grid(List<PhaseLine> lines) {
-    List<Figure> columns = columns(lines);
-    TextGrid grid = new TextGrid(columns.size() + 2);
-    grid.addCells(cells("phase", columns.stream().map(Figure::header).toList(), ""));
+    List<ColumnDigits<PhaseLine>> columns =
+        FigureColumn.ALL.stream().map(c -> ColumnDigits.of(c, lines, PhaseLine::measured)).toList();
+    TextGrid grid = new TextGrid(columns.size() + 3);
+    grid.addCells(cells("phase", FigureColumn.ALL.stream().map(FigureColumn::name), "backlog", ""));
     for (PhaseLine line : lines) {
       List<String> remarks = Wrap.at(line.remarks(), REMARKS_WIDTH);
-      List<String> figures = columns.stream().map(column -> column.cell().apply(line)).toList();
-      grid.addCells(cells(line.label(), figures, remarks.get(0)));
-      List<String> blanks = columns.stream().map(column -> "").toList();
-      remarks.stream().skip(1).forEach(further -> grid.addCells(cells("", blanks, further)));
+      Stream<String> figures = columns.stream().map(column -> column.cell(line));
+      grid.addCells(cells(line.label(), figures, line.backlog(), remarks.get(0)));
+      for (String further : remarks.subList(1, remarks.size())) {
+        grid.addCells(cells("", columns.stream().map(column -> ""), "", further));
+      }
     }
     return grid;
   }
 
-  private static List<Figure> columns(List<PhaseLine> lines) {
-    List<Figure> columns = new ArrayList<>();
-    for (FigureColumn column : FigureColumn.ALL) {
-      columns.add(
-          new Figure(column.name(), ColumnDigits.of(column, lines, PhaseLine::measured)::cell));
-    }
-    columns.add(new Figure("backlog", PhaseLine::backlog));
-    return columns;
-  }
-
-  private static List<String> cells(String first, List<String> figures, String last) {
-    List<String> cells = new ArrayList<>(List.of(first));
-    cells.addAll(figures);
-    cells.add(last);
-    return cells;
+  private static List<String> cells(String phase, Stream<String> figures, String... last) {
+    return Streams.concat(Stream.of(phase), figures, Stream.of(last)).toList();
   }
 }

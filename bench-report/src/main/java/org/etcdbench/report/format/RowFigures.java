@@ -33,10 +33,10 @@ record RowFigures(ScenarioResult row, Measured measured) {
   private static final List<Figure> ALL =
       List.of(
           new Figure("runs", COUNT_DIGITS, f -> f.row().runCount()),
-          new Figure("requests", COUNT_DIGITS, RowFigures::requestsPerRun),
+          new Figure("requests", COUNT_DIGITS, f -> f.measured().requests() / f.row().runCount()),
           new Figure("errors", COUNT_DIGITS, RowFigures::errors),
           of("qps", RATE_DIGITS, Metrics.QPS),
-          new Figure("qps_error_pct", PCT_DIGITS, RowFigures::qpsErrorPct),
+          new Figure("qps_error_pct", PCT_DIGITS, f -> Metrics.QPS.errorPct95(f.row())),
           of("offered_per_sec", RATE_DIGITS, Metrics.OFFERED),
           ms("latency_mean_ms", Metrics.LATENCY_MEAN),
           ms("latency_p50_ms", Metrics.LATENCY_P50),
@@ -85,16 +85,8 @@ record RowFigures(ScenarioResult row, Measured measured) {
     return texts;
   }
 
-  private double requestsPerRun() {
-    return measured.requests() / row.runCount();
-  }
-
   private double errors() {
     return !row.measuredAnything() ? Double.NaN : measured.errors();
-  }
-
-  private double qpsErrorPct() {
-    return Metrics.QPS.errorPct95(row);
   }
 
   private static Figure of(String name, int digits, Metric metric) {

@@ -69,8 +69,7 @@ final class TrendChangesText {
     if (change.confirmed()) {
       return "confirmed: " + change.pointsBefore() + " before, " + change.pointsAfter() + " after";
     }
-    boolean waits = change.pointsAfter() < TrendChange.POINTS_TO_CONFIRM;
-    return waits
+    return change.waits()
         ? "unconfirmed, wait: only " + change.pointsAfter() + " after"
         : "unconfirmed: only " + change.pointsBefore() + " before";
   }

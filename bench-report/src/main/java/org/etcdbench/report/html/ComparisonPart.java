@@ -26,21 +26,13 @@ final class ComparisonPart {
   /** A change of less hardly matters, in percent. */
   private static final int TOLERANCE_PCT = 5;
 
-  private final Reading reading;
-
-  private ComparisonPart(Reading reading) {
-    this.reading = reading;
-  }
+  private ComparisonPart() {}
 
   static Section of(Reading reading) {
-    return new ComparisonPart(reading).section();
-  }
-
-  private Section section() {
     boolean compared = reading.pairs().findAny().isPresent();
     List<Block> blocks = new ArrayList<>();
-    blocks.add(new Block.Grid(table(compared)));
-    List<Figure> drawings = intervals();
+    blocks.add(new Block.Grid(table(reading, compared)));
+    List<Figure> drawings = intervals(reading);
     if (!drawings.isEmpty()) {
       blocks.add(new Block.Plots(drawings));
     }
@@ -50,7 +42,7 @@ final class ComparisonPart {
         : new Section("comparison", "All figures", "", blocks);
   }
 
-  private Table table(boolean compared) {
+  private static Table table(Reading reading, boolean compared) {
     RowTable table = new RowTable(reading);
     table.texts(
         Head.figures(FigureColumn.OFFERED.heading(), "requests per second that were due"),
@@ -109,7 +101,7 @@ final class ComparisonPart {
   }
 
   /** A drawing for each step and metric that has intervals at all. */
-  private List<Figure> intervals() {
+  private static List<Figure> intervals(Reading reading) {
     Map<String, List<IntervalChart.Row>> charts = new LinkedHashMap<>();
     for (Reading.Group group : reading.groups()) {
       for (Pair pair : group.pairs()) {

@@ -18,7 +18,9 @@ final class PhasePart {
     for (Reading.Group group : reading.groups()) {
       for (Row row : group.rows()) {
         if (!row.scenario().phases().isEmpty() && row.hasData()) {
-          bodies.add(new Table.Body(reading.name(group, row), lines(row)));
+          List<Table.Line> lines =
+              PhaseLine.of(row.result()).stream().map(PhasePart::line).toList();
+          bodies.add(new Table.Body(reading.name(group, row), lines));
         }
       }
     }
@@ -30,10 +32,6 @@ final class PhasePart {
     return bodies.isEmpty()
         ? Optional.empty()
         : Optional.of(new Section("phases", "By phase", "", List.of(new Block.Grid(table))));
-  }
-
-  private static List<Table.Line> lines(Row row) {
-    return PhaseLine.of(row.result()).stream().map(PhasePart::line).toList();
   }
 
   private static Table.Line line(PhaseLine phase) {

@@ -1,5 +1,6 @@
 package org.etcdbench.report.format.jmh;
 
+import com.google.common.base.Joiner;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +12,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 
 /**
@@ -99,12 +99,8 @@ public final class JmhTable {
     SortedMap<String, String> shared = new TreeMap<>(rows.get(0).params());
     rows.forEach(row -> shared.entrySet().retainAll(row.params().entrySet()));
     if (rows.size() > 1 && !shared.isEmpty()) {
-      out.append("# In all tests: ");
-      out.append(
-          shared.entrySet().stream()
-              .map(param -> param.getKey() + " = " + param.getValue())
-              .collect(Collectors.joining(", ")));
-      out.append("\n\n");
+      String values = Joiner.on(", ").withKeyValueSeparator(" = ").join(shared);
+      out.append("# In all tests: " + values + "\n\n");
       new JmhTable(rows.stream().map(row -> row.without(shared.keySet())).toList()).write(out);
     } else {
       new JmhTable(rows).write(out);
