@@ -91,11 +91,6 @@ public final class CapacityText {
 
   private void writeWrapped(String before, String text, int indent, Appendable out)
       throws IOException {
-    String first = before + " ".repeat(Math.max(0, indent - Tint.width(before)));
-    List<String> lines = Wrap.at(text, Math.min(width, PROSE_WIDTH) - indent);
-    for (String line : lines) {
-      out.append((first + line).stripTrailing()).append('\n');
-      first = " ".repeat(indent);
-    }
+    Wrap.write(before, indent, text, Math.min(width, PROSE_WIDTH), out);
   }
 }

@@ -24,7 +24,7 @@ import org.etcdbench.report.text.MarkdownTable;
  */
 final class CauseTable {
   private static final int REMARK_WIDTH = 24;
-  private static final String INDENT = "  ";
+  private static final int INDENT = 2;
 
   private final Comparison comparison;
   private final List<RowGroup> groups;
@@ -56,9 +56,7 @@ final class CauseTable {
       return;
     }
     out.append("\nBottlenecks, by " + comparison.key().label() + "\n");
-    for (String line : Wrap.at(legend(), Wrap.PROSE_WIDTH)) {
-      out.append(line).append('\n');
-    }
+    Wrap.writeProse(legend(), out);
     out.append('\n');
     grid().of(groups).write(out);
     writeEvidence(out);
@@ -104,9 +102,7 @@ final class CauseTable {
     out.append('\n');
     for (Map.Entry<String, List<String>> sentence : rowsBySentence.entrySet()) {
       out.append(String.join("; ", sentence.getValue())).append(":\n");
-      for (String line : Wrap.at(sentence.getKey(), Wrap.PROSE_WIDTH - INDENT.length())) {
-        out.append(INDENT).append(line).append('\n');
-      }
+      Wrap.write("", INDENT, sentence.getKey(), Wrap.PROSE_WIDTH, out);
     }
   }
 

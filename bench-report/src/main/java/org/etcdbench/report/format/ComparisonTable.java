@@ -57,9 +57,7 @@ final class ComparisonTable {
     }
     String which = comparison.values().size() == 1 ? "only" : "base:";
     out.append("By " + comparison.key().label() + " (" + which + " " + base.get() + ")\n");
-    for (String line : Wrap.at(legend(), Wrap.PROSE_WIDTH)) {
-      out.append(line).append('\n');
-    }
+    Wrap.writeProse(legend(), out);
     out.append('\n');
     grid().of(groups).write(out);
     List<String> notes = footnotes();

@@ -47,12 +47,7 @@ public final class DisturbText {
         };
     String badge = tint.of(answer.standing().name(), colours);
     for (String sentence : answer.sentences()) {
-      String before = badge + " ".repeat(Math.max(0, BADGE_WIDTH - Tint.width(badge)));
-      for (String line :
-          Wrap.at(Tint.plain(sentence), Math.min(width, PROSE_WIDTH) - BADGE_WIDTH)) {
-        out.append(before + line + "\n");
-        before = " ".repeat(BADGE_WIDTH);
-      }
+      Wrap.write(badge, BADGE_WIDTH, Tint.plain(sentence), Math.min(width, PROSE_WIDTH), out);
       badge = "";
     }
     if (answer.steps().isEmpty()) {
@@ -61,9 +56,7 @@ public final class DisturbText {
     out.append('\n');
     writeSteps(out);
     out.append('\n');
-    for (String line : Wrap.at(DisturbCells.LEGEND, Math.min(width, PROSE_WIDTH))) {
-      out.append(line + "\n");
-    }
+    Wrap.write("", 0, DisturbCells.LEGEND, Math.min(width, PROSE_WIDTH), out);
   }
 
   private void writeSteps(Appendable out) throws IOException {

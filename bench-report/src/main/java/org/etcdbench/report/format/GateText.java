@@ -54,8 +54,7 @@ public final class GateText {
 
   private static void writeNotes(List<String> notes, Appendable out) throws IOException {
     for (String note : notes) {
-      List<String> lines = Wrap.at(note, Wrap.PROSE_WIDTH);
-      out.append(String.join("\n", lines)).append('\n');
+      Wrap.writeProse(note, out);
     }
   }
 

@@ -44,9 +44,7 @@ final class GeneratorTable {
   private void write(Appendable out) throws IOException {
     if (any(GeneratorTable::recordsGenerator) || showsTimes()) {
       out.append("\nThe generator, by " + comparison.key().label() + "\n");
-      for (String line : Wrap.at(legend(), Wrap.PROSE_WIDTH)) {
-        out.append(line).append('\n');
-      }
+      Wrap.writeProse(legend(), out);
       out.append('\n');
       List<Column> columns = columns().stream().map(Column::of).toList();
       String key = comparison.key().label();

@@ -42,9 +42,7 @@ final class GeneratorText {
    */
   static void write(Comparison comparison, Appendable out) throws IOException {
     for (String sentence : sentences(comparison)) {
-      for (String line : Wrap.at(sentence, Wrap.PROSE_WIDTH)) {
-        out.append(line).append('\n');
-      }
+      Wrap.writeProse(sentence, out);
     }
   }
 

@@ -10,7 +10,6 @@ import org.etcdbench.report.format.terminal.Wrap;
 /** What cluster sizes cost and bring, in sentences, below the step from one to the other. */
 final class SizeText {
   private static final String BULLET = "- ";
-  private static final String INDENT = "  ";
 
   private SizeText() {}
 
@@ -27,11 +26,7 @@ final class SizeText {
         step = sentence.step();
         out.append(step).append(":\n");
       }
-      String before = BULLET;
-      for (String line : Wrap.at(sentence.item(), Wrap.PROSE_WIDTH - BULLET.length())) {
-        out.append(before).append(line).append('\n');
-        before = INDENT;
-      }
+      Wrap.write(BULLET, BULLET.length(), sentence.item(), Wrap.PROSE_WIDTH, out);
     }
     if (!sentences.isEmpty()) {
       out.append('\n');

@@ -117,10 +117,6 @@ public final class TextSummary {
   /** With something before the first line, under which the others are indented. */
   private void writeWrapped(String before, String text, Appendable out) throws IOException {
     int indent = before.isEmpty() ? 0 : BADGE_WIDTH;
-    String first = before + " ".repeat(Math.max(0, indent - Tint.width(before)));
-    for (String line : Wrap.at(Tint.plain(text), Math.min(width, PROSE_WIDTH) - indent)) {
-      out.append((first + line).stripTrailing()).append('\n');
-      first = " ".repeat(indent);
-    }
+    Wrap.write(before, indent, Tint.plain(text), Math.min(width, PROSE_WIDTH), out);
   }
 }

@@ -32,12 +32,7 @@ final class TrendSummaryText {
   void write(Appendable out) throws IOException {
     List<TrendAnswer.Remark> remarks = answer.remarks();
     for (TrendAnswer.Remark remark : remarks.subList(0, Math.min(MOST_REMARKS, remarks.size()))) {
-      String before = remark.badge().word();
-      for (String line : Wrap.at(remark.text(), Wrap.PROSE_WIDTH - BADGE_WIDTH)) {
-        out.append((before + " ".repeat(BADGE_WIDTH - before.length()) + line).stripTrailing());
-        out.append('\n');
-        before = "";
-      }
+      Wrap.write(remark.badge().word(), BADGE_WIDTH, remark.text(), Wrap.PROSE_WIDTH, out);
     }
     if (remarks.size() > MOST_REMARKS) {
       out.append(" ".repeat(BADGE_WIDTH));

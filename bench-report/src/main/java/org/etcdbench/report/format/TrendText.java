@@ -44,8 +44,8 @@ public final class TrendText {
    * @throws IOException if {@code out} does
    */
   public void write(Appendable out) throws IOException {
-    writeProse(sentence(), out);
-    writeProse(basis(), out);
+    Wrap.writeProse(sentence(), out);
+    Wrap.writeProse(basis(), out);
     TrendChangesText.write(trend, out);
     writeSeries(out);
   }
@@ -58,7 +58,7 @@ public final class TrendText {
   public void writeSummary(Appendable out) throws IOException {
     new TrendSummaryText(TrendAnswer.of(trend)).write(out);
     out.append('\n');
-    writeProse(basis(), out);
+    Wrap.writeProse(basis(), out);
   }
 
   /** What became of it, in one sentence. */
@@ -157,7 +157,7 @@ public final class TrendText {
     trend.series().forEach(s -> ofBeds.computeIfAbsent(s.bed(), b -> new ArrayList<>()).add(s));
     for (Map.Entry<TestBed, List<TrendSeries>> bed : ofBeds.entrySet()) {
       out.append('\n');
-      writeProse(bed.getKey().label(), out);
+      Wrap.writeProse(bed.getKey().label(), out);
       TextGrid grid = new TextGrid(6);
       grid.addCells(List.of("", "", "points", "level", "noise", "the last " + BARS));
       String row = "";
@@ -170,12 +170,6 @@ public final class TrendText {
     }
   }
 
-  private static void writeProse(String text, Appendable out) throws IOException {
-    for (String line : Wrap.at(text, Wrap.PROSE_WIDTH)) {
-      out.append(line).append('\n');
-    }
-  }
-
   private static List<String> cells(TrendSeries series, boolean repeated) {
     double[] values = series.points().stream().mapToDouble(point -> point.value()).toArray();
     String name = series.current() ? series.row() : series.row() + " (no longer)";
@@ -184,13 +178,8 @@ public final class TrendText {
         series.metric().name(),
         Integer.toString(values.length),
         values.length == 0 ? "" : TrendValue.of(series.metric(), series.latestLevel()),
-        percent(series.latestNoisePct()),
+        Decimals.percent(series.latestNoisePct(), 1),
         Sparkline.of(values, BARS));
-  }
-
-  private static String percent(double value) {
-    String text = Decimals.format(value, 1);
-    return text.isEmpty() ? "" : text + "%";
   }
 
   private static String count(int number, String one, String several) {

@@ -1,5 +1,6 @@
 package org.etcdbench.report.format.terminal;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -29,6 +30,21 @@ public final class Wrap {
     }
     lines.add(line.stripTrailing());
     return lines;
+  }
+
+  /** Writes a paragraph, wrapped at {@link #PROSE_WIDTH}. */
+  public static void writeProse(String text, Appendable out) throws IOException {
+    write("", 0, text, PROSE_WIDTH, out);
+  }
+
+  /** Writes an indented paragraph, with a label in the indent of its first line. */
+  public static void write(String label, int indent, String text, int width, Appendable out)
+      throws IOException {
+    String before = label + " ".repeat(Math.max(0, indent - Tint.width(label)));
+    for (String line : at(text, width - indent)) {
+      out.append((before + line).stripTrailing()).append('\n');
+      before = " ".repeat(indent);
+    }
   }
 
   /** The text, or its beginning and {@code …} if it is wider. */
