@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GateExampleTest {
 
   private final Result result =
-      EtcdBench.load(Path.of("../results/reference/20261220T081150Z-cluster-size"));
+      EtcdBench.load(Path.of("../bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c/workers"));
 
   @TempDir private Path folder;
 
