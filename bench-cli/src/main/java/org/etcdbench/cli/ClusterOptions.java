@@ -2,7 +2,6 @@ package org.etcdbench.cli;
 
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -173,7 +172,7 @@ final class ClusterOptions {
   }
 
   List<URI> urls() {
-    return endpoints.stream().map(text -> url(text, access.secured())).toList();
+    return endpoints.stream().map(text -> ClientUrls.parse(text, access.secured())).toList();
   }
 
   List<String> metricsUrls() {
@@ -213,33 +212,5 @@ final class ClusterOptions {
   /** What is allowed on the members of {@code --endpoints}. */
   SafetyOptions safety() {
     return safety;
-  }
-
-  /** A client URL; without a scheme it is a secured or a plain one, as told. */
-  static URI url(String text, boolean secured) {
-    String plain = text.strip();
-    String full = plain.contains("://") ? plain : (secured ? "https://" : "http://") + plain;
-    try {
-      URI url = NamedHosts.reachable(URI.create(full));
-      if (Arrays.asList("http", "https").contains(url.getScheme())
-          && url.getHost() != null
-          && url.getPort() > 0
-          && url.getUserInfo() == null
-          && url.getQuery() == null
-          && url.getFragment() == null
-          && Arrays.asList("", "/").contains(url.getPath())) {
-        return URI.create(url.getScheme() + "://" + url.getAuthority());
-      }
-    } catch (IllegalArgumentException e) {
-      throw wrong(text);
-    }
-    throw wrong(text);
-  }
-
-  private static UsageException wrong(String text) {
-    return new UsageException(
-        "--endpoints must be URLs of the form http://host:port or https://host:port, got: '"
-            + text
-            + "'");
   }
 }

@@ -72,7 +72,7 @@ record Target(List<MemberAddress> members, Access access, Time time, List<String
       }
       return Optional.of(
           given(
-              endpoints.stream().map(url -> ClusterOptions.url(url, access.secured())).toList(),
+              endpoints.stream().map(url -> ClientUrls.parse(url, access.secured())).toList(),
               access,
               surroundings));
     }

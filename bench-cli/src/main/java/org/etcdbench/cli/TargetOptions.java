@@ -39,7 +39,7 @@ final class TargetOptions {
   /** The member at this address, which nobody named. */
   Target at(String address, Surroundings surroundings, Consumer<String> tell)
       throws ClusterException, InterruptedException {
-    URI url = ClusterOptions.url(address, access.secured());
+    URI url = ClientUrls.parse(address, access.secured());
     tell.accept("no cluster was started with 'cluster up'; asking " + url);
     return whole(Target.given(List.of(url), access, surroundings), tell);
   }

@@ -143,7 +143,7 @@ final class WorkerOptions {
   /** Empty for the members that are measured. */
   List<URI> rendezvous() {
     try {
-      return rendezvous.stream().map(url -> ClusterOptions.url(url, false)).toList();
+      return rendezvous.stream().map(url -> ClientUrls.parse(url, false)).toList();
     } catch (UsageException e) {
       throw new UsageException(
           String.valueOf(e.getMessage()).replace("--endpoints", "--rendezvous"));

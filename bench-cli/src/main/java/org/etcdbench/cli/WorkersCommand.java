@@ -142,7 +142,7 @@ final class WorkersCommand implements Runnable {
 
   /** What can be known to be wrong before any machine is waited for. */
   private void check(Path file) {
-    Stream.of(endpoints.split(Options.COMMA, -1)).forEach(url -> ClusterOptions.url(url, false));
+    Stream.of(endpoints.split(Options.COMMA, -1)).forEach(url -> ClientUrls.parse(url, false));
     String[] args = arguments(file.toString()).toArray(String[]::new);
     List<String> overrides =
         Commands.neededBy(surroundings, args)
