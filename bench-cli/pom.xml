@@ -205,7 +205,7 @@
             </goals>
             <configuration>
               <generateGitPropertiesFile>true</generateGitPropertiesFile>
-              <generateGitPropertiesFilename>${project.build.outputDirectory}/org/etcdbench/cli/git.properties</generateGitPropertiesFilename>
+              <generateGitPropertiesFilename>${project.build.outputDirectory}/org/etcdbench/cli/console/git.properties</generateGitPropertiesFilename>
               <includeOnlyProperties>
                 <property>git.commit.id.abbrev</property>
               </includeOnlyProperties>

@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ScenarioResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An example of {@code docs/library.md}. */
 class GateExampleTest {
 
-  private final Result result =
-      EtcdBench.load(Path.of("../bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c/workers"));
+  private final Result result = startedDaysAgo(0);
 
   @TempDir private Path folder;
 
@@ -23,21 +24,24 @@ class GateExampleTest {
     decision.assertNoRegression();
   }
 
-  private void saveAnEqualResultFrom(int daysBefore) {
-    BenchResult now = result.details();
-    Duration ago = Duration.ofDays(daysBefore);
-    new Result(
-            new BenchResult(
-                now.schemaVersion(),
-                now.id(),
-                now.status(),
-                now.startedAt().minus(ago),
-                now.endedAt().minus(ago),
-                now.profile(),
-                now.environment(),
-                now.scenarios()),
-            Optional.empty())
-        .keep(folder);
+  /** The rows of the reference result that have enough requests for a p99 in every run. */
+  private static Result startedDaysAgo(int days) {
+    BenchResult all =
+        EtcdBench.load(Path.of("../results/reference/20261220T081150Z-cluster-size")).details();
+    Duration ago = Duration.ofDays(days);
+    List<ScenarioResult> rows =
+        all.scenarios().stream().filter(row -> row.scenario().load().conns() > 1).toList();
+    return new Result(
+        new BenchResult(
+            all.schemaVersion(),
+            all.id(),
+            all.status(),
+            all.startedAt().minus(ago),
+            all.endedAt().minus(ago),
+            all.profile(),
+            all.environment(),
+            rows),
+        Optional.empty());
   }
 
   @Test
@@ -46,7 +50,7 @@ class GateExampleTest {
         .isInstanceOf(InconclusiveException.class)
         .hasMessageStartingWith("no baseline");
 
-    saveAnEqualResultFrom(1);
+    startedDaysAgo(1).keep(folder);
 
     assertThatThrownBy(this::gate)
         .isInstanceOf(InconclusiveException.class)

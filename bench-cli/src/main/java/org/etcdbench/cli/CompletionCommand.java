@@ -1,5 +1,7 @@
 package org.etcdbench.cli;
 
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;

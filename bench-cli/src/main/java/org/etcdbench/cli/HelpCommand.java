@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.etcdbench.cli.console.Version;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

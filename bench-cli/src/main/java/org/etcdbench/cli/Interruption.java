@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Leftovers;
 
 /**
  * What happens on Ctrl-C or SIGTERM: the command's thread is interrupted, keeps what it has, stops

@@ -3,6 +3,13 @@ package org.etcdbench.cli;
 import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.etcdbench.cli.console.Confirmation;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Leftovers;
+import org.etcdbench.cli.console.PasswordPrompt;
+import org.etcdbench.cli.console.Screen;
+import org.etcdbench.cli.console.StandardStreams;
+import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.core.time.Time;
 
 /** Where the program starts. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.Version;
 import org.etcdbench.core.time.Time;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;

@@ -17,6 +17,7 @@ import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Result;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.Durations;

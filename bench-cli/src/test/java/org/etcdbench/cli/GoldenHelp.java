@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.etcdbench.cli.console.ExitCode;
 
 /** The help of commands; with {@code -Dgolden.write} what is printed now is what is expected. */
 final class GoldenHelp {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BusyMachine;

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.tier.Components;
 import org.junit.jupiter.api.BeforeAll;

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.core.api.ApiList;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;

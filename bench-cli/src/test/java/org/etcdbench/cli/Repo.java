@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.store.LatestLink;
 
 /** The checked-out repository that the tests run in. */
-final class Repo {
+public final class Repo {
   private Repo() {}
 
   /** Its root: the nearest directory above with the launcher in it. */
-  static Path root() {
+  public static Path root() {
     Path start = Path.of("").toAbsolutePath();
     for (Path path = start; path != null; path = path.getParent()) {
       if (Files.isRegularFile(path.resolve("etcd-bench"))) {
@@ -24,7 +24,7 @@ final class Repo {
   }
 
   /** What a directory holds but for the link to its latest result, sorted; nothing without it. */
-  static List<Path> list(Path directory) {
+  public static List<Path> list(Path directory) {
     if (!Files.exists(directory)) {
       return List.of();
     }

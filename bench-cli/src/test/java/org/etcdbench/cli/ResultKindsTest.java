@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Result;
+import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResultSummary;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.cluster.Cluster;

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import org.etcdbench.cli.console.Leftovers;
 
 /** A program whose command does not end when it is told to, and would leave something. */
 public final class StaysWhenInterrupted {

@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.measure.WorkerOptions;
 import org.etcdbench.core.workload.WorkerShare;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,0 +1,86 @@
+package org.etcdbench.cli.console;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * Passes on text in UTF-8 by whole lines, or as far as it goes when it is flushed. What would play
+ * with a terminal, as a member's name may, is a question mark. Safe for use by several threads.
+ */
+final class PrintableOutput extends OutputStream {
+  /**
+   * Control characters but for tabs and ends of lines, and those that turn the direction of text
+   * round.
+   */
+  private static final Pattern NOT_PRINTABLE =
+      Pattern.compile("(?!\\r\\n)[\\p{gc=Cc}&&[^\\n\\t]]|[\\u202A-\\u202E\\u2066-\\u2069]");
+
+  /** The same but for colours, and for what begins a line anew. */
+  private static final Pattern NOT_STYLED =
+      Pattern.compile("(?!\\r?\u001b\\[(?:\\d*m|K))" + NOT_PRINTABLE.pattern());
+
+  private final OutputStream out;
+  private final UnaryOperator<String> shown;
+  private final Pattern replaced;
+  private final ByteArrayOutputStream lines = new ByteArrayOutputStream();
+
+  /**
+   * Before another stream.
+   *
+   * @param shown what is to be shown of some lines
+   */
+  PrintableOutput(OutputStream out, UnaryOperator<String> shown) {
+    this(out, shown, NOT_PRINTABLE);
+  }
+
+  private PrintableOutput(OutputStream out, UnaryOperator<String> shown, Pattern replaced) {
+    this.out = out;
+    this.shown = shown;
+    this.replaced = replaced;
+  }
+
+  /** One for text of our own, which may be coloured; what others named must be printable before. */
+  static PrintableOutput styled(OutputStream out, UnaryOperator<String> shown) {
+    return new PrintableOutput(out, shown, NOT_STYLED);
+  }
+
+  @Override
+  public synchronized void write(int b) throws IOException {
+    lines.write(b);
+    if (b == '\n') {
+      pass();
+    }
+  }
+
+  @Override
+  public synchronized void write(byte[] bytes, int from, int length) throws IOException {
+    int end = from + length;
+    while (end > from && bytes[end - 1] != '\n') {
+      end--;
+    }
+    lines.write(bytes, from, end - from);
+    if (end > from) {
+      pass();
+    }
+    lines.write(bytes, end, from + length - end);
+  }
+
+  private void pass() throws IOException {
+    String text = lines.toString(StandardCharsets.UTF_8);
+    lines.reset();
+    String printable = replaced.matcher(shown.apply(text)).replaceAll("?");
+    out.write(printable.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Override
+  public synchronized void flush() throws IOException {
+    if (lines.size() > 0) {
+      pass();
+    }
+    out.flush();
+  }
+}

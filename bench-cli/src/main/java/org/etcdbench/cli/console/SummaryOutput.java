@@ -1,0 +1,92 @@
+package org.etcdbench.cli.console;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.format.CapacityText;
+import org.etcdbench.report.format.DisturbText;
+import org.etcdbench.report.format.TextSummary;
+import org.etcdbench.report.summary.CapacityChange;
+import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.Summary;
+
+/** Prints summaries for whoever looks. */
+public final class SummaryOutput {
+  private final Screen screen;
+  private final PrintWriter out;
+
+  public SummaryOutput(Screen screen, PrintWriter out) {
+    this.screen = screen;
+    this.out = out;
+  }
+
+  /** Prints a summary. */
+  public void print(Summary summary) {
+    PrintWriter coloured = screen.coloured();
+    PrintWriter to = coloured == null ? out : coloured;
+    out.flush();
+    try {
+      StringBuilder text = new StringBuilder();
+      new TextSummary(summary, screen.width(), coloured != null).write(text);
+      to.print(text.toString().replace(Screen.IN_CHECKOUT + " ", screen.program() + " "));
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    to.flush();
+  }
+
+  /** Prints what searches for the capacity have found. */
+  public void print(BenchResult capacities) {
+    PrintWriter coloured = screen.coloured();
+    PrintWriter to = coloured == null ? out : coloured;
+    out.flush();
+    try {
+      new CapacityText(capacities, screen.width(), coloured != null).write(to);
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    to.flush();
+  }
+
+  /** Prints what a disturbance came to. */
+  public void print(DisturbAnswer disturbed) {
+    PrintWriter coloured = screen.coloured();
+    PrintWriter to = coloured == null ? out : coloured;
+    out.flush();
+    try {
+      new DisturbText(disturbed, screen.width(), coloured != null).write(to);
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    to.flush();
+  }
+
+  /** Prints how capacities differ. */
+  public void print(List<CapacityChange> changes) {
+    for (CapacityChange change : changes) {
+      out.println(change.sentence());
+    }
+    out.flush();
+  }
+
+  /** Prints where the rest of a result is. */
+  public void printPlaces(Summary summary, Path directory) {
+    out.println();
+    Path page = directory.resolve(ResultFiles.PAGE);
+    if (Files.exists(page)) {
+      out.println("Report:  " + page);
+    }
+    out.println(
+        "Details: "
+            + screen.program()
+            + " report --full "
+            + directory
+            + (summary.notes() == 0 ? "" : "  (" + Decimals.count(summary.notes(), "note") + ")"));
+    out.flush();
+  }
+}

@@ -1,0 +1,73 @@
+package org.etcdbench.cli.console;
+
+import java.io.PrintWriter;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** How much every command says on stderr, where what begins with {@code #} is progress. */
+public final class Verbosity {
+  private static final String QUIET = "--quiet";
+  private static final String VERBOSE = "--verbose";
+
+  private Verbosity() {}
+
+  /** Gives a command and those below it the options. */
+  public static void addTo(CommandSpec command) {
+    command.addOption(
+        OptionSpec.builder("-q", QUIET)
+            .description("Print no progress: only the answer, warnings and errors.")
+            .build());
+    command.addOption(
+        OptionSpec.builder("-v", VERBOSE)
+            .description("Print each step of a run, and the causes of a failure.")
+            .build());
+    command.subcommands().values().forEach(below -> addTo(below.getCommandSpec()));
+  }
+
+  public static boolean quiet(CommandSpec command) {
+    return given(command, QUIET);
+  }
+
+  public static boolean verbose(CommandSpec command) {
+    return given(command, VERBOSE);
+  }
+
+  private static boolean given(CommandSpec command, String option) {
+    return Stream.iterate(
+            command.root().commandLine().getParseResult(),
+            Objects::nonNull,
+            ParseResult::subcommand)
+        .anyMatch(parsed -> parsed.hasMatchedOption(option));
+  }
+
+  /** stderr without progress. */
+  public static PrintWriter quieted(PrintWriter err) {
+    return new Quiet(err);
+  }
+
+  /** stderr for what nobody may miss: what is done to an existing cluster. */
+  public static PrintWriter always(PrintWriter err) {
+    return err instanceof Quiet quiet ? quiet.err : err;
+  }
+
+  private static final class Quiet extends PrintWriter {
+    private static final Pattern PROGRESS = Pattern.compile("# (?!WARNING|INVALID)");
+    private final PrintWriter err;
+
+    Quiet(PrintWriter err) {
+      super(err, true);
+      this.err = err;
+    }
+
+    @Override
+    public void println(String line) {
+      if (!PROGRESS.matcher(line).lookingAt()) {
+        super.println(line);
+      }
+    }
+  }
+}

@@ -1,0 +1,201 @@
+package org.etcdbench.cli.measure;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.Heading;
+import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.cli.options.ShippedProfiles;
+import org.etcdbench.cli.options.SloOption;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.core.run.DisturbListener;
+import org.etcdbench.report.format.CapacityJUnit;
+import org.etcdbench.report.format.CapacityJson;
+import org.etcdbench.report.format.CapacityMarkdown;
+import org.etcdbench.report.summary.CapacityAnswer;
+import org.etcdbench.report.summary.CapacityAnswer.Standing;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Searches the highest rate that holds a latency target. */
+@Command(
+    name = "capacity",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description =
+        "Finds the highest rate that holds a latency target, and what limits it there, for each test"
+            + " and cluster size of a profile.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench capacity quick --slo 'put.p99<20ms' --quick",
+      "  etcd-bench capacity quick --slo 'put.p99<20ms' --slo 'errors<0.1%%' --cluster local:3,5",
+      "  etcd-bench capacity quick --slo 'put.p99<50ms' --at-least 4000",
+      "",
+      "Exit codes: 0 found, or --at-least holds; 1 failed; 2 usage; 10 no rate holds, or that of"
+          + " --at-least does not; 11 undecided; 13 the load generator was the limit; 130"
+          + " interrupted."
+    })
+public final class CapacityCommand implements Callable<Integer> {
+  private static final String JUNIT = "--junit";
+  private static final String MARKDOWN = "--markdown";
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+  @Mixin private ProfileOptions options;
+  @Mixin private ClusterOptions cluster;
+  @Mixin private CapacityOptions capacity;
+
+  @Parameters(
+      paramLabel = "PROFILE",
+      completionCandidates = ShippedProfiles.Names.class,
+      description = "A YAML file, or a built-in profile; of its loads only the connections count.")
+  private Path profile;
+
+  @Option(
+      names = SloOption.NAME,
+      paramLabel = SloOption.LABEL,
+      description =
+          "The target to hold, like 'put.p99<20ms' or 'errors<0.1%%': p50, p90, p99, p99.9 or errors."
+              + " May be repeated; all must hold.")
+  private List<String> slo = new ArrayList<>();
+
+  @Mixin private JsonOption json;
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = JUNIT,
+      paramLabel = "FILE",
+      description = "Write the answer as JUnit's XML: a test case for each test and size.")
+  private @Nullable Path junit;
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = MARKDOWN,
+      paramLabel = "FILE",
+      description = "Append the answer as Markdown, such as to $GITHUB_STEP_SUMMARY.")
+  private @Nullable Path markdown;
+
+  public CapacityCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() throws ClusterException, InterruptedException {
+    cluster.check(List.of());
+    Experiment.Capacity search = capacity.experiment();
+    SideFiles.checkFile(JUNIT, junit);
+    SideFiles.checkAppendable(MARKDOWN, markdown);
+    ChosenProfile chosen =
+        new ChosenProfile(
+            new ShippedProfiles(surroundings.home()).find(profile), options.overrides());
+    chosen.set("slo", SloOption.NAME, slo);
+    chosen.set(cluster);
+    RunSession session = new RunSession(surroundings, cluster, spec, options.out());
+    Runner runner = session.prepare(chosen.read(), search, cluster.etcd(), false);
+    session.announce(runner);
+    int searches = runner.preview().plan().scenarios().size() * search.effort().repetitions();
+    session.say(
+        searches
+            + (searches == 1 ? " search" : " searches")
+            + (search.atLeastPerSec() != null ? ", about " : ", at most ")
+            + Clock.text(runner.preview().expected())
+            + " in all");
+    session.confirm(runner);
+    CapacityProgress progress = new CapacityProgress(session.err());
+    List<RunOutcome> outcomes =
+        session.run(
+            runner,
+            new CommandListener(
+                progress::say,
+                surroundings.leftovers(),
+                List.of(progress),
+                progress,
+                new DisturbListener() {}));
+    return outcomes.isEmpty() ? ExitCode.OK : finish(session, outcomes.get(0));
+  }
+
+  private int finish(RunSession session, RunOutcome outcome) {
+    BenchResult result = outcome.result();
+    if (!result.searches().isEmpty()) {
+      print(result);
+    }
+    SideFiles side = new SideFiles(session.err());
+    if (junit != null) {
+      side.replace(JUNIT, junit, to -> CapacityJUnit.write(result, to));
+    }
+    if (markdown != null) {
+      side.append(MARKDOWN, markdown, to -> CapacityMarkdown.write(result, to));
+    }
+    outcome.directory().ifPresent(directory -> session.say("Result: " + directory));
+    return session.end(outcome, side.code(code(result)));
+  }
+
+  private void print(BenchResult result) {
+    PrintWriter to = spec.commandLine().getOut();
+    if (json.asked()) {
+      try {
+        CapacityJson.write(result, to);
+      } catch (IOException e) {
+        throw new FailedException("cannot print: " + e.getMessage(), e);
+      }
+    } else {
+      new SummaryOutput(surroundings.screen(), to).print(result);
+    }
+    to.flush();
+  }
+
+  private static int code(BenchResult result) {
+    if (result.status() == BenchResult.Status.INTERRUPTED) {
+      return ExitCode.INTERRUPTED;
+    }
+    if (result.status() != BenchResult.Status.COMPLETE) {
+      return ExitCode.FAILED;
+    }
+    List<CapacityResult> searches = result.searches();
+    if (searches.stream().allMatch(search -> search.asked().isPresent())) {
+      List<TrialVerdict> verdicts = searches.stream().map(CapacityResult::askedVerdict).toList();
+      return switch (TrialVerdict.all(verdicts)) {
+        case HOLDS -> ExitCode.OK;
+        case FAILS -> ExitCode.REGRESSION;
+        case UNDECIDED ->
+            standings(result).contains(Standing.GENERATOR)
+                ? ExitCode.INVALID
+                : ExitCode.INCONCLUSIVE;
+      };
+    }
+    List<Standing> standings = standings(result);
+    if (standings.contains(Standing.GENERATOR)) {
+      return ExitCode.INVALID;
+    }
+    if (standings.contains(Standing.NONE)) {
+      return ExitCode.REGRESSION;
+    }
+    return standings.contains(Standing.UNDECIDED) ? ExitCode.INCONCLUSIVE : ExitCode.OK;
+  }
+
+  private static List<Standing> standings(BenchResult result) {
+    return CapacityAnswer.of(result).stream().map(CapacityAnswer::standing).toList();
+  }
+}

@@ -1,0 +1,96 @@
+package org.etcdbench.cli.measure;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.core.capacity.Bounds;
+import org.etcdbench.core.capacity.Proposal;
+import org.etcdbench.core.capacity.RateEvidence;
+import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.run.CapacityListener;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.table.CapacityWords;
+
+/** Says which rate is tried, why, and what is known so far. */
+final class CapacityProgress implements CapacityListener, RunListener {
+  private final PrintWriter err;
+  private Bounds known = Bounds.NONE;
+
+  CapacityProgress(PrintWriter err) {
+    this.err = err;
+  }
+
+  /** Prints a line. */
+  void say(String line) {
+    err.println("# " + line);
+    err.flush();
+  }
+
+  @Override
+  public void generatorWarmup(Duration duration) {
+    say("Warming up the load generator");
+  }
+
+  @Override
+  public void searchStarted(Scenario scenario, int position, int total) {
+    say(
+        String.format(
+            Locale.ROOT,
+            "Search %d of %d: %s, %s to %s",
+            position,
+            total,
+            Decimals.count(scenario.members(), "member"),
+            scenario.operation().label(),
+            scenario.target().label()));
+  }
+
+  @Override
+  public void trialStarted(Proposal trial, Bounds soFar) {
+    known = soFar;
+    say("Trying " + Amounts.number(trial.perSec()) + "/s " + CapacityWords.reason(trial.reason()));
+  }
+
+  @Override
+  public void trialEnded(CapacityTrial trial) {
+    say(
+        "  "
+            + CapacityWords.verdict(trial)
+            + String.format(Locale.ROOT, " after %.0f s", trial.seconds())
+            + trial.p99().map(ms -> ", p99 " + Amounts.time(ms)).orElse("")
+            + (known.lower().isPresent() || known.upper().isPresent() ? "; before that" : "")
+            + rate(" held ", known.lower())
+            + rate(" failed ", known.upper()));
+  }
+
+  private static String rate(String what, Optional<RateEvidence> rate) {
+    return rate.map(it -> what + Amounts.number(it.perSec()) + "/s").orElse("");
+  }
+
+  @Override
+  public void recovering() {
+    say("  overloaded; waiting until the cluster is as fast as before");
+  }
+
+  @Override
+  public void searchEnded(CapacityResult result) {
+    if (!result.why().isEmpty()) {
+      say("Ended: " + result.why());
+    }
+  }
+
+  @Override
+  public void otherClients(String waited) {
+    say("Other clients: " + waited);
+  }
+
+  @Override
+  public void aftermath(String sentence) {
+    Verbosity.always(err).println("# " + sentence);
+  }
+}

@@ -1,0 +1,60 @@
+package org.etcdbench.cli.measure;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.etcdbench.api.runner.RunProfile;
+import org.etcdbench.cli.console.UsageException;
+
+/** A profile with all that the command line changes of it. */
+final class ChosenProfile {
+  private final Path file;
+  private final List<String> overrides;
+  private final List<String> all;
+
+  /**
+   * A profile.
+   *
+   * @param overrides what {@code -p} says
+   */
+  ChosenProfile(Path file, List<String> overrides) {
+    this.file = file;
+    this.overrides = List.copyOf(overrides);
+    this.all = new ArrayList<>(overrides);
+  }
+
+  /**
+   * Sets a key to the values of an option, if there are any.
+   *
+   * @throws UsageException if {@code -p} sets it too
+   */
+  void set(String key, String option, Collection<?> values) {
+    if (!values.isEmpty()) {
+      refuse(key, option);
+      all.add(key + "=" + String.join(",", values.stream().map(String::valueOf).toList()));
+    }
+  }
+
+  private void refuse(String key, String option) {
+    if (overrides.stream().anyMatch(override -> override.startsWith(key + "="))) {
+      throw new UsageException(
+          "-p " + key + " and " + option + " both say " + key + "; leave one out");
+    }
+  }
+
+  /** Sets the keys that the cluster options stand for. */
+  void set(ClusterOptions cluster) {
+    if (cluster.existing()) {
+      refuse("members", "--endpoints");
+    }
+    set("members", "--cluster", cluster.sizes().stream().toList());
+    set("stop-if", "--stop-if", cluster.safety().stopIf());
+    set("observe.metrics-urls", "--metrics-urls", cluster.metricsUrls());
+  }
+
+  /** Reads the file. */
+  RunProfile read() {
+    return RunProfile.read(file, all);
+  }
+}

@@ -1,0 +1,49 @@
+package org.etcdbench.cli.measure;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.etcdbench.api.runner.RunnerListener;
+import org.etcdbench.cli.console.Leftovers;
+import org.etcdbench.core.run.CapacityListener;
+import org.etcdbench.core.run.DisturbListener;
+import org.etcdbench.core.run.RunListener;
+
+/**
+ * Passes the runner's reports to the parts of a command that print them.
+ *
+ * @param say prints a line of progress
+ * @param byPlan one listener for each plan
+ */
+record CommandListener(
+    Consumer<String> say,
+    Leftovers leftovers,
+    List<? extends RunListener> byPlan,
+    CapacityListener searches,
+    DisturbListener events)
+    implements RunnerListener {
+
+  /** For a command that neither searches nor disturbs. */
+  CommandListener(Consumer<String> say, Leftovers leftovers, List<? extends RunListener> byPlan) {
+    this(say, leftovers, byPlan, new CapacityListener() {}, new DisturbListener() {});
+  }
+
+  @Override
+  public void progress(String line) {
+    say.accept(line);
+  }
+
+  @Override
+  public void warning(String line) {
+    say.accept("WARNING: " + line);
+  }
+
+  @Override
+  public void keysMayRemain(String advice) {
+    leftovers.mayBe(advice);
+  }
+
+  @Override
+  public RunListener runs(int plan) {
+    return byPlan.get(plan);
+  }
+}

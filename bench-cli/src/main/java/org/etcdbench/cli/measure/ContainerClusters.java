@@ -1,0 +1,65 @@
+package org.etcdbench.cli.measure;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.etcdbench.api.runner.Site;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.docker.DockerClusters;
+import org.etcdbench.cli.docker.DockerSettings;
+import org.etcdbench.cli.docker.EtcdImage;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.binary.EtcdBinaries;
+import org.etcdbench.core.cluster.binary.VersionPrefix;
+import org.etcdbench.core.cluster.local.LocalSecurity;
+import org.etcdbench.core.run.Plan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares clusters in containers, if that optional module is installed.
+ *
+ * @param image that {@code --image} names
+ * @param version that {@code --etcd-version} names
+ */
+record ContainerClusters(
+    Optional<String> image, Optional<String> version, Surroundings surroundings)
+    implements Site.Containers.Factory {
+
+  @Override
+  public ClusterProvider prepare(
+      Plan plan, Path failedLogs, @Nullable LocalSecurity security, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    if (ContainerClusters.class.getResource("/org/testcontainers/Testcontainers.class") == null) {
+      throw new UsageException(
+          "--cluster docker needs the module for containers: unpack etcd-bench-"
+              + Version.text()
+              + "-containers.tar.gz where you unpacked etcd-bench, or install the package etcd-bench-containers");
+    }
+    try {
+      EtcdImage etcd =
+          image
+              .map(EtcdImage::new)
+              .orElseGet(() -> EtcdImage.ofVersion(version.orElse(plan.etcdVersion())));
+      progress.accept("etcd of image " + etcd.name());
+      return DockerClusters.prepare(
+          new DockerSettings(
+              etcd,
+              plan.etcdArgs(),
+              EtcdBinaries.defaultCacheDir(surroundings.environment()).resolve("docker"),
+              failedLogs,
+              security,
+              image.isPresent() ? VersionPrefix.parse(plan.etcdVersion()) : VersionPrefix.ANY,
+              plan.machine().cpus(),
+              Collections.max(plan.sizes())),
+          surroundings.environment(),
+          surroundings.time(),
+          progress);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+  }
+}

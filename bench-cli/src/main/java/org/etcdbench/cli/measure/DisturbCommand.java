@@ -1,0 +1,198 @@
+package org.etcdbench.cli.measure;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.cli.options.Options;
+import org.etcdbench.cli.options.ShippedProfiles;
+import org.etcdbench.cli.options.SloOption;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.disturb.DisturbEvent;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.run.CapacityListener;
+import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.format.DisturbJson;
+import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.Summary;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Changes or hurts a cluster under load, and says what clients notice. */
+@Command(
+    name = "disturb",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description =
+        "Adds, stops, kills or upgrades members of a cluster under load, and says what clients"
+            + " notice, how long it takes, and whether a write is lost.",
+    footer = {
+      "",
+      "Events: add-member, promote, remove, replace, move-leader, stop, kill, pause, resume, restart, cut-off,"
+          + " reconnect, upgrade, defragment, compact, snapshot; then to whom: leader, follower or a name; then when:"
+          + " after so long, so long after the event before (+10s), or caught-up.",
+      "",
+      "Examples:",
+      "  etcd-bench disturb scale-out",
+      "  etcd-bench disturb failures --event kill-leader@30s --event restart@+20s",
+      "  etcd-bench disturb observe --endpoints http://10.0.0.1:2379 --observe",
+      "  etcd-bench disturb failures --etcd-version 3.4.23 --event upgrade=3.5.16@30s",
+      "",
+      "Exit codes: 0 done, and no acknowledged write was lost; 1 the run, an event or the audit failed; 2 usage; 10 a write was lost, or a target missed; 11 a target is unknown; 13 invalid result; 130 interrupted."
+    })
+public final class DisturbCommand implements Callable<Integer> {
+  private static final String EVENT = "--event";
+  private static final String TIME = "--time";
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+  @Mixin private ProfileOptions options;
+  @Mixin private ClusterOptions cluster;
+
+  @Parameters(
+      paramLabel = "PROFILE",
+      completionCandidates = ShippedProfiles.Names.class,
+      description =
+          "A YAML file, or a built-in profile; all its loads run at once, each with a rate.")
+  private Path profile;
+
+  @Option(
+      names = EVENT,
+      paramLabel = "WHAT@WHEN",
+      description =
+          "What to do, instead of the profile's events, like kill-leader@30s; may be repeated.")
+  private List<String> events = new ArrayList<>();
+
+  @Option(
+      names = "--observe",
+      description =
+          "With --endpoints: do nothing to the members, and say what clients notice while somebody"
+              + " else does.")
+  private boolean observe;
+
+  @Option(
+      names = TIME,
+      paramLabel = "DURATION",
+      defaultValue = "10m",
+      description = "With --observe: for how long, unless Ctrl-C ends it. Default: 10m.")
+  private String length;
+
+  @Option(
+      names = "--allow-quorum-loss",
+      description = "Allow events after which too few members are left to write.")
+  private boolean allowQuorumLoss;
+
+  @Option(
+      names = SloOption.NAME,
+      paramLabel = SloOption.LABEL,
+      description =
+          "A target for the whole time, like 'put.p99<500ms'; exits with 10 if it is missed. May be"
+              + " repeated.")
+  private List<String> slo = new ArrayList<>();
+
+  @Mixin private JsonOption json;
+
+  public DisturbCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() throws ClusterException, InterruptedException {
+    cluster.check(List.of());
+    if (observe && !events.isEmpty()) {
+      throw new UsageException("--observe does nothing to members: leave out " + EVENT);
+    }
+    Duration watched = Options.read(TIME, () -> Durations.parse(length));
+    ChosenProfile chosen =
+        new ChosenProfile(
+            new ShippedProfiles(surroundings.home()).find(profile), options.overrides());
+    chosen.set("slo", SloOption.NAME, slo);
+    events.forEach(event -> Options.read(EVENT, () -> DisturbEvent.parse(event)));
+    chosen.set("events", EVENT, events);
+    chosen.set(cluster);
+    RunSession session = new RunSession(surroundings, cluster, spec, options.out());
+    Runner runner =
+        session.prepare(
+            chosen.read(),
+            observe ? new Experiment.Observe(watched) : new Experiment.Disturb(allowQuorumLoss),
+            cluster.etcd(),
+            false);
+    session.announce(runner);
+    if (!observe) {
+      session.say(
+          Decimals.count(runner.preview().plan().source().script().size(), "event")
+              + ", about "
+              + Clock.text(runner.preview().expected())
+              + " in all");
+    }
+    session.confirm(runner);
+    DisturbProgress progress = new DisturbProgress(session);
+    List<RunOutcome> outcomes =
+        session.run(
+            runner,
+            new CommandListener(
+                session::say,
+                surroundings.leftovers(),
+                List.of(progress),
+                new CapacityListener() {},
+                progress));
+    return outcomes.isEmpty() ? ExitCode.OK : finish(session, outcomes.get(0));
+  }
+
+  private int finish(RunSession session, RunOutcome outcome) {
+    BenchResult result = outcome.result();
+    DisturbAnswer answer = DisturbAnswer.of(result).orElseThrow();
+    PrintWriter to = spec.commandLine().getOut();
+    if (json.asked()) {
+      try {
+        DisturbJson.write(result, to);
+      } catch (IOException e) {
+        throw new FailedException("cannot print: " + e.getMessage(), e);
+      }
+    } else if (outcome.measured()) {
+      new SummaryOutput(surroundings.screen(), to).print(answer);
+    }
+    to.flush();
+    outcome
+        .directory()
+        .ifPresent(
+            directory -> {
+              session.say("Result: " + directory);
+              session.say("Report: " + directory.resolve(ResultFiles.PAGE));
+            });
+    return session.end(outcome, code(result, answer));
+  }
+
+  /** A lost write matters more than how the run ended. */
+  private static int code(BenchResult result, DisturbAnswer answer) {
+    return switch (answer.standing()) {
+      case LOST -> ExitCode.REGRESSION;
+      case PARTIAL ->
+          result.status() == BenchResult.Status.INTERRUPTED
+              ? ExitCode.INTERRUPTED
+              : ExitCode.FAILED;
+      case INVALID -> ExitCode.INVALID;
+      case RESULT -> SloOption.code(Summary.of(result));
+    };
+  }
+}

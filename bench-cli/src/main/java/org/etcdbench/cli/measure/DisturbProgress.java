@@ -1,0 +1,51 @@
+package org.etcdbench.cli.measure;
+
+import java.time.Duration;
+import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.DisturbStep.SeenChange;
+import org.etcdbench.core.run.DisturbListener;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.report.summary.DisturbAnswer;
+
+/** Prints the events of a disturbed or observed cluster as they happen. */
+record DisturbProgress(RunSession session) implements DisturbListener, RunListener {
+
+  @Override
+  public void loadStarted() {
+    session.say("      the load runs");
+  }
+
+  @Override
+  public void seen(SeenChange change) {
+    session.say(DisturbAnswer.clock(change.atSeconds()) + "  " + change.what());
+  }
+
+  @Override
+  public void paused(String why) {
+    session.say("      the load is paused, to spare other clients: " + why);
+  }
+
+  @Override
+  public void stepEnded(DisturbStep step) {
+    session.say(
+        DisturbAnswer.clock(step.atSeconds())
+            + "  "
+            + step.failed().map(why -> step.event() + " failed: " + why).orElse(step.what()));
+  }
+
+  @Override
+  public void calm(Duration length) {
+    session.say("      the load goes on for " + length.toSeconds() + " s");
+  }
+
+  @Override
+  public void auditStarted() {
+    session.say("Asking members for the writes that they had acknowledged");
+  }
+
+  @Override
+  public void aftermath(String sentence) {
+    Verbosity.always(session.err()).println("# " + sentence);
+  }
+}

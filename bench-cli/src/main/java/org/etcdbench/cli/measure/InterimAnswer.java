@@ -1,0 +1,55 @@
+package org.etcdbench.cli.measure;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import org.etcdbench.report.format.TextSummary;
+import org.etcdbench.report.summary.Summary;
+
+/**
+ * The answer so far, on a terminal, while a benchmark goes on: each repetition's takes the place of
+ * the one before, and the final one that of the last.
+ */
+final class InterimAnswer {
+  private static final String ERASE_BELOW = "\r\u001b[J";
+
+  private final PrintWriter terminal;
+  private final int width;
+  private final boolean colours;
+  private int lines;
+
+  InterimAnswer(PrintWriter terminal, int width, boolean colours) {
+    this.terminal = terminal;
+    this.width = width;
+    this.colours = colours;
+  }
+
+  /** Prints it below what is there. */
+  void print(Summary summary) {
+    StringWriter text = new StringWriter();
+    try {
+      new TextSummary(summary, width, colours).write(text);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    text.append('\n');
+    lines = (int) text.toString().lines().count();
+    terminal.print(text);
+    terminal.flush();
+  }
+
+  /** Takes it away, if the cursor still stands right below it. */
+  void erase() {
+    if (lines > 0) {
+      terminal.print("\u001b[" + lines + "A" + ERASE_BELOW);
+      terminal.flush();
+      lines = 0;
+    }
+  }
+
+  /** Lets it stand, as something else is about to be printed below it. */
+  void stays() {
+    lines = 0;
+  }
+}

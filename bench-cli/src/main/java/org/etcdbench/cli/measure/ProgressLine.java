@@ -1,0 +1,205 @@
+package org.etcdbench.cli.measure;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.etcdbench.cli.console.Screen;
+import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.metric.Measured;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.Summary;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports in one line how a benchmark gets on: on a terminal the line rewrites itself, elsewhere
+ * each run has one when it is over.
+ */
+final class ProgressLine implements RunListener {
+  private static final String ERASE = "\r\u001b[K";
+
+  private final PrintWriter err;
+  private final @Nullable PrintWriter live;
+  private final int width;
+  private final TimeLeft timeLeft;
+  private final RowWords words;
+  private final String name;
+  private final int turns;
+  private final int repetitions;
+  private final @Nullable InterimAnswer interim;
+  private String run = "";
+
+  /** Of a benchmark that is about to begin. */
+  ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan) {
+    this(err, screen, time, plan, 0);
+  }
+
+  /**
+   * Of the part of one that this process carries out.
+   *
+   * @param repetitionsBefore that others have
+   */
+  ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan, int repetitionsBefore) {
+    this(err, screen, new TimeLeft(time, plan, repetitionsBefore), plan, "", 1);
+  }
+
+  /**
+   * Of one that takes turns with others.
+   *
+   * @param name tells it from them
+   * @param turns how many there are with it
+   */
+  ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan, String name, int turns) {
+    this(err, screen, new TimeLeft(time, plan, 0), plan, name, turns);
+  }
+
+  private ProgressLine(
+      PrintWriter err, Screen screen, TimeLeft timeLeft, Plan plan, String name, int turns) {
+    this.name = name.isEmpty() ? "" : name + " ";
+    this.turns = turns;
+    this.err = err;
+    this.live = screen.live();
+    this.width = screen.width();
+    this.timeLeft = timeLeft;
+    this.repetitions = plan.runs();
+    // several would take each other's lines away, and a process of its own knows but one repetition
+    this.interim =
+        live == null || turns > 1 || plan.forked()
+            ? null
+            : new InterimAnswer(live, width, screen.coloured() != null);
+    this.words = RowWords.of(plan.scenarios().stream().map(ProgressLine::row).toList(), Set.of());
+  }
+
+  /** A scenario of which nothing is measured yet. */
+  private static ScenarioResult row(Scenario scenario) {
+    return new ScenarioResult(scenario, List.of(), new Verdict(List.of()));
+  }
+
+  /** Prints a line that stays. */
+  void say(String line) {
+    say(line, err);
+  }
+
+  private void say(String line, PrintWriter to) {
+    eraseLine();
+    if (interim != null) {
+      interim.stays();
+    }
+    to.println("# " + line);
+    to.flush();
+  }
+
+  /** Takes away what rewrites itself: the line, and the answer so far. */
+  void erase() {
+    eraseLine();
+    if (interim != null) {
+      interim.erase();
+    }
+  }
+
+  private void eraseLine() {
+    if (live != null) {
+      live.print(ERASE);
+      live.flush();
+    }
+  }
+
+  private void show(String text) {
+    if (live != null) {
+      String shown = text.length() < width ? text : text.substring(0, width - 1);
+      live.print(ERASE + shown);
+      live.flush();
+    }
+  }
+
+  @Override
+  public void generatorWarmup(Duration duration) {
+    String what = "Warming up the load generator, " + Clock.text(duration);
+    if (live == null) {
+      say(what);
+    } else {
+      show(what);
+    }
+  }
+
+  @Override
+  public void runStarted(Scenario scenario, int number, int position, int total) {
+    timeLeft.runStarted(position);
+    // the others' time is in what its own runs took so far, but for the first
+    Duration left = position == 1 ? timeLeft.get().multipliedBy(turns) : timeLeft.get();
+    run =
+        name
+            + timeLeft.position(position)
+            + "/"
+            + timeLeft.total()
+            + ", "
+            + Clock.text(left)
+            + " left: "
+            + name(scenario);
+    show(run + ": starting");
+  }
+
+  private String name(Scenario scenario) {
+    return words.of(row(scenario));
+  }
+
+  @Override
+  public void iterationStarted(Scenario scenario, IterationResult.Kind kind, int index) {
+    show(run + (kind == IterationResult.Kind.WARMUP ? ": warming up" : ": measuring"));
+  }
+
+  @Override
+  public void otherClients(String waited) {
+    say("Other clients: " + waited);
+  }
+
+  @Override
+  public void aftermath(String sentence) {
+    say(sentence, Verbosity.always(err));
+  }
+
+  @Override
+  public void runEnded(Scenario scenario, RunResult result, BenchResult soFar) {
+    timeLeft.runEnded(scenario);
+    if (live == null) {
+      say(run + figures(result));
+    }
+    for (Finding finding : result.findings()) {
+      if (finding.invalidates()) {
+        say("INVALID " + finding.code() + ": " + finding.message());
+      }
+    }
+  }
+
+  @Override
+  public void repetitionEnded(int repetition, BenchResult soFar) {
+    if (interim != null && repetition < repetitions) {
+      erase();
+      interim.print(Summary.soFar(soFar, repetition, repetitions));
+    }
+  }
+
+  private static String figures(RunResult result) {
+    Measured measured = Measured.of(result);
+    if (measured.okCount() == 0) {
+      return ": no request succeeded";
+    }
+    double p99Ms = Metrics.LATENCY_P99.ifSupported(measured) / Decimals.NS_PER_MS;
+    return String.format(Locale.ROOT, ": %s requests/s", Amounts.number(measured.okPerSec()))
+        + (Double.isNaN(p99Ms) ? "" : ", p99 " + Amounts.time(p99Ms));
+  }
+}

@@ -1,0 +1,304 @@
+package org.etcdbench.cli.measure;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.Fork;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.RunProfile;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.api.runner.RunnerListener;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.Screen;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.Detail;
+import org.etcdbench.cli.options.Heading;
+import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.cli.options.Options;
+import org.etcdbench.cli.options.ShippedProfiles;
+import org.etcdbench.cli.options.SloOption;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.report.format.KeptResultJson;
+import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.summary.Summary;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs a profile. */
+@Command(
+    name = "run",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Runs a profile, prints what came of it and keeps its result.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench run quick",
+      "  etcd-bench run cluster-size -p members=3,5,7",
+      "  etcd-bench run quick --endpoints http://10.0.0.1:2379 --slo 'put.p99<50ms'",
+      "",
+      "Exit codes: 0 done and valid, 1 the run failed, 2 usage, 10 a target of --slo was missed, 11 it"
+          + " cannot be told whether one was met, 13 invalid result, 130 interrupted."
+    })
+public final class RunCommand implements Callable<Integer> {
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+  @Mixin private ProfileOptions options;
+  @Mixin private ClusterOptions cluster;
+  @Mixin private TurnOptions turns;
+  @Mixin private Detail detail;
+
+  @Parameters(
+      paramLabel = "PROFILE",
+      completionCandidates = ShippedProfiles.Names.class,
+      description =
+          "A YAML file, or a built-in profile such as quick; the command profiles lists them.")
+  private Path profile;
+
+  @Option(names = SloOption.NAME, paramLabel = SloOption.LABEL, description = SloOption.DESCRIPTION)
+  private List<String> slo = new ArrayList<>();
+
+  @Option(names = "--runs", paramLabel = "N", description = "Repetitions of each scenario.")
+  private @Nullable Integer runs;
+
+  @Option(
+      names = "--forks",
+      paramLabel = "N",
+      description = "Repetitions of each scenario, each in a process of its own, warmed up anew.")
+  private @Nullable Integer forks;
+
+  @Option(
+      names = "--driver",
+      paramLabel = "NAME",
+      split = Options.COMMA,
+      splitSynopsisLabel = ",",
+      description =
+          "What sends the requests, instead of the profile's: lean, jetcd, loopback; several take"
+              + " turns, and unless --runs is given each repetition has a process of its own.")
+  private List<String> drivers = new ArrayList<>();
+
+  @Heading(Heading.Group.METRICS)
+  @Option(names = "--no-metrics", description = "Do not read the members' metrics.")
+  private boolean noMetrics;
+
+  @Heading(Heading.Group.METRICS)
+  @Option(
+      names = LiveMetrics.OPTION,
+      paramLabel = "[HOST]:PORT",
+      description =
+          "Serve rate, latency, errors and phase to Prometheus while it runs, as at :9464.")
+  private @Nullable String prometheus;
+
+  @Option(
+      names = "--dry-run",
+      description = "Print what would run and for how long, and run nothing.")
+  private boolean dryRun;
+
+  @Mixin private JsonOption json;
+
+  private List<String> overrides = List.of();
+
+  public RunCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() throws ClusterException, InterruptedException {
+    overrides = options.overrides();
+    cluster.check(given());
+    takeVersionsOfProfile();
+    List<Variant> variants = turns.variants(overrides, cluster.etcd());
+    Optional<InetSocketAddress> served = Optional.ofNullable(prometheus).map(LiveMetrics::address);
+    RunSession session = new RunSession(surroundings, cluster, spec, options.out());
+    if (variants.size() > 1) {
+      if (served.isPresent() || cluster.workers().given()) {
+        throw new UsageException(
+            LiveMetrics.OPTION + " and --worker are not for versions or settings that take turns");
+      }
+      return new TurnsRun(session, json.asked()).run(variants, this::profile, dryRun);
+    }
+    Runner runner = prepare(session);
+    if (comparesDrivers(runner.preview().plan())) {
+      forks = runner.preview().plan().runs();
+      runner = prepare(session);
+    }
+    session.announce(runner);
+    if (dryRun) {
+      DryRun.print(
+          runner.preview().plan(), runner.preview().expected(), spec.commandLine().getOut());
+      return ExitCode.OK;
+    }
+    session.confirm(runner);
+    return run(session, runner, served);
+  }
+
+  private Runner prepare(RunSession session) throws ClusterException, InterruptedException {
+    boolean gentle =
+        cluster.existing() && !cluster.safety().saturate() && shipped().isUnchanged(file());
+    return session.prepare(profile(overrides), new Experiment.Run(), cluster.etcd(), gentle);
+  }
+
+  /** Versions that stand in the profile as a list take turns as if they had been given here. */
+  private void takeVersionsOfProfile() {
+    List<String> versions = Profiles.versionsInTurn(file());
+    if (versions.isEmpty() || overrides.stream().anyMatch(o -> o.startsWith(TurnOptions.VERSION))) {
+      return;
+    }
+    boolean others = cluster.etcd().binaryGiven();
+    String chosen = others ? versions.get(0) : String.join(",", versions);
+    overrides = Stream.concat(overrides.stream(), Stream.of(TurnOptions.VERSION + chosen)).toList();
+  }
+
+  /**
+   * Whether drivers are compared by what a request costs them. That differs from start to start, as
+   * Java compiles the same program anew, so each repetition begins with a start unless somebody
+   * asked for runs.
+   */
+  private boolean comparesDrivers(Plan plan) {
+    return given().size() > 1
+        && !cluster.existing()
+        && plan.runs() > 1
+        && runs == null
+        && !plan.forked()
+        && overrides.stream().noneMatch(override -> override.startsWith("runs="));
+  }
+
+  /** The drivers that the command line names, be it with {@code -p}. */
+  private List<DriverKind> given() {
+    try {
+      List<DriverKind> kinds =
+          Stream.concat(
+                  drivers.stream(),
+                  overrides.stream()
+                      .filter(override -> override.startsWith("driver="))
+                      .flatMap(o -> Stream.of(o.substring("driver=".length()).split(","))))
+              .map(DriverKind::parse)
+              .toList();
+      if (kinds.size() > 1 && kinds.contains(DriverKind.LOOPBACK)) {
+        throw new UsageException(
+            "--driver: loopback sends nothing to any member, so it can only run alone");
+      }
+      return kinds;
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--driver: " + e.getMessage());
+    }
+  }
+
+  private RunProfile profile(List<String> changes) {
+    ChosenProfile chosen = new ChosenProfile(file(), changes);
+    chosen.set("runs", "--runs", Optional.ofNullable(runs).stream().toList());
+    chosen.set("forks", "--forks", Optional.ofNullable(forks).stream().toList());
+    chosen.set("slo", SloOption.NAME, slo);
+    chosen.set("driver", "--driver", drivers);
+    chosen.set("observe.metrics", "--no-metrics", noMetrics ? List.of("off") : List.of());
+    chosen.set(cluster);
+    return chosen.read();
+  }
+
+  private Path file() {
+    return shipped().find(profile);
+  }
+
+  private ShippedProfiles shipped() {
+    return new ShippedProfiles(surroundings.home());
+  }
+
+  private int run(RunSession session, Runner runner, Optional<InetSocketAddress> served)
+      throws ClusterException, InterruptedException {
+    Plan plan = runner.preview().plan();
+    Optional<Fork> fork = Fork.of(surroundings.environment());
+    int before = fork.map(of -> of.repetition() - 1).orElse(0);
+    boolean verbose = detail.full() || Verbosity.verbose(spec);
+    Screen screen = verbose || Verbosity.quiet(spec) ? Screen.NONE : surroundings.screen();
+    ProgressLine line = new ProgressLine(session.err(), screen, surroundings.time(), plan, before);
+    RunListener progress =
+        verbose
+            ? new Progress(session.err(), surroundings.time(), plan, cluster.existing(), before)
+            : line;
+    boolean measuresHere =
+        plan.forked() ? fork.isPresent() : !cluster.workers().further(surroundings.environment());
+    List<RunOutcome> outcomes;
+    if (served.isPresent() && measuresHere) {
+      try (LiveMetrics live = new LiveMetrics(served.get(), surroundings.time(), line::say)) {
+        outcomes = session.run(runner, listener(line, RunListener.both(progress, live)));
+        if (outcomes.get(0).result().status() == BenchResult.Status.COMPLETE) {
+          live.awaitLastScrape();
+        }
+      }
+    } else {
+      outcomes = session.run(runner, listener(line, progress));
+    }
+    line.erase();
+    if (outcomes.isEmpty()) {
+      return ExitCode.OK;
+    }
+    RunOutcome outcome = outcomes.get(0);
+    int code = code(outcome.result());
+    if (fork.isEmpty() && outcome.measured()) {
+      Summary summary = Summary.of(outcome.result());
+      print(outcome, summary, session.err());
+      code = code == ExitCode.OK ? SloOption.code(summary) : code;
+    }
+    return session.end(outcome, code);
+  }
+
+  private RunnerListener listener(ProgressLine line, RunListener runs) {
+    return new CommandListener(line::say, surroundings.leftovers(), List.of(runs));
+  }
+
+  private void print(RunOutcome outcome, Summary summary, PrintWriter err) {
+    PrintWriter out = spec.commandLine().getOut();
+    Optional<Path> directory = outcome.directory();
+    try {
+      if (json.asked()) {
+        KeptResultJson.write(outcome.result(), directory.map(Path::toString).orElse(""), out);
+      } else if (detail.full()) {
+        err.println();
+        ReportFormats.byName("text").write(outcome.result(), out);
+      } else {
+        SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
+        output.print(summary);
+        directory.ifPresent(saved -> output.printPlaces(summary, saved));
+      }
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    if (directory.isPresent() && (detail.full() || surroundings.screen().live() == null)) {
+      err.println("# Result: " + directory.get());
+      err.println("# Report: " + directory.get().resolve(ResultFiles.PAGE));
+    }
+  }
+
+  /** What a result comes to. */
+  static int code(BenchResult result) {
+    return switch (result.status()) {
+      case INTERRUPTED -> ExitCode.INTERRUPTED;
+      case FAILED, PARTIAL -> ExitCode.FAILED;
+      case COMPLETE -> result.valid() ? ExitCode.OK : ExitCode.INVALID;
+    };
+  }
+}

@@ -1,0 +1,116 @@
+package org.etcdbench.cli.measure;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.api.runner.RunOptions;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.RunProfile;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.api.runner.RunnerListener;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.options.EtcdOptions;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.run.Plan;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Hands a command's options to the {@link Runner}, and prints its notices. */
+record RunSession(
+    Surroundings surroundings, ClusterOptions cluster, CommandSpec command, Path results) {
+
+  /**
+   * Plans an experiment.
+   *
+   * @param etcd that managed members run
+   * @param gentle whether an existing cluster gets a gentle load in place of the profile's
+   */
+  Runner prepare(RunProfile profile, Experiment experiment, EtcdOptions etcd, boolean gentle)
+      throws ClusterException, InterruptedException {
+    Runner runner =
+        Runner.prepare(
+            new RunOptions(
+                profile,
+                cluster.site(etcd, gentle, surroundings),
+                Optional.of(results),
+                cluster.workers().worker(surroundings.environment()),
+                Optional.empty(),
+                thisCommand(),
+                surroundings.environment(),
+                surroundings.time()),
+            experiment,
+            this::say);
+    for (Plan plan : runner.preview().plans()) {
+      cluster.check(plan.drivers());
+      cluster.check(plan.machine());
+    }
+    return runner;
+  }
+
+  /** The same Java, with the same options and arguments. */
+  private List<String> thisCommand() {
+    List<String> words = new ArrayList<>();
+    words.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
+    words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    words.addAll(
+        List.of("-cp", System.getProperty("java.class.path", ""), "org.etcdbench.cli.Main"));
+    words.addAll(command.root().commandLine().getParseResult().originalArgs());
+    return words;
+  }
+
+  PrintWriter err() {
+    return command.commandLine().getErr();
+  }
+
+  /** Prints a line of progress. */
+  void say(String line) {
+    err().println("# " + line);
+    err().flush();
+  }
+
+  /** Prints what will happen to an existing cluster, also with {@code --quiet}. */
+  void announce(Runner runner) {
+    runner.preview().notice().forEach(line -> Verbosity.always(err()).println("# " + line));
+    runner.preview().warnings().forEach(line -> say("WARNING: " + line));
+  }
+
+  /** Asks before writing to an existing cluster, unless there is {@code --yes} or no terminal. */
+  void confirm(Runner runner) {
+    if (!runner.preview().notice().isEmpty()
+        && !cluster.safety().yes()
+        && !surroundings.confirmation().ask("Start?")) {
+      throw new FailedException("not started; nothing was written", null);
+    }
+  }
+
+  /** Runs the experiment; the list is empty on a worker other than the first. */
+  List<RunOutcome> run(Runner runner, RunnerListener listener)
+      throws ClusterException, InterruptedException {
+    try {
+      return runner.run(listener);
+    } catch (IOException e) {
+      throw new FailedException(ResultFiles.notSaved(e), e);
+    }
+  }
+
+  /** Prints what went wrong, and returns the exit code in view of files that were not written. */
+  int end(RunOutcome outcome, int code) {
+    outcome.saveErrors().forEach(err()::println);
+    outcome.failure().ifPresent(err()::println);
+    if (!outcome.measured() && outcome.failure().isEmpty()) {
+      err().println("interrupted before anything was measured");
+    }
+    boolean lost = outcome.measured() && outcome.directory().isEmpty();
+    return lost || (code == ExitCode.OK && !outcome.saveErrors().isEmpty())
+        ? ExitCode.FAILED
+        : code;
+  }
+}

@@ -1,0 +1,70 @@
+package org.etcdbench.cli.measure;
+
+import java.time.Duration;
+import org.etcdbench.core.run.Estimate;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+
+/** How far a benchmark is, and how long it still takes by its plan and by its runs so far. */
+final class TimeLeft {
+  private final Time time;
+  private final Plan plan;
+  private final Duration expectedOfRuns;
+  private long firstRunNs;
+  private final int runsBefore;
+  private Duration expectedOfDone = Duration.ZERO;
+
+  /**
+   * Of a process that is about to begin its part.
+   *
+   * @param repetitionsBefore that other processes have carried out
+   */
+  TimeLeft(Time time, Plan plan, int repetitionsBefore) {
+    this.time = time;
+    this.plan = plan;
+    this.runsBefore = repetitionsBefore * plan.scenarios().size();
+    int repetitions = plan.runs() - repetitionsBefore;
+    Duration ofRuns = Estimate.ofRuns(plan).dividedBy(plan.runs()).multipliedBy(repetitions);
+    // each further process is warmed up anew
+    this.expectedOfRuns =
+        plan.forked()
+            ? ofRuns.plus(Estimate.ofGeneratorWarmup(plan).multipliedBy(repetitions - 1L))
+            : ofRuns;
+  }
+
+  /** How many runs of the whole have been begun with this one of the process. */
+  int position(int ofProcess) {
+    return runsBefore + ofProcess;
+  }
+
+  /** How many there are in all. */
+  int total() {
+    return plan.runs() * plan.scenarios().size();
+  }
+
+  /** A run begins. */
+  void runStarted(int position) {
+    if (position == 1) {
+      firstRunNs = time.nanoTime();
+    }
+  }
+
+  /** A run of this scenario is over. */
+  void runEnded(Scenario scenario) {
+    expectedOfDone = expectedOfDone.plus(Estimate.ofRun(plan, scenario));
+  }
+
+  /** What the plan expects of the runs left, as much longer as those that are over took. */
+  Duration get() {
+    Duration left = expectedOfRuns.minus(expectedOfDone);
+    if (left.isNegative()) {
+      return Duration.ZERO;
+    }
+    if (expectedOfDone.isZero()) {
+      return left;
+    }
+    double slower = (double) (time.nanoTime() - firstRunNs) / expectedOfDone.toNanos();
+    return Duration.ofNanos(Math.round(left.toNanos() * slower));
+  }
+}

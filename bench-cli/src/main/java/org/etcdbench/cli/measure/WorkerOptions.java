@@ -1,0 +1,173 @@
+package org.etcdbench.cli.measure;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.etcdbench.api.runner.WorkerSeat;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.ClientUrls;
+import org.etcdbench.cli.options.Heading;
+import org.etcdbench.cli.options.Options;
+import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.workers.Crew;
+import org.etcdbench.core.workload.WorkerShare;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of a process that is one of several workers. */
+@Heading(Heading.Group.WORKERS)
+public final class WorkerOptions {
+  private static final Pattern SEAT = Pattern.compile("(auto|\\d{1,9})(?:\\s*/\\s*(\\d{1,9}))?");
+
+  /**
+   * In which variables an engine says the number, from 0, and how many there are; a Job tells the
+   * first alone.
+   */
+  private record Engine(String index, String count) {}
+
+  /** mpirun within a job of Slurm has both. */
+  private static final List<Engine> ENGINES =
+      List.of(
+          new Engine("OMPI_COMM_WORLD_RANK", "OMPI_COMM_WORLD_SIZE"),
+          new Engine("SLURM_PROCID", "SLURM_NTASKS"),
+          new Engine("JOB_COMPLETION_INDEX", "ETCD_BENCH_WORKERS"));
+
+  @Option(
+      names = "--worker",
+      paramLabel = "I/N",
+      description =
+          "Be one of several that send the load together: 2/4, or auto to ask Kubernetes, Slurm or"
+              + " Open MPI. The first keeps the result.")
+  private @Nullable String seat;
+
+  @Option(
+      names = "--rendezvous",
+      paramLabel = "URL",
+      split = Options.COMMA,
+      splitSynopsisLabel = ",",
+      description = "Another etcd where the workers meet. Default: that of --endpoints.")
+  private List<String> rendezvous = new ArrayList<>();
+
+  @Option(
+      names = "--run-name",
+      paramLabel = "NAME",
+      description = "By which they find each other. Default: Slurm's job, else the profile's name.")
+  private @Nullable String name;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "DURATION",
+      description = "How long each waits for the others. Default: 5m.")
+  private String patience = "5m";
+
+  boolean given() {
+    return seat != null;
+  }
+
+  /**
+   * Which of how many this process is; empty if it is alone.
+   *
+   * @throws UsageException if that cannot be
+   */
+  public Optional<WorkerShare> seat(Map<String, String> environment) {
+    if (seat == null) {
+      if (name != null || !rendezvous.isEmpty()) {
+        throw new UsageException("--rendezvous and --run-name are for --worker");
+      }
+      return Optional.empty();
+    }
+    Matcher parts = SEAT.matcher(seat.strip());
+    if (!parts.matches() || (parts.group(2) == null && !parts.group(1).equals("auto"))) {
+      throw new UsageException("--worker must be like 2/4, auto or auto/4, got: '" + seat + "'");
+    }
+    int number =
+        parts.group(1).equals("auto")
+            ? variable(environment, Engine::index) + 1
+            : Integer.parseInt(parts.group(1));
+    int count =
+        parts.group(2) == null
+            ? variable(environment, Engine::count)
+            : Integer.parseInt(parts.group(2));
+    if (number < 1 || number > count || count > Crew.MOST) {
+      throw new UsageException(
+          "--worker: there is no worker "
+              + number
+              + " of "
+              + count
+              + "; they are counted from 1, and at most "
+              + Crew.MOST);
+    }
+    return Optional.of(new WorkerShare(number - 1, count));
+  }
+
+  /** The place of this process among the workers; empty if it is alone. */
+  Optional<WorkerSeat> worker(Map<String, String> environment) {
+    return seat(environment)
+        .map(
+            share ->
+                new WorkerSeat(
+                    share,
+                    rendezvous(),
+                    name(environment),
+                    patience(),
+                    new Version().getVersion()[0]));
+  }
+
+  /** Whether this process is a worker, and not the first. */
+  boolean further(Map<String, String> environment) {
+    return seat(environment).filter(own -> own.index() > 0).isPresent();
+  }
+
+  private static int variable(Map<String, String> environment, Function<Engine, String> which) {
+    String variable =
+        ENGINES.stream()
+            .filter(engine -> environment.containsKey(engine.index()))
+            .map(which)
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new UsageException(
+                        "--worker auto: none of "
+                            + ENGINES.stream().map(Engine::index).toList()
+                            + " is set; say which it is, like --worker 2/4"));
+    String value = environment.getOrDefault(variable, "");
+    if (!value.matches("\\d{1,9}")) {
+      throw new UsageException(
+          "--worker auto: " + variable + " must be a number, got: '" + value + "'");
+    }
+    return Integer.parseInt(value);
+  }
+
+  /** Empty for the members that are measured. */
+  List<URI> rendezvous() {
+    try {
+      return rendezvous.stream().map(url -> ClientUrls.parse(url, false)).toList();
+    } catch (UsageException e) {
+      throw new UsageException(
+          String.valueOf(e.getMessage()).replace("--endpoints", "--rendezvous"));
+    }
+  }
+
+  private Optional<String> name(Map<String, String> environment) {
+    if (name == null) {
+      return Optional.ofNullable(environment.get("SLURM_JOB_ID"))
+          .map(job -> "slurm-" + job + "." + environment.getOrDefault("SLURM_STEP_ID", "0"));
+    }
+    if (!name.matches("[A-Za-z0-9_.-]{1,100}")) {
+      throw new UsageException(
+          "--run-name must be letters, digits, '.', '-' and '_', got: '" + name + "'");
+    }
+    return Optional.of(name);
+  }
+
+  Duration patience() {
+    return Options.read("--wait", () -> Durations.parse(patience));
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * The commands {@code run}, {@code capacity} and {@code disturb}, and their progress output.
+ *
+ * <p>Internal.
+ */
+@NullMarked
+package org.etcdbench.cli.measure;
+
+import org.jspecify.annotations.NullMarked;

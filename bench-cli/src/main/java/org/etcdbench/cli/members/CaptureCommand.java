@@ -1,0 +1,188 @@
+package org.etcdbench.cli.members;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.cli.options.Options;
+import org.etcdbench.core.capture.Capture;
+import org.etcdbench.core.capture.CaptureSettings;
+import org.etcdbench.core.capture.Captured;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.run.ObserveSettings;
+import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.scenario.Durations;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Writes a profile with a load like that of a running cluster. */
+@Command(
+    name = "capture",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description =
+        "Watches what the clients of a running cluster do, and writes a profile with a load like it."
+            + " Writes nothing to the cluster.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench capture --endpoints 10.0.0.1:2379 --cluster-members --out mine.yaml",
+      "  etcd-bench run mine.yaml",
+      "",
+      "Exit codes: 0 done; 1 failed, or there was no load; 2 usage; 130 interrupted, with a profile"
+          + " of what was seen until then."
+    })
+public final class CaptureCommand implements Callable<Integer> {
+  private static final String OUT = "--out";
+  private static final String TIME = "--time";
+  private static final Duration SHORTEST = Duration.ofSeconds(1);
+  private static final Duration LONGEST = Duration.ofHours(24);
+  private static final Pattern DECIMAL = Pattern.compile("(\\d{1,9})\\s?([MG])B");
+  private static final long MB = 1_000_000;
+  private static final long GB = 1000 * MB;
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private JsonOption json;
+  @Mixin private MemberOptions members;
+
+  @Option(
+      names = TIME,
+      paramLabel = "DURATION",
+      defaultValue = "60s",
+      description = "How long to watch. Default: ${DEFAULT-VALUE}.")
+  private String length;
+
+  @Option(
+      names = "--max-bytes",
+      paramLabel = "SIZE",
+      defaultValue = "100MB",
+      description =
+          "End the watch when clients have written so much: one member sends all of it."
+              + " Default: ${DEFAULT-VALUE}.")
+  private String maxBytes;
+
+  @Option(
+      names = "--metrics-urls",
+      paramLabel = "URL",
+      split = Options.COMMA,
+      splitSynopsisLabel = ",",
+      description =
+          "Where the members' metrics are, if not at their client URLs: in the order of the"
+              + " members, or each as member=URL.")
+  private List<String> metricsUrls = new ArrayList<>();
+
+  @Option(
+      names = OUT,
+      paramLabel = "FILE",
+      description = "Write the profile there instead of printing it.")
+  private @Nullable Path file;
+
+  public CaptureCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() throws ClusterException, InterruptedException {
+    SideFiles.checkFile(OUT, file);
+    ObserveSettings observe =
+        Options.read("--metrics-urls", () -> new ObserveSettings(true, metricsUrls));
+    CaptureSettings settings =
+        new CaptureSettings(
+            Options.read(TIME, this::length),
+            Options.read("--max-bytes", () -> bytes(maxBytes)),
+            observe::targets);
+    PrintWriter err = spec.commandLine().getErr();
+    Target target = members.target(surroundings, err);
+    Captured captured =
+        new Capture(target.members(), target.access(), target.time(), this::tell).run(settings);
+    if (file != null || captured.profile().isEmpty()) {
+      captured.summary().forEach(this::tell);
+    }
+    if (json.asked()) {
+      JsonOption.print(
+          Map.of("profile", captured.profile().orElse(""), "summary", captured.summary()),
+          spec.commandLine().getOut());
+    }
+    int code = captured.profile().map(this::write).orElseGet(() -> noLoad(captured));
+    return captured.interrupted() && code == ExitCode.OK ? ExitCode.INTERRUPTED : code;
+  }
+
+  private Duration length() {
+    Duration parsed = Durations.parse(length);
+    if (parsed.compareTo(SHORTEST) < 0 || parsed.compareTo(LONGEST) > 0) {
+      throw new IllegalArgumentException("must be 1s..24h, got: " + length);
+    }
+    return parsed;
+  }
+
+  /** Networks are measured in decimal units, and people write them so. */
+  private static long bytes(String text) {
+    Matcher decimal = DECIMAL.matcher(text.strip());
+    long bytes =
+        decimal.matches()
+            ? Long.parseLong(decimal.group(1)) * (decimal.group(2).equals("G") ? GB : MB)
+            : ByteSizes.parse(text);
+    if (bytes < 1) {
+      throw new IllegalArgumentException("must be at least 1 byte, got: " + text);
+    }
+    return bytes;
+  }
+
+  private int write(String profile) {
+    if (file == null) {
+      print(profile);
+      return ExitCode.OK;
+    }
+    SideFiles files = new SideFiles(spec.commandLine().getErr());
+    files.replace(OUT, file, out -> out.append(profile));
+    int code = files.code(ExitCode.OK);
+    if (code == ExitCode.OK) {
+      tell(
+          "written to "
+              + file
+              + "; to see what it would do: etcd-bench run "
+              + file
+              + " --dry-run");
+    } else {
+      print(profile);
+    }
+    return code;
+  }
+
+  private int noLoad(Captured captured) {
+    captured.keys().forEach(line -> print(line + "\n"));
+    tell("no load was seen, so there is no profile: watch for longer, or at a busier time");
+    return ExitCode.FAILED;
+  }
+
+  private void print(String text) {
+    if (json.asked()) {
+      return;
+    }
+    spec.commandLine().getOut().print(text);
+    spec.commandLine().getOut().flush();
+  }
+
+  private void tell(String what) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println("# " + what);
+    err.flush();
+  }
+}

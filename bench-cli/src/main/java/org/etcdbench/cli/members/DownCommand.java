@@ -1,0 +1,63 @@
+package org.etcdbench.cli.members;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.local.StandingCluster;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Ends a cluster that was started to play with. */
+@Command(
+    name = "down",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Stop the cluster that 'cluster up' started, and delete its data.")
+public final class DownCommand implements Callable<Integer> {
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private JsonOption json;
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      defaultValue = Standing.DEFAULT_NAME,
+      description = "Which cluster. Default: ${DEFAULT-VALUE}.")
+  private String name = Standing.DEFAULT_NAME;
+
+  public DownCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() throws ClusterException, InterruptedException {
+    try {
+      Optional<StandingCluster> ended = Standing.of(surroundings).down(name);
+      if (json.asked()) {
+        JsonOption.print(
+            Map.of("name", name, "stopped", ended.isPresent()), spec.commandLine().getOut());
+        return ExitCode.OK;
+      }
+      spec.commandLine()
+          .getOut()
+          .println(
+              ended.isPresent()
+                  ? "Stopped cluster \"" + name + "\" and deleted its data."
+                  : "No cluster named " + name + " is there; nothing was done.");
+      return ExitCode.OK;
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--" + e.getMessage());
+    }
+  }
+}

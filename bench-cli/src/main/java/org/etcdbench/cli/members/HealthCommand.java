@@ -1,0 +1,29 @@
+package org.etcdbench.cli.members;
+
+import java.util.List;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.core.cluster.operate.Operator;
+import org.etcdbench.core.result.member.MemberHealth;
+import org.etcdbench.report.operator.OperatorTables;
+import picocli.CommandLine.Command;
+
+/** Shows whether members serve. */
+@Command(
+    name = "health",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Shows whether each member serves; 1 if one does not, or an alarm is active.")
+public final class HealthCommand extends MemberCommand {
+
+  public HealthCommand(Surroundings surroundings) {
+    super(surroundings);
+  }
+
+  @Override
+  Outcome ask(Operator operator) throws InterruptedException {
+    List<MemberHealth> health = operator.health();
+    return new Outcome(
+        OperatorTables.health(health), health.stream().allMatch(MemberHealth::healthy));
+  }
+}

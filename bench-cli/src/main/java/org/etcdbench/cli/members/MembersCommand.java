@@ -1,0 +1,26 @@
+package org.etcdbench.cli.members;
+
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.operate.Operator;
+import org.etcdbench.report.operator.OperatorTables;
+import picocli.CommandLine.Command;
+
+/** Shows the member list. */
+@Command(
+    name = "members",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Shows the member list.")
+public final class MembersCommand extends MemberCommand {
+
+  public MembersCommand(Surroundings surroundings) {
+    super(surroundings);
+  }
+
+  @Override
+  Outcome ask(Operator operator) throws ClusterException, InterruptedException {
+    return new Outcome(OperatorTables.members(operator.members()), true);
+  }
+}

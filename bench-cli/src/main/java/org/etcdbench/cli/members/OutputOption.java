@@ -1,0 +1,37 @@
+package org.etcdbench.cli.members;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.options.Heading;
+import org.etcdbench.report.operator.Listing;
+import org.etcdbench.report.operator.OperatorFormat;
+import picocli.CommandLine.Option;
+
+/** How an answer is shown. */
+@Heading(Heading.Group.OUTPUT)
+final class OutputOption {
+  @Option(
+      names = {"-o", "--output", "-w", "--write-out"},
+      paramLabel = "FORMAT",
+      defaultValue = "table",
+      description = "table, json or simple. Default: ${DEFAULT-VALUE}.")
+  private String format = "table";
+
+  OperatorFormat format() {
+    try {
+      return OperatorFormat.parse(format);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("-w " + e.getMessage());
+    }
+  }
+
+  void print(Listing<?> listing, PrintWriter out) {
+    try {
+      listing.write(format(), out);
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+  }
+}

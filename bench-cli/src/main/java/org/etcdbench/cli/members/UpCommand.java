@@ -1,0 +1,238 @@
+package org.etcdbench.cli.members;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.etcdbench.api.runner.LocalEtcd;
+import org.etcdbench.api.runner.RunRefusedException;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.EtcdOptions;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.binary.EtcdBinary;
+import org.etcdbench.core.cluster.local.LocalSecurity;
+import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.cluster.local.StandingCluster;
+import org.etcdbench.core.cluster.local.StandingClusters;
+import org.etcdbench.core.cluster.local.StandingClusters.Life;
+import org.etcdbench.core.cluster.operate.Operator;
+import org.etcdbench.report.operator.OperatorFormat;
+import org.etcdbench.report.operator.OperatorTables;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Starts a cluster to play with. */
+@Command(
+    name = "up",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description =
+        "Start a local test cluster, which runs until 'cluster down', and print how to connect.")
+public final class UpCommand implements Callable<Integer> {
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  /** Of waiting for another command to end the cluster, which deletes its data. */
+  private static final int MOST_POLLS = 20;
+
+  /** As many as etcd's own documents advise at most. */
+  private static final int MAX_MEMBERS = 9;
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+  @Mixin private EtcdOptions etcdOptions;
+  @Mixin private OutputOption output;
+
+  @Option(
+      names = "--members",
+      paramLabel = "N",
+      defaultValue = "3",
+      description = "How many members. Default: ${DEFAULT-VALUE}.")
+  private int members = 3;
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      defaultValue = Standing.DEFAULT_NAME,
+      description = "Name of the cluster. Default: ${DEFAULT-VALUE}.")
+  private String name = Standing.DEFAULT_NAME;
+
+  @Option(
+      names = "--etcd-arg",
+      paramLabel = "ARG",
+      description = "A further argument for every member; may be repeated.")
+  private List<String> etcdArgs = new ArrayList<>();
+
+  @Option(
+      names = "--tls",
+      description = "Use TLS with client certificates; all of them are generated.")
+  private boolean tls;
+
+  @Option(
+      names = "--auth",
+      description = "Enable authentication; the only user is root, with a generated password.")
+  private boolean auth;
+
+  @Option(
+      names = "--foreground",
+      description = "Stay until Ctrl-C; the members end with this command, however it ends.")
+  private boolean foreground;
+
+  public UpCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() throws ClusterException, InterruptedException {
+    output.format();
+    if (members < 1 || members > MAX_MEMBERS) {
+      throw new UsageException(
+          "--members must be >= 1 and <= " + MAX_MEMBERS + ", got: " + members);
+    }
+    StandingClusters clusters = Standing.of(surroundings);
+    try {
+      StandingCluster cluster = start(clusters);
+      return foreground ? stay(clusters, cluster) : tell(cluster);
+    } catch (RunRefusedException e) {
+      throw e;
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--" + e.getMessage());
+    }
+  }
+
+  private StandingCluster start(StandingClusters clusters)
+      throws ClusterException, InterruptedException {
+    if (clusters.find(name).isPresent()) {
+      throw new FailedException(
+          "a cluster named "
+              + name
+              + " exists already; stop it with '"
+              + launcher()
+              + " cluster down"
+              + nameOption()
+              + "', or give this one another --name",
+          null);
+    }
+    LocalEtcd local = etcdOptions.local();
+    EtcdBinary etcd = local.find("", surroundings.environment(), line -> progress(line));
+    progress("starting " + members + " members");
+    LocalSettings settings =
+        new LocalSettings(
+            etcd.path(),
+            "etcd " + etcd.version(),
+            etcdArgs,
+            local.workRoot(surroundings.environment()),
+            local.workRoot(surroundings.environment()).resolve("failed"),
+            security());
+    return clusters.up(name, members, settings, foreground ? Life.ENDS_WITH_US : Life.OUTLIVES_US);
+  }
+
+  /** Its directory is the cluster's, which is not there yet. */
+  private @Nullable LocalSecurity security() {
+    return tls || auth ? new LocalSecurity(tls, auth, Path.of("access")) : null;
+  }
+
+  private void progress(String line) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println("# " + line);
+    err.flush();
+  }
+
+  private int tell(StandingCluster cluster) throws ClusterException, InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    boolean forPeople = output.format() == OperatorFormat.TABLE;
+    List<String> urls = cluster.urls().stream().map(String::valueOf).toList();
+    if (forPeople) {
+      out.println(
+          cluster.name() + ": " + urls.size() + " members of " + cluster.etcd() + ", healthy");
+    }
+    try (Operator operator = Operator.open(cluster.urls(), cluster.access(), surroundings.time())) {
+      output.print(
+          OperatorTables.up(cluster.name(), urls, access(cluster), operator.members()), out);
+    }
+    if (forPeople) {
+      lines(urls, access(cluster)).forEach(out::println);
+    }
+    out.flush();
+    return ExitCode.OK;
+  }
+
+  /** The options that let a command in, by name. */
+  private static Map<String, String> access(StandingCluster cluster) {
+    Map<String, String> options = new LinkedHashMap<>();
+    cluster
+        .secured()
+        .ifPresent(
+            security -> {
+              if (security.tls()) {
+                options.put("cacert", String.valueOf(security.client().caCert()));
+                options.put("cert", String.valueOf(security.client().cert()));
+                options.put("key", String.valueOf(security.client().key()));
+              }
+              if (security.auth()) {
+                options.put("user", LocalSecurity.USER);
+                options.put("password-file", security.passwordFile().toString());
+              }
+            });
+    return options;
+  }
+
+  private List<String> lines(List<String> urls, Map<String, String> access) {
+    StringBuilder options = new StringBuilder();
+    access.forEach(
+        (option, value) -> options.append(" --").append(option).append(' ').append(value));
+    return List.of(
+        "To use it:",
+        "  " + launcher() + " cluster status" + nameOption(),
+        "  " + launcher() + " run quick --endpoints " + String.join(",", urls) + options,
+        foreground
+            ? "Ctrl-C ends it."
+            : "To end it:\n  " + launcher() + " cluster down" + nameOption());
+  }
+
+  private String nameOption() {
+    return name.equals(Standing.DEFAULT_NAME) ? "" : " --name " + name;
+  }
+
+  /** What the user can type: the launcher beside our profiles. */
+  private String launcher() {
+    Path home = surroundings.home().toAbsolutePath().normalize();
+    return home.equals(Path.of("").toAbsolutePath())
+        ? "./etcd-bench"
+        : home.resolve("etcd-bench").toString();
+  }
+
+  private int stay(StandingClusters clusters, StandingCluster cluster)
+      throws ClusterException, InterruptedException {
+    boolean told = false;
+    try {
+      tell(cluster);
+      while (cluster.running() > 0) {
+        surroundings.time().sleep(POLL);
+      }
+      // whoever ended them is removing the rest, and must not be disturbed
+      for (int i = 0; i < MOST_POLLS && clusters.find(name).isPresent(); i++) {
+        surroundings.time().sleep(POLL);
+      }
+    } catch (InterruptedException e) {
+      // this is how it is told to end
+      told = true;
+    } finally {
+      told |= clusters.find(name).isEmpty() || clusters.down(name).isEmpty();
+    }
+    progress(told ? "the cluster " + name + " is ended" : "all members have ended");
+    return told ? ExitCode.OK : ExitCode.FAILED;
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * The commands that inspect or manage members: {@code cluster}, {@code preflight} and {@code
+ * capture}.
+ *
+ * <p>Internal.
+ */
+@NullMarked
+package org.etcdbench.cli.members;
+
+import org.jspecify.annotations.NullMarked;

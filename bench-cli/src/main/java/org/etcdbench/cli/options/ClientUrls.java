@@ -1,0 +1,39 @@
+package org.etcdbench.cli.options;
+
+import java.net.URI;
+import java.util.Arrays;
+import org.etcdbench.cli.console.UsageException;
+
+/** Reads client URLs from the command line. */
+public final class ClientUrls {
+
+  private ClientUrls() {}
+
+  /** A client URL; without a scheme it is a secured or a plain one, as told. */
+  public static URI parse(String text, boolean secured) {
+    String plain = text.strip();
+    String full = plain.contains("://") ? plain : (secured ? "https://" : "http://") + plain;
+    try {
+      URI url = NamedHosts.reachable(URI.create(full));
+      if (Arrays.asList("http", "https").contains(url.getScheme())
+          && url.getHost() != null
+          && url.getPort() > 0
+          && url.getUserInfo() == null
+          && url.getQuery() == null
+          && url.getFragment() == null
+          && Arrays.asList("", "/").contains(url.getPath())) {
+        return URI.create(url.getScheme() + "://" + url.getAuthority());
+      }
+    } catch (IllegalArgumentException e) {
+      throw wrong(text);
+    }
+    throw wrong(text);
+  }
+
+  private static UsageException wrong(String text) {
+    return new UsageException(
+        "--endpoints must be URLs of the form http://host:port or https://host:port, got: '"
+            + text
+            + "'");
+  }
+}

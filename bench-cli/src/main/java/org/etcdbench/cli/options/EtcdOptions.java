@@ -1,0 +1,107 @@
+package org.etcdbench.cli.options;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.api.runner.LocalEtcd;
+import org.etcdbench.cli.console.UsageException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say which etcd local members run, and where. */
+@Heading(Heading.Group.MANAGED)
+public final class EtcdOptions {
+  private static final String COMMA = ",";
+
+  @Option(
+      names = "--etcd",
+      paramLabel = "PATH",
+      description = "The etcd binary for local members; of run several as A,B, which take turns.")
+  private @Nullable Path etcd;
+
+  @Option(
+      names = "--etcd-version",
+      paramLabel = "VERSION",
+      description =
+          "The version it must have, as 3.5 or 3.5.16; fetched if need be; of run several as"
+              + " 3.4.23,3.5.16, which take turns.")
+  private @Nullable String etcdVersion;
+
+  @Option(
+      names = "--work-dir",
+      paramLabel = "DIR",
+      description = "Where local members keep their data while they run.")
+  private @Nullable Path workDir;
+
+  /** Whether any of them is given. */
+  public boolean given() {
+    return binaryGiven() || workDir != null;
+  }
+
+  /** Whether one of those is given that say which etcd it is. */
+  public boolean binaryGiven() {
+    return etcd != null || etcdVersion != null;
+  }
+
+  public Optional<Path> etcd() {
+    return Optional.ofNullable(etcd);
+  }
+
+  public Optional<String> etcdVersion() {
+    // releases are named with a v
+    return Optional.ofNullable(etcdVersion).map(version -> version.strip().replaceFirst("^v", ""));
+  }
+
+  public Optional<Path> workDir() {
+    return Optional.ofNullable(workDir);
+  }
+
+  /** The one etcd that local members run. */
+  public LocalEtcd local() {
+    if (each().size() > 1) {
+      throw new UsageException(
+          "several of --etcd or --etcd-version are for run, where they take turns");
+    }
+    return new LocalEtcd(etcd, etcdVersion().orElse(null), workDir);
+  }
+
+  /** Each binary that is named, or each version; these alone if there is one at most. */
+  public List<EtcdOptions> each() {
+    List<EtcdOptions> each = new ArrayList<>();
+    paths().forEach(path -> each.add(with(path, etcdVersion)));
+    if (each.size() > 1) {
+      return each;
+    }
+    List<String> versions =
+        etcdVersion == null ? List.of() : Arrays.asList(etcdVersion.split(COMMA, -1));
+    return versions.size() > 1
+        ? versions.stream().map(version -> with(etcd, version.strip())).toList()
+        : List.of(this);
+  }
+
+  /** A comma may be part of a path. */
+  private List<Path> paths() {
+    if (etcd == null) {
+      return List.of();
+    }
+    return Files.exists(etcd)
+        ? List.of(etcd)
+        : Arrays.stream(etcd.toString().split(COMMA, -1)).map(Path::of).toList();
+  }
+
+  private EtcdOptions with(@Nullable Path path, @Nullable String version) {
+    EtcdOptions one = new EtcdOptions();
+    one.etcd = path;
+    one.etcdVersion = version;
+    one.workDir = workDir;
+    return one;
+  }
+
+  /** What tells it from others, in a few characters; empty if nothing is given. */
+  public String label() {
+    return etcdVersion != null ? etcdVersion : etcd == null ? "" : etcd.toString();
+  }
+}

@@ -1,0 +1,27 @@
+package org.etcdbench.cli.options;
+
+import java.util.function.Consumer;
+import org.etcdbench.core.cluster.existing.LeftoverCheck;
+import picocli.CommandLine.Option;
+
+/** What is done about keys that earlier runs left in members that we did not start. */
+@Heading(Heading.Group.EXISTING)
+public final class LeftoverOptions {
+  public static final String REMOVE = "--remove-leftovers";
+
+  @Option(
+      names = REMOVE,
+      description =
+          "First delete the keys that earlier runs left under /etcd-bench/, if those runs are over"
+              + " and were not to keep them.")
+  private boolean remove;
+
+  public boolean remove() {
+    return remove;
+  }
+
+  /** Finds them, says so, and deletes them if that is asked for. */
+  public LeftoverCheck check(Consumer<String> tell) {
+    return new LeftoverCheck(remove, tell);
+  }
+}

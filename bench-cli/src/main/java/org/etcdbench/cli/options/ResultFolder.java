@@ -1,0 +1,19 @@
+package org.etcdbench.cli.options;
+
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** The option of every command that keeps a result. */
+@Heading(Heading.Group.OUTPUT)
+public final class ResultFolder {
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      defaultValue = "results",
+      description = "Where the result's directory is made. Default: ${DEFAULT-VALUE}.")
+  private Path out;
+
+  public Path path() {
+    return out;
+  }
+}

@@ -1,0 +1,50 @@
+package org.etcdbench.cli.options;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.summary.Objective;
+import org.etcdbench.report.summary.Objective.Verdict;
+import org.etcdbench.report.summary.Summary;
+
+/** The user's own targets. */
+public final class SloOption {
+  public static final String NAME = "--slo";
+  public static final String LABEL = "TARGET";
+  public static final String DESCRIPTION =
+      "A target for each cluster size, like 'put.p99<50ms', 'range.qps>1000' or 'p99.9<1s'; exits"
+          + " with 10 if one is missed. May be repeated.";
+
+  private SloOption() {}
+
+  /**
+   * Reads targets, each text with one or several.
+   *
+   * @throws UsageException if one is none
+   */
+  public static List<Slo> parse(List<String> texts) {
+    return Options.read(
+        NAME,
+        () -> texts.stream().flatMap(text -> Stream.of(text.split(","))).map(Slo::parse).toList());
+  }
+
+  /** The exit code of a result by its targets. */
+  public static int code(Summary summary) {
+    return code(List.of(summary));
+  }
+
+  /** The exit code of several results by their targets. */
+  public static int code(List<Summary> summaries) {
+    List<Objective> objectives =
+        summaries.stream().flatMap(summary -> summary.objectives().stream()).toList();
+    if (objectives.stream().anyMatch(Objective::missed)) {
+      return ExitCode.REGRESSION;
+    }
+    boolean unknown =
+        objectives.stream()
+            .flatMap(objective -> objective.outcomes().stream())
+            .anyMatch(outcome -> outcome.verdict() == Verdict.UNKNOWN);
+    return unknown ? ExitCode.INCONCLUSIVE : ExitCode.OK;
+  }
+}

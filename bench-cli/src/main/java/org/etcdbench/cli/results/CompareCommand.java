@@ -1,0 +1,212 @@
+package org.etcdbench.cli.results;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.Detail;
+import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.cli.options.Options;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.compare.Comparability;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.RowPattern;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.format.ComparisonJson;
+import org.etcdbench.report.format.ComparisonText;
+import org.etcdbench.report.summary.CapacityChange;
+import org.etcdbench.report.summary.Summary;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Compares the scenarios of kept results. */
+@Command(
+    name = "compare",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description =
+        "Compares the scenarios of one result, or of several, that differ in one key, base first.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench compare results/latest --by clients",
+      "  etcd-bench compare results/BEFORE results/AFTER"
+    })
+public final class CompareCommand implements Callable<Integer> {
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private JsonOption json;
+  @Mixin private RowChoice rows;
+  @Mixin private Detail detail;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "DIR",
+      description = "A result's directory, or its run.json; the first of several is the base.")
+  private List<Path> paths = new ArrayList<>();
+
+  @Option(
+      names = "--by",
+      paramLabel = "KEY",
+      description =
+          "What to compare by: a scenario's key, such as members, driver or rate; something about"
+              + " where it was measured, such as etcd_version; or result. Default: of one result"
+              + " what the run itself compared by, of several the results.")
+  private @Nullable String by;
+
+  @Option(
+      names = "--base",
+      paramLabel = "VALUE",
+      description = "The key's value that the others are compared with. Default: the first.")
+  private @Nullable String base;
+
+  @Option(
+      names = "--ignore-fingerprint",
+      description = "Compare results although more differs than what is compared.")
+  private boolean ignoreFingerprint;
+
+  public CompareCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() {
+    Optional<ComparedKey> asked = Optional.ofNullable(by).map(CompareCommand::key);
+    List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();
+    Comparison comparison = comparison(asked.orElseGet(() -> telling(results)), results);
+    Comparability comparability = new Comparability(results, comparison);
+    boolean capacities =
+        by == null
+            && results.size() > 1
+            && results.stream().noneMatch(result -> result.searches().isEmpty());
+    // searches try other rates each time, and these are no tests to be compared
+    List<String> nothingShared = capacities ? List.of() : comparability.nothingShared();
+    if (refused(
+            "not comparable: the results have no test in common",
+            nothingShared,
+            "Compare by what differs (--by); what a file of another tool does not say, import -p can.")
+        || !check(comparability)) {
+      return ExitCode.NOT_COMPARABLE;
+    }
+    comparability.notes().forEach(this::warn);
+    if (capacities) {
+      return compareCapacities(results);
+    }
+    if (!detail.full() && !json.asked()) {
+      summarize(comparison, results);
+      return ExitCode.OK;
+    }
+    try {
+      if (json.asked()) {
+        ComparisonJson.write(comparison, results, spec.commandLine().getOut());
+      } else {
+        new ComparisonText(results).write(comparison, spec.commandLine().getOut());
+      }
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    return ExitCode.OK;
+  }
+
+  private int compareCapacities(List<BenchResult> results) {
+    List<CapacityChange> changes = CapacityChange.byResult(results);
+    if (changes.isEmpty()) {
+      spec.commandLine()
+          .getErr()
+          .println("not comparable: no capacity of the same test, size and target");
+      return ExitCode.NOT_COMPARABLE;
+    }
+    if (json.asked()) {
+      JsonOption.print(
+          Map.of("capacities", changes.stream().map(CapacityChange::sentence).toList()),
+          spec.commandLine().getOut());
+    } else {
+      new SummaryOutput(surroundings.screen(), spec.commandLine().getOut()).print(changes);
+    }
+    return ExitCode.OK;
+  }
+
+  /** Of several results, what only one of them has is no part of the answer. */
+  private void summarize(Comparison comparison, List<BenchResult> results) {
+    boolean several = results.size() > 1;
+    PrintWriter out = spec.commandLine().getOut();
+    new SummaryOutput(surroundings.screen(), out)
+        .print(Summary.of(several ? comparison.shared() : comparison, results));
+    int alone = several ? comparison.alone().size() : 0;
+    out.println();
+    if (alone > 0) {
+      out.println("Not compared: " + Decimals.count(alone, "test") + " of one result only.");
+    }
+    out.println("Details: the same command with --full");
+  }
+
+  private static ComparedKey telling(List<BenchResult> results) {
+    return results.size() == 1
+        ? new ComparedKey.OfScenario(Comparison.mostTelling(results.get(0)))
+        : new ComparedKey.OfResult();
+  }
+
+  private Comparison comparison(ComparedKey key, List<BenchResult> results) {
+    List<RowPattern> patterns = rows.patterns();
+    Comparison all = Options.read("--by", () -> Comparison.by(key, results));
+    Comparison chosen = Options.read(RowChoice.ROWS, () -> all.withRows(patterns));
+    String value = base;
+    return value == null ? chosen : Options.read("--base", () -> chosen.withBase(value));
+  }
+
+  private boolean check(Comparability comparability) {
+    List<String> mismatches = comparability.mismatches();
+    if (mismatches.isEmpty()) {
+      return true;
+    }
+    if (ignoreFingerprint) {
+      mismatches.forEach(this::warn);
+      return true;
+    }
+    return !refused(
+        "not comparable: more differs than what is compared",
+        mismatches,
+        "Compare by what differs (--by), or anyway with --ignore-fingerprint.");
+  }
+
+  /** Whether there is a reason not to compare; if so it is said, and what to do about it. */
+  private boolean refused(String what, List<String> reasons, String advice) {
+    if (reasons.isEmpty()) {
+      return false;
+    }
+    spec.commandLine()
+        .getErr()
+        .println(
+            reasons.stream()
+                .map(reason -> "  " + reason)
+                .collect(Collectors.joining("\n", what + "\n", "\n" + advice)));
+    return true;
+  }
+
+  private void warn(String text) {
+    spec.commandLine().getErr().println("WARNING " + text);
+  }
+
+  private static ComparedKey key(String label) {
+    return Options.read("--by", () -> ComparedKey.parse(label));
+  }
+}

@@ -1,0 +1,196 @@
+package org.etcdbench.cli.results;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.Detail;
+import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.cli.options.Options;
+import org.etcdbench.cli.options.ResultFolder;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.text.NoTextException;
+import org.etcdbench.core.text.TextFile;
+import org.etcdbench.report.format.KeptResultJson;
+import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.imported.GivenKeys;
+import org.etcdbench.report.imported.ImportException;
+import org.etcdbench.report.imported.ImportFormat;
+import org.etcdbench.report.imported.ImportedFile;
+import org.etcdbench.report.imported.ImportedResult;
+import org.etcdbench.report.imported.Importer;
+import org.etcdbench.report.summary.Summary;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Makes a result of what another tool wrote. */
+@Command(
+    name = "import",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Import results from another tool, or from a table.",
+    footer = {"", "Examples:", "  etcd-bench import table.md -p key_size=8,value_size=256"})
+public final class ImportCommand implements Callable<Integer> {
+  /** The text is kept in the result, and no table or output of one run comes near it. */
+  private static final int MAX_BYTES = 16 << 20;
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private JsonOption json;
+  @Mixin private Detail detail;
+  @Mixin private ResultFolder folder;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description =
+          "Output of etcd's benchmark, its perfdash JSON, or a Markdown or CSV table; all make one"
+              + " result.")
+  private List<Path> files = new ArrayList<>();
+
+  @Option(
+      names = "--from",
+      paramLabel = "NAME",
+      description =
+          "What the files are: benchmark, perfdash, markdown, csv. Default: told by their content.")
+  private @Nullable String from;
+
+  @Option(
+      names = "-p",
+      paramLabel = "NAME=VALUE",
+      split = Options.COMMA,
+      splitSynopsisLabel = ",",
+      description =
+          "What the files do not say: members, operation, target, consistency, conns, clients,"
+              + " key_size, value_size, etcd_version and the like; may be repeated.")
+  private List<String> settings = new ArrayList<>();
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "Name of the result. Default: that of the first file.")
+  private @Nullable String name;
+
+  public ImportCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() {
+    GivenKeys given = given();
+    Importer importer = new Importer(given, format());
+    List<ImportedFile> imported = files.stream().map(file -> read(importer, file)).toList();
+    requireDistinctRows(imported);
+    PrintWriter err = spec.commandLine().getErr();
+    imported.stream()
+        .flatMap(file -> file.warnings().stream())
+        .forEach(warning -> err.println("# WARNING: " + warning));
+    try (ResultStore store = ResultStore.create(folder.path(), surroundings.time().now(), name())) {
+      return keep(
+          ImportedResult.of(
+              store.id(), surroundings.time().now(), Version.text(), imported, settings, given),
+          store);
+    } catch (IOException e) {
+      throw new FailedException(ResultFiles.notSaved(e), e);
+    }
+  }
+
+  private GivenKeys given() {
+    try {
+      return GivenKeys.parse(settings);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("-p: " + e.getMessage());
+    }
+  }
+
+  private @Nullable ImportFormat format() {
+    try {
+      return from == null ? null : ImportFormat.parse(from);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--from: " + e.getMessage());
+    }
+  }
+
+  private static ImportedFile read(Importer importer, Path file) {
+    try {
+      return importer.read(file.toString(), TextFile.read(file, MAX_BYTES));
+    } catch (ImportException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    } catch (NoTextException e) {
+      throw new UsageException(file + ": " + e.getMessage());
+    } catch (NoSuchFileException e) {
+      throw new UsageException(file + ": No such file or directory" + hint(file));
+    } catch (IOException e) {
+      throw new UsageException(file + ": cannot be read: " + e.getMessage());
+    }
+  }
+
+  /** A setting that a blank parted from those before it. */
+  private static String hint(Path file) {
+    return file.toString().matches("\\w+=.*")
+        ? "; for a setting, leave out the blank before it, or write -p again"
+        : "";
+  }
+
+  private static void requireDistinctRows(List<ImportedFile> files) {
+    try {
+      ImportedResult.requireDistinctRows(files);
+    } catch (ImportException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private String name() {
+    if (name != null && name.isBlank()) {
+      throw new UsageException("--name: must not be empty");
+    }
+    String first = String.valueOf(files.get(0).getFileName());
+    int dot = first.lastIndexOf('.');
+    return name != null ? name : dot > 0 ? first.substring(0, dot) : first;
+  }
+
+  private int keep(BenchResult result, ResultStore store) throws IOException {
+    Summary summary = Summary.of(result);
+    SummaryOutput output = new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
+    if (json.asked()) {
+      KeptResultJson.write(result, store.directory().toString(), spec.commandLine().getOut());
+    } else if (detail.full()) {
+      ReportFormats.byName("text").write(result, spec.commandLine().getOut());
+    } else {
+      output.print(summary);
+    }
+    PrintWriter err = spec.commandLine().getErr();
+    List<String> errors =
+        ResultFiles.write(result, store, line -> err.println("# WARNING: " + line));
+    errors.forEach(err::println);
+    if (!detail.full() && !json.asked()) {
+      output.printPlaces(summary, store.directory());
+    }
+    err.println("# Result: " + store.directory());
+    long usable = ImportedResult.usable(result);
+    int all = result.scenarios().size();
+    if (usable < all) {
+      err.println(
+          "# " + (all - usable) + " of " + all + " tests are invalid as imported; see --full");
+    }
+    return errors.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+  }
+}

@@ -1,0 +1,63 @@
+package org.etcdbench.cli.results;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.store.Baselines;
+
+/**
+ * Gives results a name, by which others are held against them.
+ *
+ * @param name that they get
+ * @param paths their directories, or the {@code run.json} in them
+ * @param tell gets a line of what came of it
+ */
+record Pinning(String name, List<Path> paths, Consumer<String> tell) {
+  Pinning {
+    paths = List.copyOf(paths);
+  }
+
+  /**
+   * Does so.
+   *
+   * @return the exit code
+   * @throws UsageException if the name is none, or a result is where nobody would find it again
+   */
+  int pin() {
+    List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();
+    List<String> bad =
+        results.stream().filter(result -> !result.valid()).map(BenchResult::id).toList();
+    if (!bad.isEmpty()) {
+      bad.forEach(id -> tell.accept(id + " is not complete and valid, so it can be no baseline"));
+      return ExitCode.INVALID;
+    }
+    if (!Baselines.isName(name)) {
+      throw new UsageException(
+          "--pin: a name must be letters, digits, '_', '.' and '-', got: '" + name + "'");
+    }
+    List<ResultPlace> places = paths.stream().map(ResultPlace::of).toList();
+    for (int i = 0; i < places.size(); i++) {
+      if (!places.get(i).isWhereItIsLookedFor()) {
+        throw new UsageException(
+            "--pin: the result must be a directory, or the run.json in it, got: " + paths.get(i));
+      }
+    }
+    if (places.stream().map(ResultPlace::folder).distinct().count() > 1) {
+      throw new UsageException("--pin: the results must be in one folder");
+    }
+    List<String> names = places.stream().map(ResultPlace::name).distinct().sorted().toList();
+    try {
+      new Baselines(places.get(0).folder()).pin(name, names);
+    } catch (IOException e) {
+      throw new FailedException(String.valueOf(e.getMessage()), e);
+    }
+    tell.accept("# Baseline \"" + name + "\" set to " + String.join(", ", names));
+    return ExitCode.OK;
+  }
+}

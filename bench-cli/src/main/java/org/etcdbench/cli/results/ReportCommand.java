@@ -1,0 +1,180 @@
+package org.etcdbench.cli.results;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.Detail;
+import org.etcdbench.cli.options.Heading;
+import org.etcdbench.cli.options.Options;
+import org.etcdbench.cli.options.SloOption;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.format.ReportFormat;
+import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.Summary;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Prints kept results, or writes them in other formats. */
+@Command(
+    name = "report",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Prints what came of a run again, or writes it in other formats.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench report results/latest",
+      "  etcd-bench report results/latest -o md,junit --out reports"
+    })
+public final class ReportCommand implements Callable<Integer> {
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+  @Mixin private Detail detail;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "DIR",
+      description = "A result's directory, or its run.json.")
+  private List<Path> results = new ArrayList<>();
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = {"-o", "--format", "--output"},
+      paramLabel = "NAME",
+      split = Options.COMMA,
+      splitSynopsisLabel = ",",
+      description =
+          "summary, text, md, html, jmh, json, csv, junit, perfdash, otava, benchmark-action; several"
+              + " are printed one after the other. Default: summary; text is what --full prints.")
+  private List<String> formats = new ArrayList<>();
+
+  @Option(names = SloOption.NAME, paramLabel = SloOption.LABEL, description = SloOption.DESCRIPTION)
+  private List<String> slo = new ArrayList<>();
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description =
+          "Write files into this directory instead of printing; of several results, into one named"
+              + " by the id of each.")
+  private @Nullable Path out;
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = "--title",
+      paramLabel = "TEXT",
+      description = "Title of the page (--format html), instead of what was measured.")
+  private String title = "";
+
+  public ReportCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() {
+    if (detail.full() && !formats.isEmpty()) {
+      throw new UsageException("--full prints format text, so leave it or --format out");
+    }
+    List<Slo> slos = SloOption.parse(slo);
+    Path directory = out;
+    if (formats.isEmpty() && !detail.full() && directory == null) {
+      return summarize(slos);
+    }
+    List<String> names = detail.full() ? List.of("text") : formats;
+    List<ReportFormat> chosen =
+        (names.isEmpty() ? List.of("text") : names)
+            .stream()
+                .flatMap(name -> formats(name, directory != null))
+                .distinct()
+                .map(format -> title.isBlank() ? format : format.titled(title))
+                .toList();
+    // all are read before the first is written: a broken one leaves nothing behind
+    boolean series = chosen.stream().anyMatch(ReportFormat::showsSeries);
+    List<KeptResult> loaded =
+        results.stream()
+            .map(path -> KeptResult.load(path, series))
+            .map(kept -> new KeptResult(with(slos, kept.result()), kept.series()))
+            .toList();
+    if (directory != null) {
+      ReportFiles files = ReportFiles.of(directory, loaded, chosen);
+      files.write();
+      files.paths().forEach(path -> spec.commandLine().getErr().println("# Written: " + path));
+    } else {
+      loaded.forEach(kept -> chosen.forEach(format -> print(format, kept)));
+    }
+    return slos.isEmpty()
+        ? ExitCode.OK
+        : SloOption.code(loaded.stream().map(kept -> Summary.of(kept.result())).toList());
+  }
+
+  /** All are read before the first is printed, here too. */
+  private int summarize(List<Slo> slos) {
+    List<BenchResult> loaded =
+        results.stream().map(path -> with(slos, ResultFiles.load(path))).toList();
+    List<Summary> summaries = loaded.stream().map(Summary::of).toList();
+    PrintWriter to = spec.commandLine().getOut();
+    SummaryOutput output = new SummaryOutput(surroundings.screen(), to);
+    for (int i = 0; i < summaries.size(); i++) {
+      if (i > 0) {
+        to.println();
+      }
+      Optional<DisturbAnswer> disturbed = DisturbAnswer.of(loaded.get(i));
+      if (disturbed.isPresent()) {
+        output.print(disturbed.get());
+      } else if (loaded.get(i).searches().isEmpty()) {
+        output.print(summaries.get(i));
+      } else {
+        output.print(loaded.get(i));
+      }
+      Path path = results.get(i);
+      output.printPlaces(
+          summaries.get(i), Files.isDirectory(path) ? path : path.resolveSibling(""));
+    }
+    return slos.isEmpty() ? ExitCode.OK : SloOption.code(summaries);
+  }
+
+  /** The same result with other targets, if there are any. */
+  private static BenchResult with(List<Slo> slos, BenchResult result) {
+    return slos.isEmpty() ? result : result.withObjectives(slos);
+  }
+
+  private static Stream<ReportFormat> formats(String name, boolean toFiles) {
+    try {
+      return toFiles
+          ? ReportFormats.allByName(name).stream()
+          : Stream.of(ReportFormats.byName(name));
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--format: " + e.getMessage());
+    }
+  }
+
+  private void print(ReportFormat format, KeptResult kept) {
+    try {
+      format.write(kept.result(), kept.series(), spec.commandLine().getOut());
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+  }
+}
