@@ -7,7 +7,7 @@
 # The loads are those of etcdctl: puts of 1 KiB to all members for a minute. Here requests are due at
 # their rate whether earlier ones are answered or not, so a stall shows in the latency of all that it
 # kept waiting. etcdctl passes a cluster that does 90% of the rate with no request beyond 0.5 s.
-# Every key: docs/profiles.md.
+# Every key: docs/reference/profiles.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3

@@ -4,7 +4,7 @@
 #   etcd-bench run profiles/cluster-size.yaml -p members=3,5,7     # another size
 #   etcd-bench run profiles/cluster-size.yaml -p runs=10           # narrower intervals
 #
-# Every key: docs/profiles.md.
+# Every key: docs/reference/profiles.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: [3, 7]          # cluster sizes; every scenario is measured with each of them

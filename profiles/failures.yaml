@@ -4,7 +4,7 @@
 #   etcd-bench disturb failures
 #   etcd-bench disturb failures --event pause-leader@20s --event resume@+30s
 #
-# Every key: docs/profiles.md. Events: docs/disturb.md.
+# Every key: docs/reference/profiles.md. Events: docs/guides/disturb.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3

@@ -23,7 +23,7 @@
 #
 # Left out: leases of events (one a minute), watches of types that nobody changes, and compaction,
 # which comes every 5 minutes: with longer phases add -p etcd.args=--auto-compaction-retention=5m.
-# Every key: docs/profiles.md.
+# Every key: docs/reference/profiles.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 nodes: 100

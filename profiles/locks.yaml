@@ -5,7 +5,7 @@
 #
 # Two holders at a time, a waiter that is passed over, or a lease that ends early make a test
 # invalid. A lock of etcd protects nothing outside etcd unless its revision is checked there.
-# Every key: docs/profiles.md.
+# Every key: docs/reference/profiles.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 description: How fast do locks and leaderships change hands, and how late do leases end?

@@ -3,7 +3,7 @@
 #
 #   etcd-bench disturb observe --endpoints http://etcd-1.example.org:2379,... --observe
 #
-# Every key: docs/profiles.md. What it shows: docs/disturb.md.
+# Every key: docs/reference/profiles.md. What it shows: docs/guides/disturb.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 timeout: 10s

@@ -8,7 +8,7 @@
 # The load is open: requests are due at their rate whether earlier ones are answered or not, and each
 # is timed from the moment it was due. A stall so shows in the latencies of all requests that it
 # kept waiting, as it would with real users. Choose rates around the one that you expect, up to one
-# that is too much: the verdict of that row says OVERLOADED. Every key: docs/profiles.md.
+# that is too much: the verdict of that row says OVERLOADED. Every key: docs/reference/profiles.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3               # cluster size

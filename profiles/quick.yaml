@@ -3,7 +3,7 @@
 #   etcd-bench run profiles/quick.yaml
 #
 # Short on purpose: two runs and windows of a second show that everything works and roughly where the
-# figures lie. For figures to decide by, take cluster-size.yaml. Every key: docs/profiles.md.
+# figures lie. For figures to decide by, take cluster-size.yaml. Every key: docs/reference/profiles.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 # A key that stands here, at the top level, holds for all scenarios below; a scenario may say

@@ -4,7 +4,7 @@
 #   etcd-bench disturb scale-out -p value-size=4096 -p key-space=100000     # more data to copy
 #
 # Each member joins as a learner and becomes a voter once it has all data, as kubeadm and etcd's
-# documents do it. Every key: docs/profiles.md. Events: docs/disturb.md.
+# documents do it. Every key: docs/reference/profiles.md. Events: docs/guides/disturb.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3

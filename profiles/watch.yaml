@@ -6,7 +6,7 @@
 #
 # Each watcher is told of every write. An event is timed from the moment its write was due, at the
 # first, the median and the last watcher; one that is missing, doubled or out of order makes the
-# test invalid. Every key: docs/profiles.md.
+# test invalid. Every key: docs/reference/profiles.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 description: How soon do watchers know of a write, and what do they cost the writers?

@@ -7,7 +7,7 @@
 # All members run on this machine; what one sends to another is held back as long as it would be
 # under way. Every two of them are equally far apart, though with 5 some would share a zone: a write
 # is done when a majority has it, and no zone has one, so it waits for another zone all the same.
-# Every key: docs/profiles.md.
+# Every key: docs/reference/profiles.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: [3, 5]          # cluster sizes; every scenario is measured with each of them

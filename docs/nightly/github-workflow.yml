@@ -1,5 +1,5 @@
 # Copy to .github/workflows/, change what is marked, and make the branch gh-pages once, as
-# docs/nightly.md shows.
+# docs/guides/nightly.md shows.
 name: etcd-bench nightly
 
 on:

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 
-/** An example of {@code docs/library.md}. */
+/** An example of {@code docs/guides/library.md}. */
 @SystemTest
 class CapacityExampleIT {
 

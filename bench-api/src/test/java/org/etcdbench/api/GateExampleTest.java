@@ -12,7 +12,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An example of {@code docs/library.md}. */
+/** An example of {@code docs/guides/library.md}. */
 class GateExampleTest {
 
   private final Result result = startedDaysAgo(0);

@@ -10,7 +10,7 @@ import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** An example of {@code docs/library.md}. */
+/** An example of {@code docs/guides/library.md}. */
 @SystemTest
 class VersionsExampleIT {
 

@@ -70,7 +70,8 @@ final class DocLines {
       files.add(readme);
     }
     Path docs = Repo.root().resolve("docs");
-    Stream.of(docs, docs.resolve("design"))
+    Stream.of("guides", "reference", "design")
+        .map(docs::resolve)
         .flatMap(folder -> Repo.list(folder).stream())
         .filter(path -> path.toString().endsWith(".md"))
         .forEach(files::add);

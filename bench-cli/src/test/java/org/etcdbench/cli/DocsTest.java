@@ -61,8 +61,7 @@ class DocsTest {
           "key_space=10000,target=all");
 
   /** Their commands show options; the other pages' commands carry out a task. */
-  private static final Pattern REFERENCE_PAGES =
-      Pattern.compile("docs/(commands|profiles|reference-results|result-format|design/.*)\\.md");
+  private static final Pattern REFERENCE_PAGES = Pattern.compile("docs/(reference|design)/.*\\.md");
 
   @TempDir private static Path directory;
   private static Path mine;
@@ -263,7 +262,7 @@ class DocsTest {
 
   @Test
   void theCommandsDocumentNamesEveryExitCode() throws Exception {
-    String commands = DocLines.text(Repo.root().resolve("docs").resolve("commands.md"));
+    String commands = DocLines.text(Repo.root().resolve("docs/reference/commands.md"));
 
     for (var code : ExitCode.class.getDeclaredFields()) {
       assertThat(commands).contains("| " + code.getInt(null) + " |");

@@ -20,7 +20,7 @@ import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of {@code docs/library.md}. */
+/** The examples of {@code docs/guides/library.md}. */
 @org.etcdbench.junit.EtcdBench(members = 3)
 class ExamplesIT {
   @TempDir private Path folder;
@@ -80,7 +80,7 @@ class ExamplesIT {
 
     assertThat(
             Pattern.compile("(?s)```java(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/library.md")))
+                .matcher(Files.readString(Path.of("../docs/guides/library.md")))
                 .results())
         .hasSize(8)
         .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));

@@ -30,7 +30,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
 /**
- * Serves a run's requests to Prometheus while it lasts; {@code docs/prometheus.md} lists the
+ * Serves a run's requests to Prometheus while it lasts; {@code docs/guides/prometheus.md} lists the
  * metrics.
  */
 final class LiveMetrics implements RunListener, AutoCloseable {

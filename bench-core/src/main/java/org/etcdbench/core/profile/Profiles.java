@@ -14,8 +14,8 @@ import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextFile;
 
 /**
- * Reads profiles; {@code docs/profiles.md} is the reference of their format. Without state, and so
- * safe to use from several threads.
+ * Reads profiles; {@code docs/reference/profiles.md} is the reference of their format. Without
+ * state, and so safe to use from several threads.
  */
 public final class Profiles {
   /** Something else was named by mistake; the parser takes many seconds over a few MiB. */

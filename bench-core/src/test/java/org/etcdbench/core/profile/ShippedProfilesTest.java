@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The profiles that we ship and the samples of their reference page. */
 class ShippedProfilesTest {
   private static final Path ROOT = Path.of("..");
-  private static final Path REFERENCE = ROOT.resolve("docs/profiles.md");
+  private static final Path REFERENCE = ROOT.resolve("docs/reference/profiles.md");
   private static final Pattern YAML = Pattern.compile("(?ms)^```yaml\\n(.*?)^```$");
 
   @ParameterizedTest

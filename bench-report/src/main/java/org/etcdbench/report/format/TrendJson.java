@@ -20,7 +20,7 @@ import org.etcdbench.report.trend.TrendPoint;
 import org.etcdbench.report.trend.TrendSeries;
 import org.etcdbench.report.trend.TrendSpike;
 
-/** A trend as JSON, with all points: {@code docs/trend.md} says what each field means. */
+/** A trend as JSON, with all points: {@code docs/guides/trend.md} says what each field means. */
 public final class TrendJson {
   private static final ObjectWriter JSON = JsonMapper.builder().build().writer(printer());
 

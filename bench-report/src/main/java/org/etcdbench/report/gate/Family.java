@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Figures of runs that took turns, judged together, so that the more of them there are, the surer
- * each must be. See {@code docs/method.md}.
+ * each must be. See {@code docs/reference/method.md}.
  */
 public final class Family {
   private final List<Candidate> candidates;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * estimate on logarithms (1963), with the exact interval that belongs to it (Moses; Bauer 1972) and
  * the exact p of the rank test; of more than 100 scores together both are by the normal
  * approximation. Nothing is assumed of the scores' distribution but that both have the same shape,
- * and a bad run in ten does no harm; see docs/method.md.
+ * and a bad run in ten does no harm; see docs/reference/method.md.
  *
  * @param design how the scores belong to each other
  * @param baseSize scores of the base, at least 1

@@ -62,7 +62,7 @@ class JsonFormatTest {
 
   @Test
   void theReferenceNamesEveryField() throws IOException {
-    String reference = Files.readString(Path.of("../docs/result-format.md"));
+    String reference = Files.readString(Path.of("../docs/reference/result-format.md"));
     JsonNode comparison = comparison(ReportFormatsTest.sample("two-sizes"));
     List<String> names = names(comparison);
     names.addAll(names(comparison.path("rows").get(1)));

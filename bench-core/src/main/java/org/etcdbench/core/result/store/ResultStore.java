@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * nothing. Every {@link IOException} names the file or directory, and the reason.
  */
 public final class ResultStore implements Closeable {
-  /** The result, see {@code docs/result-format.md}. */
+  /** The result, see {@code docs/reference/result-format.md}. */
   public static final String RUN_JSON = "run.json";
 
   /** The latencies over time. */

@@ -317,7 +317,7 @@ class RunJsonTest {
 
   @Test
   void everyFieldIsDocumented() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "result-format.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "result-format.md"));
     Set<String> names = new TreeSet<>();
     collectNames(new ObjectMapper().readTree(golden()), names);
     assertThat(names).hasSizeGreaterThan(80);
@@ -326,7 +326,7 @@ class RunJsonTest {
 
   @Test
   void everyCauseAndIndicatorIsDocumented() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "result-format.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "result-format.md"));
     Stream.concat(Stream.of(Cause.Kind.values()), Stream.of(Indicator.values()))
         .map(constant -> "`" + constant.name().toLowerCase(Locale.ROOT) + "`")
         .forEach(name -> assertThat(page).contains(name));
