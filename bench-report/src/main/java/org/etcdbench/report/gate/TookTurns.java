@@ -54,8 +54,9 @@ final class TookTurns {
         .toList();
   }
 
+  /** In the last repetition, one result ends before the other's last run starts. */
   private static boolean within(BenchResult result, List<Span> spans) {
     return !spans.get(0).first().isBefore(result.startedAt())
-        && !spans.get(spans.size() - 1).last().isAfter(result.endedAt());
+        && !spans.get(spans.size() - 1).first().isAfter(result.endedAt());
   }
 }
