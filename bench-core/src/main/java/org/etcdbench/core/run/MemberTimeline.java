@@ -2,6 +2,7 @@ package org.etcdbench.core.run;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,10 @@ final class MemberTimeline implements AutoCloseable {
   private final Time time;
   private final long originNs;
   private final Map<String, Followed> members = new LinkedHashMap<>();
+
+  /** Outlives the membership, so that a member that was removed again keeps its times. */
+  private final Map<String, CatchUp> catchUps = new HashMap<>();
+
   private final List<SeenChange> seen = new ArrayList<>();
   private final Map<String, ListedMember> listed = new LinkedHashMap<>();
   private boolean listKnown;
@@ -93,6 +98,7 @@ final class MemberTimeline implements AutoCloseable {
     Followed followed = new Followed(thread, joins, discovered);
     followed.answeredNs = time.nanoTime();
     members.put(member.member(), followed);
+    catchUps.put(member.member(), followed.catchUp);
     thread.start();
   }
 
@@ -304,15 +310,14 @@ final class MemberTimeline implements AutoCloseable {
         .toList();
   }
 
-  /** How far a member is that joined; empty if it is not there. */
+  /** How far a new member has caught up; empty if it was never followed. */
   synchronized Optional<Joining> joining(String member) {
-    Followed followed = members.get(member);
-    return followed == null
-        ? Optional.empty()
-        : Optional.of(
-            new Joining(
-                followed.catchUp.promotableNs().stream().boxed().findFirst().orElse(null),
-                followed.catchUp.caughtUpNs().stream().boxed().findFirst().orElse(null)));
+    return Optional.ofNullable(catchUps.get(member))
+        .map(
+            catchUp ->
+                new Joining(
+                    catchUp.promotableNs().stream().boxed().findFirst().orElse(null),
+                    catchUp.caughtUpNs().stream().boxed().findFirst().orElse(null)));
   }
 
   /**
