@@ -51,7 +51,7 @@ class AnnouncementIT {
     try (LocalClusters clusters =
             LocalClusters.prepare(
                 EtcdForTests.settings(EtcdForTests.any(), directory), Time.SYSTEM);
-        Cluster cluster = clusters.open(1, "theirs")) {
+        Cluster cluster = clusters.open(profile.equals("zones") ? 3 : 1, "theirs")) {
       long before = cluster.control().statuses().get(0).raftIndex();
       Stream<String> where =
           Stream.of(

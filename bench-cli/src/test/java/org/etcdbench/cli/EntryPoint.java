@@ -58,6 +58,7 @@ record EntryPoint(Caller caller, Kind kind) {
       List<URI> urls,
       int perSec,
       Duration length,
+      String capacityTarget,
       boolean allowGrowth,
       OptionalLong quotaBytes,
       Path results) {}
@@ -74,8 +75,6 @@ record EntryPoint(Caller caller, Kind kind) {
       return findings(saved).stream().map(Finding::code).toList();
     }
   }
-
-  private static final String TARGET = "p50<5s";
 
   static List<EntryPoint> all() {
     return Stream.of(Caller.values())
@@ -119,7 +118,12 @@ record EntryPoint(Caller caller, Kind kind) {
               case RUN -> List.of("run");
               case CAPACITY ->
                   List.of(
-                      "capacity", "--quick", "--slo", TARGET, "--at-least", "" + request.perSec());
+                      "capacity",
+                      "--quick",
+                      "--slo",
+                      request.capacityTarget(),
+                      "--at-least",
+                      "" + request.perSec());
               case OBSERVE ->
                   List.of("disturb", "--observe", "--time", Durations.format(request.length()));
               case DISTURB -> List.of("disturb", "--event", "kill-leader@1s");
@@ -151,7 +155,8 @@ record EntryPoint(Caller caller, Kind kind) {
     return switch (kind) {
       case RUN -> bench.run();
       case CAPACITY ->
-          bench.capacity(CapacitySearch.meeting(TARGET).quick().atLeast(request.perSec()));
+          bench.capacity(
+              CapacitySearch.meeting(request.capacityTarget()).quick().atLeast(request.perSec()));
       case OBSERVE -> bench.observe(request.length());
       case DISTURB -> bench.disturb("kill-leader@1s");
       case COMPARE -> bench.compareVersions("3.4", "3.5").get(0);

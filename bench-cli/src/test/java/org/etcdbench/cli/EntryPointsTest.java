@@ -66,7 +66,7 @@ class EntryPointsTest {
     EntryPoint.Outcome outcome =
         entry.call(
             new EntryPoint.Request(
-                profile, unused, 1, Duration.ZERO, false, OptionalLong.empty(), directory));
+                profile, unused, 1, Duration.ZERO, "", false, OptionalLong.empty(), directory));
 
     assertThat(outcome.succeeded()).isFalse();
     assertThat(outcome.text()).containsAnyOf("an existing cluster", "leave out --endpoints");

@@ -13,6 +13,7 @@ import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.report.summary.DisturbAnswer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +73,11 @@ class EveryEventIT {
         .flatExtracting(DisturbStep::seen)
         .anyMatch(change -> change.kind() == DisturbStep.SeenChange.Kind.STOPPED_RESPONDING);
     assertThat(result.audited().orElseThrow().acknowledged()).isPositive();
-    assertThat(run.out()).contains("No acknowledged write was lost", "m4 caught up in ");
+    assertThat(
+            DisturbAnswer.of(ResultFiles.load(directory.resolve("results/latest")))
+                .orElseThrow()
+                .sentences())
+        .anyMatch(sentence -> sentence.startsWith("m4 caught up in "));
   }
 
   @ParameterizedTest

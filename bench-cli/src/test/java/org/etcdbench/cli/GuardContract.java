@@ -84,6 +84,7 @@ abstract class GuardContract {
   private RawEtcd raw;
   private List<URI> urls;
   private String settings = "stop-if: never";
+  private String capacityTarget = "p50<5s";
   private boolean allowGrowth;
   private OptionalLong quotaBytes = OptionalLong.empty();
 
@@ -135,7 +136,7 @@ abstract class GuardContract {
     start(1);
     raw.raiseNoSpace();
 
-    requireRefusal(call("operation: put", 50, ENDLESS), "active alarm: NOSPACE");
+    requireRefusal(call("operation: put, target: all", 50, ENDLESS), "active alarm: NOSPACE");
   }
 
   private void stopsAtANewAlarm() throws Exception {
@@ -242,6 +243,8 @@ abstract class GuardContract {
     try (LearnerProcess learner =
         LearnerProcess.join(EtcdForTests.any(), directory, cluster.endpoints().get(0))) {
       urls = List.of(urls.get(0), learner.endpoint().uri());
+      // a search ends after its first trial if no request can meet the target
+      capacityTarget = "p50<0.001ms";
 
       EntryPoint.Outcome outcome =
           call("operation: put, target: all, conns: 2", 4, Duration.ofSeconds(2));
@@ -321,7 +324,14 @@ abstract class GuardContract {
                 Durations.format(length), settings, test, perSec));
     return entry.call(
         new EntryPoint.Request(
-            profile, urls, perSec, length, allowGrowth, quotaBytes, directory.resolve("results")));
+            profile,
+            urls,
+            perSec,
+            length,
+            capacityTarget,
+            allowGrowth,
+            quotaBytes,
+            directory.resolve("results")));
   }
 
   private interface Fault {
