@@ -10,13 +10,13 @@ import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.digits.Amounts;
 
 /** The light load that a built-in profile puts on an existing cluster unless the user sets one. */
 final class GentleLoad {
 
-  /** In each test, over all connections. A healthy cluster sustains hundreds of times as many. */
-  static final int REQUESTS_PER_SEC = 50;
+  static final int REQUESTS_PER_SEC = BuiltInProfiles.GENTLE_REQUESTS_PER_SEC;
 
   /** Long enough for a few hundred requests, the fewest that have a 99th percentile. */
   private static final String TIME = "10s";

@@ -29,6 +29,12 @@ public final class BuiltInProfiles {
           "failures",
           "observe");
 
+  /**
+   * The default rate of a built-in profile on an existing cluster, in each test, over all
+   * connections. A healthy cluster sustains hundreds of times as many.
+   */
+  public static final int GENTLE_REQUESTS_PER_SEC = 50;
+
   private BuiltInProfiles() {}
 
   /** The names of all, those to begin with first. */

@@ -1,8 +1,11 @@
 package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.text.BuiltInProfiles;
@@ -17,6 +20,8 @@ final class NextRun {
 
   /** Overrides that ask for a process for each of these, which drivers are compared by. */
   private static final Pattern FORKED = Pattern.compile("forks=|driver=.*,");
+
+  private static final String GENTLE_RATE = "rate=" + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC;
 
   private static final Pattern URL = Pattern.compile("https?://[^, ]+");
   private static final String RUN = "./etcd-bench run ";
@@ -57,11 +62,14 @@ final class NextRun {
       words.add("--cluster docker");
     }
     List<String> overrides = result.profile().overrides();
+    boolean gentle = existing && hasGentleOverrides(result);
     boolean forked = !existing && overrides.stream().anyMatch(o -> FORKED.matcher(o).lookingAt());
     overrides.stream()
         .filter(override -> !(moreRuns && REPETITIONS.matcher(override).lookingAt()))
         // an existing cluster has the size that it has
         .filter(override -> !(existing && override.startsWith("members=")))
+        // a stated rate would turn off the gentle load, which is lower for locks
+        .filter(override -> !(gentle && override.equals(GENTLE_RATE)))
         .map(override -> "-p " + quoted(override))
         .forEach(words::add);
     if (result.scenarios().stream()
@@ -73,6 +81,17 @@ final class NextRun {
       words.add((forked ? "--forks " : "--runs ") + Standings.LEAST_RUNS);
     }
     return String.join(" ", words);
+  }
+
+  /** Whether the gentle load, with the other overrides, is the load that this result had. */
+  private static boolean hasGentleOverrides(BenchResult result) {
+    Set<String> keys =
+        result.profile().overrides().stream()
+            .map(override -> override.split("=", 2)[0])
+            .collect(Collectors.toSet());
+    return BuiltInProfiles.names().contains(result.profile().name())
+        && keys.containsAll(Set.of("conns", "measurement.time"))
+        && Collections.disjoint(keys, Set.of("load", "clients", "measurement.requests"));
   }
 
   /** Where its own file lies is not known, only what it is called. */
