@@ -1,5 +1,5 @@
-# Copy to .github/workflows/, change what is marked, and make the branch gh-pages once, as
-# docs/guides/nightly.md shows.
+# Copy this file to .github/workflows/, set runs-on, and create the gh-pages branch as described in
+# docs/guides/nightly.md.
 name: etcd-bench nightly
 
 on:
@@ -8,14 +8,14 @@ on:
   workflow_dispatch:
 
 permissions:
-  contents: write        # github-action-benchmark keeps its chart in the branch gh-pages
+  contents: write        # github-action-benchmark stores its charts in the gh-pages branch.
 
-concurrency: etcd-bench  # two runs at a time would measure each other
+concurrency: etcd-bench  # Concurrent runs would distort the results.
 
 jobs:
   measure:
-    # change: one machine of your own. Machines that GitHub lends differ from night to night, and
-    # the gate then refuses to compare them (exit code 12).
+    # Set this to one dedicated runner. GitHub-hosted runners vary, and gate refuses to compare
+    # results from different machines (exit code 12).
     runs-on: [self-hosted, bench]
     timeout-minutes: 120
     steps:
@@ -26,7 +26,7 @@ jobs:
           distribution: temurin
           java-version: "17"
 
-      # the nights before
+      # Restore earlier results.
       - uses: actions/cache/restore@v4
         with:
           path: results
@@ -38,8 +38,8 @@ jobs:
           rm -rf tonight gate.xml action
           ./etcd-bench run cluster-size --runs 7 --out tonight
 
-      # also of a run that is not valid, or that was stopped: its report says why
-      - name: Keep
+      # Save invalid and interrupted results too, because their reports explain what happened.
+      - name: Save the result
         if: always()
         run: |
           result=$(readlink tonight/latest)
@@ -49,7 +49,7 @@ jobs:
 
       - name: Decide
         run: |
-          # the first five tell how much nights differ
+          # The first five results establish the baseline.
           if [ "$(find results -mindepth 2 -maxdepth 2 -name run.json | wc -l)" -gt 5 ]; then
             ./etcd-bench gate --baseline results --junit gate.xml --markdown "$GITHUB_STEP_SUMMARY" --benchmark-action action "$RESULT"
           fi
@@ -62,7 +62,7 @@ jobs:
             ${{ env.RESULT }}
             gate.xml
 
-      # charts over time; it compares single numbers, so it must not decide: that is the gate's work
+      # Use this action only for charts. It compares single values, so leave alerts to gate.
       - uses: benchmark-action/github-action-benchmark@v1
         if: always() && hashFiles('action/benchmark-action-bigger.json') != ''
         with:

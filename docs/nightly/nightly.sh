@@ -1,6 +1,6 @@
 #!/bin/sh
-# Measures a profile, holds the result against the last ten nights, and says so by mail and exit
-# code. The first five nights are not judged: they tell how much nights differ. For cron:
+# Runs a profile, compares the result with the last ten, and reports the decision by mail and exit
+# code. The first five results only establish the baseline. Example crontab entry:
 #
 #   30 2 * * *  MAIL_TO=team@example.org /opt/etcd-bench/docs/nightly/nightly.sh
 set -u
@@ -15,36 +15,36 @@ MAIL_TO=${MAIL_TO:-}
 
 mkdir -p "$RESULTS" "$REPORTS" || exit 1
 
-# two at a time would measure each other; a run that hangs must not pile up
+# Concurrent runs would distort the results. Exit instead of queuing behind a run that hangs.
 exec 9>"$RESULTS/.lock"
 if ! flock -n 9; then
-  echo "another nightly run is still under way" >&2
+  echo "another nightly run is still in progress" >&2
   exit 1
 fi
 
-# last night's decision must not be taken for tonight's
+# Remove the previous decision so that it is not mistaken for this one.
 rm -f "$REPORTS/gate.xml"
 
-tell() {
+notify() {
   echo "$1" >&2
   if [ -n "$MAIL_TO" ]; then
     mail -s "etcd-bench: $1" "$MAIL_TO" <"$REPORTS/last.txt"
   fi
 }
 
-# the options are several words on purpose
+# The options are unquoted so that they split into words.
 # shellcheck disable=SC2086
 "$BENCH" run "$PROFILE" --out "$RESULTS" $RUN_OPTIONS >"$REPORTS/last.txt" 2>"$REPORTS/last.err"
 code=$?
 case $code in
   0) ;;
-  13) tell "the result is invalid"; exit 13 ;;
-  *) cat "$REPORTS/last.err" >>"$REPORTS/last.txt"; tell "the run failed with $code"; exit $code ;;
+  13) notify "the result is invalid"; exit 13 ;;
+  *) cat "$REPORTS/last.err" >>"$REPORTS/last.txt"; notify "the run failed with exit code $code"; exit $code ;;
 esac
 
 nights=$(find "$RESULTS" -mindepth 2 -maxdepth 2 -name run.json | wc -l)
 if [ "$nights" -le 5 ]; then
-  echo "night $nights of 5 that begin the baseline"
+  echo "collected $nights of 5 baseline results"
   exit 0
 fi
 
@@ -55,10 +55,10 @@ code=$?
 cat "$REPORTS/last.err" >>"$REPORTS/last.txt"
 case $code in
   0) head -n 1 "$REPORTS/last.txt" ;;
-  10) tell "worse than the nights before, or too many errors" ;;
-  11) tell "cannot tell whether it is worse: see what is missing" ;;
-  12) tell "not comparable with the nights before" ;;
-  13) tell "the result is invalid" ;;
-  *) tell "the gate failed with $code" ;;
+  10) notify "performance regression or too many errors" ;;
+  11) notify "inconclusive: see the report for details" ;;
+  12) notify "not comparable with the baseline" ;;
+  13) notify "the result is invalid" ;;
+  *) notify "gate failed with exit code $code" ;;
 esac
 exit $code
