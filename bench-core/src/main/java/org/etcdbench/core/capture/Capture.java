@@ -73,7 +73,7 @@ public final class Capture {
       Watched watched =
           new ClientWatch(scraper, time, progress, settings).run(data, sets, asked.size());
       remarks.addAll(watched.remarks());
-      progress.accept("reading how large some values are");
+      progress.accept("sampling value sizes");
       ValueReader.read(data, sets.all(), settings.maxBytes()).ifPresent(remarks::add);
       return new Seen(
           asked.text(),
@@ -101,11 +101,11 @@ public final class Capture {
             });
     List<String> remarks = new ArrayList<>();
     if (!data.whole()) {
-      remarks.add("The user may read some of the keys only; the others are left out");
+      remarks.add("The etcd user can read only some keys; the other keys are omitted");
     }
     if (revisions > 1) {
       remarks.add(
-          "History was compacted meanwhile, so keys were read at " + revisions + " revisions");
+          "History was compacted during the scan, so keys were read at " + revisions + " revisions");
     }
     return remarks;
   }

@@ -90,7 +90,7 @@ record ClientCalls(
 
   /** Why one did not. */
   static String whySilent(MemberMetrics member) {
-    return member.failure() == null ? "it was started anew" : member.failure();
+    return member.failure() == null ? "the member restarted" : member.failure();
   }
 
   /** A member has no counter of what never happened. */

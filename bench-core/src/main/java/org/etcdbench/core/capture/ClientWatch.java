@@ -100,10 +100,10 @@ final class ClientWatch {
             .toList();
     if (!silent.isEmpty()) {
       remarks.add(
-          (calls.isEmpty() ? "Reads are not known" : "Not all reads are known")
-              + ": no metrics of "
+          (calls.isEmpty() ? "Reads were not counted" : "Some reads were not counted")
+              + ": no metrics from "
               + String.join(", ", silent)
-              + "; --metrics-urls says where they are");
+              + "; specify the metrics endpoints with --metrics-urls");
     }
     return calls;
   }
@@ -113,7 +113,7 @@ final class ClientWatch {
     try {
       return Optional.of(member.watch(tally));
     } catch (ClusterException e) {
-      remarks.add("What is written is not known: " + e.getMessage());
+      remarks.add("Cannot watch writes: " + e.getMessage());
       return Optional.empty();
     }
   }
@@ -123,11 +123,11 @@ final class ClientWatch {
     Optional<String> ended = changes.flatMap(DataWatch::ended);
     String after = " after " + length.toSeconds() + " of " + most.toSeconds() + " s";
     if (interrupted) {
-      remarks.add("Stopped by hand" + after);
+      remarks.add("Interrupted" + after);
     } else if (ended.isPresent()) {
-      remarks.add("The member told no more of what is written" + after + ": " + ended.get());
+      remarks.add("The watch on writes ended" + after + ": " + ended.get());
     } else if (bytes >= maxBytes) {
-      remarks.add("Ended" + after + ": clients had written " + Figures.bytes(bytes));
+      remarks.add("Reached the size limit" + after + ": clients had written " + Figures.bytes(bytes));
     } else {
       report(length, bytes);
       return length.compareTo(most) < 0;

@@ -38,7 +38,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
   static MembersAsked ask(Operator operator) throws ClusterException, InterruptedException {
     List<MemberStatus> statuses = operator.statuses();
     if (statuses.stream().noneMatch(MemberStatus::answered)) {
-      throw new ClusterException("no member answers: " + whyNot(statuses));
+      throw new ClusterException("no member is responding: " + whyNot(statuses));
     }
     List<MemberEntry> listed = listed(operator);
     List<Endpoint> endpoints = new ArrayList<>();
@@ -47,7 +47,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
       Optional<MemberEntry> entry = entry(listed, statuses.get(i), url.toString());
       if (entry.isEmpty() && statuses.get(i).answered() && !listed.isEmpty()) {
         throw new ClusterException(
-            "the member at " + url + " belongs to another cluster than the first that answers");
+            "the member at " + url + " is not in the same cluster as the first member that responded");
       }
       endpoints.add(
           new Endpoint(entry.map(MemberEntry::name).orElse(Endpoint.of(url).member()), url));
@@ -118,7 +118,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
             .distinct()
             .sorted()
             .collect(Collectors.joining(" and "));
-    return members + (members == 1 ? " member" : " members") + " of etcd " + versions;
+    return members + (members == 1 ? " member" : " members") + " running etcd " + versions;
   }
 
   /** What members complain of, and who cannot be asked. */
@@ -127,15 +127,15 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
     for (int i = 0; i < statuses.size(); i++) {
       String errors = String.join("; ", statuses.get(i).errors());
       if (!errors.isEmpty()) {
-        String says = statuses.get(i).answered() ? " says: " : " does not answer: ";
+        String says = statuses.get(i).answered() ? " reports: " : " is not responding: ";
         remarks.add(endpoints.get(i).member() + says + errors);
       }
     }
     if (!unnamed.isEmpty()) {
       remarks.add(
-          "What clients ask of "
+          "Client requests to "
               + String.join(" and ", unnamed)
-              + " is not counted; --cluster-members asks all members");
+              + " are not counted; use --cluster-members to include all members");
     }
     return remarks;
   }

@@ -51,11 +51,10 @@ final class ProfileText {
     head.addAll(SeenText.writes(seen, loads));
     String others = SeenText.others(seen);
     if (!others.isEmpty()) {
-      head.add("Not in this load: " + others + " (measured)");
+      head.add("Not reproduced by this profile: " + others + " (measured)");
     }
     head.add(
-        "measured: counted; sampled: read of some keys; assumed: cannot be seen from outside, as"
-            + " target, conns and arrival");
+        "measured = counted exactly; sampled = estimated from some keys; assumed = not observable (includes target, conns and arrival)");
     head.forEach(line -> comment("", line));
     text.append("name: captured\n");
     text.append("description: ").append(quoted(SeenText.description(seen))).append('\n');
@@ -67,7 +66,7 @@ final class ProfileText {
     loads.stream().filter(load -> load.of(Operation.RANGE) > 0).forEach(load -> reads(load, seen));
     String idle = SetText.idle(seen);
     if (!idle.isEmpty()) {
-      comment("", "Left out, as nobody wrote there: " + idle);
+      comment("", "Omitted because no writes were observed: " + idle);
     }
     return text.toString();
   }
@@ -120,7 +119,7 @@ final class ProfileText {
     try {
       return YAML.writeValueAsString(words).strip();
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a text is always YAML", e);
+      throw new IllegalStateException("cannot encode a string as YAML", e);
     }
   }
 }

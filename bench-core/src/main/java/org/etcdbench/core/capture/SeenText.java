@@ -29,9 +29,9 @@ final class SeenText {
   static String description(Seen seen) {
     String from = MINUTE.format(seen.from());
     String to = MINUTE.format(seen.from().plus(seen.length()));
-    return "what the cluster at "
+    return "workload of the cluster at "
         + seen.place()
-        + " did on "
+        + ", captured on "
         + DAY.format(seen.from())
         + (from.equals(to) ? " at " + from : " from " + from + " to " + to)
         + " UTC";
@@ -59,7 +59,7 @@ final class SeenText {
             + Figures.bytes(Math.round(seen.perSec(sum(seen, KeySet::writtenBytes))))
             + "/s, up to "
             + Figures.count(all.busiestSecond())
-            + " in a second)";
+            + " writes in one second)";
   }
 
   private static long sum(Seen seen, ToLongFunction<KeySet> figure) {
@@ -81,16 +81,16 @@ final class SeenText {
                           + " puts/s and "
                           + Figures.rate(calls.txnsPerSec())
                           + " txns/s (measured)"
-                          + (txns && puts ? "; which keys are written how is assumed" : ""))
-              .orElse("Whether keys are written by put or txn is assumed"));
+                          + (txns && puts ? "; the choice of put or txn for each prefix is assumed" : ""))
+              .orElse("The choice of put or txn for each prefix is assumed"));
     }
     double changes = sum(seen, KeySet::changes);
     double together = seen.writes().map(all -> changes / Math.max(1, all.revisions())).orElse(1.0);
     if (together > SEVERAL) {
       lines.add(
-          "Changes came "
+          "Each revision changed "
               + Figures.rate(together)
-              + " keys at a time (measured); this load changes one at a time");
+              + " keys on average (measured); this profile changes one key per request");
     }
     return lines;
   }
@@ -112,8 +112,8 @@ final class SeenText {
     return Figures.rate(calls.rangesPerSec())
         + " reads/s"
         + (answer.isPresent()
-            ? ", answers of " + Figures.bytes(Math.round(answer.getAsDouble()))
+            ? ", mean response size " + Figures.bytes(Math.round(answer.getAsDouble()))
             : "")
-        + " (measured); of which keys, and of how many at a time, is assumed";
+        + " (measured); the keys read and the number of keys per read are assumed";
   }
 }

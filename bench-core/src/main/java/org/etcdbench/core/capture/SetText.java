@@ -30,7 +30,7 @@ final class SetText {
         + ": "
         + keys(set.keys())
         + (changes.isEmpty() ? "" : ", " + changes)
-        + (leasedPct == 0 ? "" : ", " + leasedPct + "% of them with a lease")
+        + (leasedPct == 0 ? "" : ", " + leasedPct + "% of writes with a lease")
         + " (measured)";
   }
 
@@ -67,7 +67,7 @@ final class SetText {
                         + " ("
                         + keys(sizes.count())
                         + ", sampled)"));
-    return "bytes of values: " + (known.isEmpty() ? "assumed" : String.join("; ", known));
+    return "value size in bytes: " + (known.isEmpty() ? "assumed" : String.join("; ", known));
   }
 
   /** The largest sets whose keys did not change while others did; empty if there is none. */

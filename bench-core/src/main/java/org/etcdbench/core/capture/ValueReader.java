@@ -27,7 +27,7 @@ final class ValueReader {
         if (from < keys.size()) {
           if (bytes >= maxBytes) {
             return Optional.of(
-                "Fewer values were read than planned: they have " + Figures.bytes(bytes));
+                "Sampled fewer values than planned: reached the size limit after " + Figures.bytes(bytes));
           }
           try {
             List<Integer> sizes =
@@ -35,7 +35,7 @@ final class ValueReader {
             set.hasValues(sizes);
             bytes += sizes.stream().mapToLong(Integer::longValue).sum();
           } catch (ClusterException e) {
-            return Optional.of("Not all sizes of values are known: " + e.getMessage());
+            return Optional.of("Could not sample all value sizes: " + e.getMessage());
           }
         }
       }

@@ -1,10 +1,10 @@
 /**
- * Turns what a running cluster does into a load like it: looks at its keys, at what is written and
- * at what its members count, and writes a profile that says of each figure how sure it is. {@link
- * org.etcdbench.core.capture.Capture} is its door.
+ * Builds a profile that imitates the workload of a running cluster. It reads the cluster's keys,
+ * writes and request counters, and marks each value in the profile as measured, sampled or assumed.
+ * The entry point is {@link org.etcdbench.core.capture.Capture}.
  *
- * <p>Must not know gRPC, how a load is made, or who reads the profile. Names no key beyond its
- * second level. Internal: may change with every version.
+ * <p>Must not depend on gRPC, on how load is generated or on what reads the profile. Never reveals
+ * more than the first two levels of a key. Internal: may change in any version.
  */
 @NullMarked
 package org.etcdbench.core.capture;

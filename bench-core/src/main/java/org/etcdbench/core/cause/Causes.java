@@ -97,8 +97,8 @@ public final class Causes {
   private static String nothing(ScenarioResult result, Evidence evidence) {
     String load =
         result.scenario().load() instanceof OpenLoad
-            ? "the rate that was asked for was held"
-            : "the clients wait for their answers, so the response time sets the throughput";
+            ? "the requested rate was sustained"
+            : "each client waits for its response, so latency determines throughput";
     return "no bottleneck found: " + load + evidence.figures() + evidence.unwatched();
   }
 

@@ -94,17 +94,17 @@ final class Evidence {
   }
 
   Optional<String> generator() {
-    return finding(Set.of(Code.GENERATOR_LIMITED)).map(text -> "the generator: " + text);
+    return finding(Set.of(Code.GENERATOR_LIMITED)).map(text -> "limited by the load generator: " + text);
   }
 
   Optional<String> noSpace() {
     return finding(Set.of(Code.NO_SPACE))
         .or(() -> failures(text -> text.contains(FULL)))
-        .map(text -> "space for the database ran out: " + text)
+        .map(text -> "the database ran out of space: " + text)
         .or(
             () ->
                 finding(Set.of(Code.QUOTA_NEAR))
-                    .map(text -> "stopped before space ran out: " + text));
+                    .map(text -> "stopped before the database ran out of space: " + text));
   }
 
   Optional<String> alarm() {
@@ -127,7 +127,7 @@ final class Evidence {
 
   Optional<String> tooManyRequests() {
     return failures(text -> text.contains(TOO_MANY))
-        .map(text -> "members were too far behind in applying: " + text + unapplied());
+        .map(text -> "members fell behind in applying proposals: " + text + unapplied());
   }
 
   private String unapplied() {
@@ -135,7 +135,7 @@ final class Evidence {
         .map(
             most ->
                 String.format(
-                    Locale.ROOT, ", up to %.0f proposals committed and not yet applied", most))
+                    Locale.ROOT, ", up to %.0f proposals committed but not yet applied", most))
         .orElse("");
   }
 
@@ -145,7 +145,7 @@ final class Evidence {
     return others.isEmpty() && failures(any -> true).isPresent()
         ? Optional.empty()
         : finding(Set.of(Code.ERRORS))
-            .map(text -> text + others.map(most -> ", most as " + most).orElse(""));
+            .map(text -> text + others.map(most -> "; " + most).orElse(""));
   }
 
   /** Whether its share of the CPUs made the leader stand still, so that its times are not real. */
@@ -170,13 +170,12 @@ final class Evidence {
       return Optional.empty();
     }
     return Optional.of(
-        "the leader used up its share of the CPUs"
+        "the leader reached its CPU limit"
             + (used == null || most == null
                 ? ""
-                : ", " + Figures.pct(used) + " of " + Figures.pct(most))
-            + ", and was paused in "
+                : " (used " + Figures.pct(used) + ", limit " + Figures.pct(most) + ")") + " and was throttled in "
             + Figures.pct(indicators.getOrDefault(LEADER_THROTTLED_PCT, 0.0))
-            + " of the scheduler's periods"
+            + " of scheduler periods"
             + logged(LogEvents.Kind.LATE_HEARTBEAT));
   }
 
@@ -188,7 +187,7 @@ final class Evidence {
     return above(APPLY_BUSY_PCT, BUSY_LIMIT_PCT)
         .map(
             pct ->
-                "a member was applying "
+                "a member was busy applying proposals "
                     + Figures.pct(pct)
                     + " of the time"
                     + unapplied()
@@ -207,7 +206,7 @@ final class Evidence {
     }
     slowSync().ifPresent(found::add);
     return Optional.of(
-        "the leader's disk: " + String.join(", ", found) + logged(LogEvents.Kind.SLOW_FDATASYNC));
+        "limited by the leader's disk: " + String.join(", ", found) + logged(LogEvents.Kind.SLOW_FDATASYNC));
   }
 
   private boolean writes() {
@@ -217,12 +216,12 @@ final class Evidence {
   private Optional<String> busySyncing() {
     return Optional.ofNullable(indicators.get(FSYNC_BUSY_PCT))
         .filter(pct -> pct >= BUSY_LIMIT_PCT)
-        .map(pct -> "it synced " + Figures.pct(pct) + " of the time");
+        .map(pct -> "fsync was running " + Figures.pct(pct) + " of the time");
   }
 
   private Optional<String> slowSync() {
     return above(FSYNC_P99_MS, FSYNC_P99_LIMIT_MS)
-        .map(ms -> "p99 of a sync " + Figures.ms(ms) + mean());
+        .map(ms -> "fsync p99 " + Figures.ms(ms) + mean());
   }
 
   /**
@@ -241,11 +240,11 @@ final class Evidence {
                         && parts.syncIsLargestOf(responseMs)))
         .map(
             parts ->
-                "a sync is "
+                "fsync takes "
                     + Figures.ms(parts.syncMs())
                     + " of the "
                     + Figures.ms(responseMs)
-                    + " that a write takes");
+                    + " mean write latency");
   }
 
   private double responseMs() {
@@ -260,11 +259,11 @@ final class Evidence {
     Optional<String> slow =
         slowSync()
             .filter(text -> enough(MetricNames.WAL_FSYNC))
-            .map(text -> "slow syncs seen: " + text + logged(LogEvents.Kind.SLOW_FDATASYNC));
+            .map(text -> "slow WAL syncs: " + text + logged(LogEvents.Kind.SLOW_FDATASYNC));
     return slow.or(
         () ->
             Logged.of(result, LogEvents.Kind.SLOW_FDATASYNC)
-                .map(logged -> "slow syncs seen: " + logged.sentence()));
+                .map(logged -> "slow WAL syncs: " + logged.sentence()));
   }
 
   private String mean() {
@@ -279,14 +278,14 @@ final class Evidence {
     }
     Optional<String> follower = heldBackMember();
     if (follower.isPresent()) {
-      return follower.map(name -> "CPU-bound: " + name + " used up its share of the CPUs");
+      return follower.map(name -> "CPU-bound: " + name + " reached its CPU limit");
     }
     Double machine = indicators.get(MACHINE_BUSY_PCT);
     Double stolen = indicators.get(MACHINE_STOLEN_PCT);
     double taken = (machine == null ? 0 : machine) + (stolen == null ? 0 : stolen);
     if (sharesWithGenerator() && taken > CPU_LIMIT_PCT) {
       return Optional.of(
-          "CPU-bound on a shared host: its CPUs were "
+          "CPU-bound on a shared host: CPU usage was "
               + busy(taken, stolen)
               + logged(LogEvents.Kind.LATE_HEARTBEAT));
     }
@@ -296,8 +295,7 @@ final class Evidence {
       return Optional.of(
           "CPU-bound: the leader used "
               + Figures.pct(leader)
-              + " of its "
-              + Figures.pct(most)
+              + " CPU (limit " + Figures.pct(most) + ")"
               + logged(LogEvents.Kind.LATE_HEARTBEAT));
     }
     return Optional.empty();
@@ -318,12 +316,12 @@ final class Evidence {
 
   private String busy(double taken, @Nullable Double stolen) {
     String host =
-        stolen != null && stolen > 1 ? ", of it " + Figures.pct(stolen) + " by its own host" : "";
+        stolen != null && stolen > 1 ? ", including " + Figures.pct(stolen) + " steal time" : "";
     String others =
         above(OTHERS_BUSY_PCT, OTHERS_LIMIT_PCT)
-            .map(pct -> ", of it " + Figures.pct(pct) + " by neither members nor generator")
+            .map(pct -> (host.isEmpty() ? ", including " : " and ") + Figures.pct(pct) + " from other processes")
             .orElse("");
-    return "taken for " + Figures.pctAbove(taken, CPU_LIMIT_PCT) + host + others + figures();
+    return Figures.pctAbove(taken, CPU_LIMIT_PCT) + host + others + figures();
   }
 
   private boolean sharesWithGenerator() {
@@ -339,11 +337,9 @@ final class Evidence {
         ? above(QUORUM_ROUND_TRIP_MS, NETWORK_LIMIT_PCT / PERCENT * responseMs)
             .map(
                 ms ->
-                    "the network between members: "
+                    "limited by the network between members: the quorum round trip takes "
                         + Figures.ms(ms)
-                        + " of "
-                        + Figures.ms(responseMs)
-                        + " are the quorum round trip")
+                        + " of the " + Figures.ms(responseMs) + " mean latency")
         : Optional.empty();
   }
 
@@ -351,7 +347,7 @@ final class Evidence {
   Optional<String> slowCommits() {
     return above(COMMIT_P99_MS, COMMIT_P99_LIMIT_MS)
         .filter(ms -> !leaderHeldBack() && enough(MetricNames.BACKEND_COMMIT))
-        .map(ms -> "slow commits of a member's database seen: p99 " + Figures.ms(ms));
+        .map(ms -> "slow backend commits: p99 " + Figures.ms(ms));
   }
 
   /** Whether the busiest member did this so often, over all runs, that its p99 says something. */
@@ -383,7 +379,7 @@ final class Evidence {
   /** What could have been at its limit and was not watched; begins with a semicolon. */
   String unwatched() {
     return sharesWithGenerator() && !indicators.containsKey(MACHINE_BUSY_PCT)
-        ? "; how busy the CPUs were that members share with the generator is not known"
+        ? "; CPU usage of the host that members share with the generator is unknown"
         : "";
   }
 
@@ -394,7 +390,7 @@ final class Evidence {
       return " of " + Figures.pct(most);
     }
     boolean machineTells = sharesWithGenerator() && indicators.containsKey(MACHINE_BUSY_PCT);
-    return machineTells ? "" : " of CPUs whose number is not known";
+    return machineTells ? "" : " of an unknown limit";
   }
 
   private void add(List<String> known, String what, Indicator indicator, String ofHowMuch) {
@@ -432,6 +428,6 @@ final class Evidence {
     return counts.entrySet().stream()
         .filter(entry -> of.test(entry.getKey()))
         .max(Comparator.comparing(Map.Entry<String, Long>::getValue))
-        .map(most -> most.getValue() + " times \"" + most.getKey() + "\"");
+        .map(most -> most.getValue() + " requests failed with \"" + most.getKey() + "\"");
   }
 }

@@ -80,7 +80,7 @@ final class TimeSplit {
       return "";
     }
     List<String> parts = new ArrayList<>();
-    parts.add(Figures.ms(leaderMs) + " the leader's WAL sync");
+    parts.add(Figures.ms(leaderMs) + " for the leader's WAL sync");
     double pathMs = leaderMs;
     Double followerMs = indicators.get(QUORUM_FSYNC_MEAN_MS);
     if (followerMs != null) {
@@ -88,10 +88,10 @@ final class TimeSplit {
       double quorumMs = followerMs + (roundTripMs == null ? 0 : roundTripMs);
       parts.add(
           Figures.ms(quorumMs)
-              + " meanwhile the quorum's"
+              + " in parallel for the quorum's WAL sync"
               + (roundTripMs == null
-                  ? " (the way there is not known)"
-                  : " (" + Figures.ms(roundTripMs) + " of it the way there and back)"));
+                  ? " (round trip unknown)"
+                  : " (including a " + Figures.ms(roundTripMs) + " round trip)"));
       pathMs = Math.max(pathMs, quorumMs);
     }
     Double applyMs = indicators.get(APPLY_MEAN_MS);
@@ -107,14 +107,14 @@ final class TimeSplit {
     return roundTripMs == null
         ? ""
         : whole(
-            responseMs, List.of(Figures.ms(roundTripMs) + " the quorum round trip"), roundTripMs);
+            responseMs, List.of(Figures.ms(roundTripMs) + " for the quorum round trip"), roundTripMs);
   }
 
   private static String whole(double responseMs, List<String> parts, double pathMs) {
     String rest =
         pathMs < responseMs
-            ? "; the other " + Figures.ms(responseMs - pathMs) + " is waiting: batches, queues, CPU"
-            : "; some requests waited for less than a whole one";
-    return "Of " + Figures.ms(responseMs) + " mean: " + String.join(", ", parts) + rest;
+            ? "; the remaining " + Figures.ms(responseMs - pathMs) + " is spent waiting for batches, queues or CPU"
+            : "; this exceeds the mean because some requests waited for only part of a step";
+    return "Mean latency " + Figures.ms(responseMs) + ": " + String.join(", ", parts) + rest;
   }
 }

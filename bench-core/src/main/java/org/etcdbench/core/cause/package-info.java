@@ -1,10 +1,10 @@
 /**
- * Says why a scenario's figures are what they are, from what members and generator did meanwhile:
- * pure functions over results.
+ * Identifies what limited a scenario's performance, based on the activity of the members and the
+ * load generator. Contains only pure functions over results.
  *
- * <p>Must not know how anything was measured, observed, kept or printed.
+ * <p>Must not depend on how results are measured, observed, saved or printed.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.cause;

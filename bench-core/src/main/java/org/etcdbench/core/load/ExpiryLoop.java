@@ -63,7 +63,7 @@ final class ExpiryLoop implements LoadLoop {
     @Override
     public Optional<StopReason> reasonToStop(long nowNs) {
       return over
-          ? Optional.of(new StopReason(StopReason.Kind.DECIDED, "all leases have ended"))
+          ? Optional.of(new StopReason(StopReason.Kind.DECIDED, "all leases have expired"))
           : Optional.empty();
     }
   }

@@ -72,6 +72,6 @@ public record Limits(
         : Optional.of(
             new StopReason(
                 StopReason.Kind.LIMIT,
-                "the iteration was cut off after " + iteration.toSeconds() + " s"));
+                "the iteration reached its time limit of " + iteration.toSeconds() + " s"));
   }
 }

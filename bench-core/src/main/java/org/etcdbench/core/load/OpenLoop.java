@@ -279,9 +279,9 @@ final class OpenLoop implements WindowedLoop {
         new StopReason(
             StopReason.Kind.OVERLOADED,
             backlog
-                + " requests were due and not sent, the first of them for "
+                + " scheduled requests were still unsent, the oldest for "
                 + Durations.format(Duration.ofMillis(late.toMillis()))
-                + ": all slots stay taken"));
+                + ", because max-in-flight was reached"));
   }
 
   /**

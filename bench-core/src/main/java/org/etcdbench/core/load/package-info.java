@@ -1,9 +1,10 @@
 /**
- * Sends requests as a scenario asks, and records how long each took: clients that wait for their
- * answers, or a schedule that waits for nobody. {@link org.etcdbench.core.load.Loops} is its door.
+ * Sends the requests that a scenario specifies and records their latency. The load is either closed
+ * (each client waits for its response) or open (requests follow a schedule regardless of
+ * responses). The entry point is {@link org.etcdbench.core.load.Loops}.
  *
- * <p>Must not know members, but for the connections to them, nor what is thought of the figures.
- * Internal: may change with every version.
+ * <p>Must not depend on members, other than connections to them, or on how results are evaluated.
+ * Internal: may change in any version.
  */
 @NullMarked
 package org.etcdbench.core.load;

@@ -150,7 +150,7 @@ public final class ClusterWatch implements AutoCloseable {
   private void noteSilences(List<MemberStatus> statuses, Instant asked) {
     for (MemberStatus status : statuses) {
       if (silences.note(status, asked, now(), leaderChanges) >= SILENT_LIMIT) {
-        report(lost(status.name(), "it does not answer: " + String.join("; ", status.errors())));
+        report(lost(status.name(), "it is not responding: " + String.join("; ", status.errors())));
       }
     }
   }
@@ -166,7 +166,7 @@ public final class ClusterWatch implements AutoCloseable {
     }
     if (!leader.isEmpty()) {
       leaderChanges.add(
-          "leadership was seen to go from " + leader + " to " + status.name() + " at " + now());
+          "leader change from " + leader + " to " + status.name() + " detected at " + now());
     }
     leader = status.name();
   }

@@ -24,11 +24,9 @@ public record CpuThrottling(
   public String sentence() {
     return String.format(
         Locale.ROOT,
-        "%s may use %s CPUs%s, had used them up in %.0f%% of the scheduler's periods, and stood"
-            + " still until the next (%.1f s, added up over CPUs)",
+        "%s reached the %sCPU limit of %s and %s throttled in %.0f%% of scheduler periods (%.1f s, summed over all CPUs)",
         String.join(", ", processes),
-        HostProbe.text(limitCpus),
-        processes.size() > 1 ? " together" : "",
+        processes.size() > 1 ? "shared " : "", HostProbe.text(limitCpus), processes.size() > 1 ? "were" : "was",
         throttledPct,
         throttledNs / NS_PER_S);
   }

@@ -35,11 +35,9 @@ public final class MachineProbe {
     this.cpus = cpus();
     if (cpus != usable) {
       throw new IOException(
-          "the machine has "
+          "CPU usage is unknown because the machine has "
               + cpus
-              + " CPUs and this process may use "
-              + HostProbe.text(usable)
-              + ": how busy those are is not known");
+              + " CPUs but this process is limited to " + HostProbe.text(usable));
     }
   }
 
@@ -89,13 +87,13 @@ public final class MachineProbe {
           lines
               .filter(line -> line.startsWith("cpu "))
               .findFirst()
-              .orElseThrow(() -> new IOException("no line 'cpu' in " + stat));
+              .orElseThrow(() -> new IOException("no 'cpu' line in " + stat));
       long[] ticks =
           Stream.of(cpu.substring("cpu".length()).strip().split(" +"))
               .mapToLong(Long::parseLong)
               .toArray();
       if (ticks.length < COUNTED) {
-        throw new IOException("the line 'cpu' of " + stat + " is too short: " + cpu);
+        throw new IOException("the 'cpu' line in " + stat + " is too short: " + cpu);
       }
       return ticks;
     }

@@ -24,12 +24,12 @@ public record Room(String member, long sizeBytes, long stopAtBytes, long askedNs
   public String describe() {
     return "the database of "
         + member
-        + " had "
+        + " was "
         + ByteSizes.format(sizeBytes)
         + " at "
         + askedAt
-        + "; we stop at "
+        + "; the load stops at "
         + ByteSizes.format(stopAtBytes)
-        + ", so that its quota is not reached";
+        + " to stay below the quota";
   }
 }

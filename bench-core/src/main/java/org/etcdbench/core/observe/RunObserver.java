@@ -223,7 +223,7 @@ public final class RunObserver implements AutoCloseable {
     try {
       return MachineProbe.start();
     } catch (IOException e) {
-      log.debug("the machine's CPUs cannot be looked at", e);
+      log.debug("cannot read the machine's CPU usage", e);
       return null;
     }
   }
@@ -232,7 +232,7 @@ public final class RunObserver implements AutoCloseable {
     try {
       return machine == null ? null : machine.since();
     } catch (IOException e) {
-      log.debug("the machine's CPUs cannot be looked at any more", e);
+      log.debug("can no longer read the machine's CPU usage", e);
       return null;
     }
   }

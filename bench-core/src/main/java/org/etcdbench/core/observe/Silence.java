@@ -31,7 +31,7 @@ public record Silence(
     String during = leaderChanges.isEmpty() ? "" : "; " + String.join("; ", leaderChanges);
     return "member "
         + member
-        + " did not answer from "
+        + " did not respond from "
         + from
         + " to "
         + to

@@ -65,7 +65,7 @@ final class SpaceWatch {
         alarm.noSpace() ? Trouble.Kind.NO_SPACE : Trouble.Kind.ALARM,
         String.format(
             Locale.ROOT,
-            "alarm %s of member %s was seen at %s: the database of %s, who told of it, has %s",
+            "alarm %s on member %s was detected at %s; it was reported by %s, whose database size is %s",
             alarm.kind(),
             alarm.memberId(),
             now,

@@ -1,9 +1,10 @@
 /**
- * What members and machine did while the load ran: who led, who was lost, what the machine is.
+ * Monitors the members and the machine during the load: leadership, lost members and machine
+ * properties.
  *
- * <p>Must not know the load, the driver or what the observations mean for a result.
+ * <p>Must not depend on the load, the driver or how observations affect a result.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.observe;

@@ -75,7 +75,7 @@ public final class ClockProbe {
       offset =
           offset
               .and(ask(request))
-              .orElseThrow(() -> new IOException("a clock was set while it was looked at"));
+              .orElseThrow(() -> new IOException("a clock was adjusted during the measurement"));
     }
     return offset;
   }
@@ -94,7 +94,7 @@ public final class ClockProbe {
       return new Offset(
           Duration.between(received, second), Duration.between(sent, second.plusSeconds(1)));
     } catch (DateTimeParseException e) {
-      throw new IOException("its answer tells no time, date: '" + date + "'", e);
+      throw new IOException("the response has no valid Date header, got: '" + date + "'", e);
     }
   }
 }

@@ -68,12 +68,12 @@ public final class ClusterChecks {
    */
   public List<Check> run(Duration watch, int conns, Consumer<String> progress)
       throws InterruptedException {
-    progress.accept("asking the members what they are");
+    progress.accept("reading member status");
     try (GrpcControlPlane user = new GrpcControlPlane(unnamed(), access, time)) {
       user.authenticate();
       return run(ClusterLook.take(urls, access, time), watch, conns, progress);
     } catch (ClusterException e) {
-      String reason = e.getMessage() + "; nothing else was asked";
+      String reason = e.getMessage() + "; remaining checks skipped";
       return List.of(StateChecks.health(CLUSTER, Verdict.FAIL, reason));
     }
   }
@@ -110,7 +110,7 @@ public final class ClusterChecks {
     Map<String, Lifetime> lifetimes = lifetimes(look, conns, lifeChecks);
     progress.accept("watching the leader");
     checks.add(new LeaderWatch(control, watch, time).check(lifetimes));
-    progress.accept("waiting until members have applied what is committed");
+    progress.accept("waiting for members to apply committed entries");
     checks.add(lag(CaughtUp.await(control, time)));
     checks.addAll(lifeChecks);
     boolean mayAsk = permission.verdict() != Verdict.FAIL;
@@ -156,7 +156,7 @@ public final class ClusterChecks {
         CLUSTER,
         behind.isEmpty() ? Verdict.PASS : Verdict.FAIL,
         behind.isEmpty()
-            ? "members that answer have applied what was committed"
+            ? "all responding members have applied the committed entries"
             : String.join("; ", behind),
         "applied within " + CaughtUp.LIMIT.toSeconds() + " s",
         StateChecks.REFUSAL);
@@ -203,7 +203,7 @@ public final class ClusterChecks {
         progress.accept("measuring the round trip to " + member.member());
         checks.add(members.roundTrip(member));
       }
-      progress.accept("looking at the members' clocks");
+      progress.accept("checking the members' clocks");
       checks.addAll(clocks(members, look.answering()));
     }
     return checks;
@@ -222,7 +222,7 @@ public final class ClusterChecks {
       }
       return clocks;
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a clock's check has an answer to everything", e);
+      throw new IllegalStateException("the clock check failed unexpectedly", e);
     } finally {
       threads.shutdownNow();
     }

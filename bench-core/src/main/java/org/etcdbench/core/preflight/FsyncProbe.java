@@ -62,7 +62,7 @@ public final class FsyncProbe {
     } catch (ClosedByInterruptException e) {
       // a file channel answers an interruption so, and leaves the thread interrupted
       Thread.interrupted();
-      InterruptedException interruption = new InterruptedException("while it synced");
+      InterruptedException interruption = new InterruptedException("interrupted during fsync");
       interruption.initCause(e);
       throw interruption;
     } finally {

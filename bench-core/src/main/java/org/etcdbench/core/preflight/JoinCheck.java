@@ -56,7 +56,7 @@ public final class JoinCheck {
           statuses.stream()
               .filter(status -> status.answered() && !status.learner())
               .min(Comparator.comparing(MemberStatus::leader))
-              .orElseThrow(() -> new ClusterException("no member answers"));
+              .orElseThrow(() -> new ClusterException("no member is responding"));
       MemberLink link = control.links().links().get(statuses.indexOf(asked));
       Answer<Long> answer = MemberLinks.await(link.readSnapshot());
       return answer instanceof Answer.Given<Long> given
@@ -74,8 +74,7 @@ public final class JoinCheck {
     String found =
         String.format(
             Locale.ROOT,
-            "a database of %.0f MB, read from %s in %.1f s (%.0f MB/s): a new member needs about %.0f"
-                + " s",
+            "read a %.0f MB database from %s in %.1f s (%.0f MB/s); a new member needs about %.0f s to join",
             bytes / BYTES_PER_MB,
             member.name(),
             seconds,
@@ -85,7 +84,7 @@ public final class JoinCheck {
         free
             ? String.format(
                 Locale.ROOT,
-                "; %.0f MB of it are free: defragment first",
+                "; %.0f MB of the database is free space, so defragment first",
                 member.freeBytes() / BYTES_PER_MB)
             : "";
     return check(

@@ -67,8 +67,8 @@ final class LeaderWatch {
         ClusterChecks.CLUSTER,
         verdict,
         found,
-        "one, same for " + span + "; < 4 changes in 15 min",
-        "etcd-bench; etcd mixin's alert of leader changes");
+        "same leader for " + span + "; < 4 changes in 15 min",
+        "etcd-bench; etcd mixin alert for leader changes");
   }
 
   private static String before(Map<String, Lifetime> lifetimes) {
@@ -78,7 +78,7 @@ final class LeaderWatch {
                 .filter(of -> of.getValue().value(LifetimeChecks.LEADER_CHANGES).isPresent())
                 .map(of -> of.getKey() + " " + seen(of.getValue()))
                 .collect(Collectors.joining(", "));
-    return seen.isEmpty() ? "" : "; changes seen since start: " + seen;
+    return seen.isEmpty() ? "" : "; leader changes since startup: " + seen;
   }
 
   private static String seen(Lifetime lifetime) {

@@ -57,19 +57,19 @@ final class LifetimeChecks {
     Check check(String member, Lifetime lifetime) {
       Optional<Histogram> histogram = lifetime.histogram(metric);
       if (histogram.isEmpty()) {
-        return check(member, Verdict.UNKNOWN, "it does not tell");
+        return check(member, Verdict.UNKNOWN, "not reported by the member");
       }
       long count = histogram.orElseThrow().count();
-      String of = count + " " + what + " since it started" + ago(lifetime);
+      String of = count + " " + what + " since the member started" + ago(lifetime);
       Optional<Quantile> p99 = histogram.orElseThrow().quantile(0.99);
       if (count < ENOUGH || p99.isEmpty()) {
-        return check(member, Verdict.UNKNOWN, "only " + of + ": too few to tell");
+        return check(member, Verdict.UNKNOWN, "only " + of + ", too few to estimate p99");
       }
       double limitSec = limitMs / 1e3;
       return check(
           member,
           p99.orElseThrow().value() < limitSec ? Verdict.PASS : Verdict.WARN,
-          text(p99.orElseThrow()) + " of " + of);
+          text(p99.orElseThrow()) + " over " + of);
     }
   }
 
@@ -126,7 +126,7 @@ final class LifetimeChecks {
     OptionalDouble open = lifetime.value(OPEN_FILES);
     OptionalDouble most = lifetime.value(MOST_FILES);
     if (open.isEmpty() || most.isEmpty()) {
-      return files(member, Verdict.UNKNOWN, "it does not tell", conns);
+      return files(member, Verdict.UNKNOWN, "not reported by the member", conns);
     }
     double needed = open.getAsDouble() + conns;
     Verdict roomy = needed < most.getAsDouble() * FILES_SHARE ? Verdict.PASS : Verdict.WARN;
@@ -135,7 +135,7 @@ final class LifetimeChecks {
         needed > most.getAsDouble() ? Verdict.FAIL : roomy,
         String.format(
             Locale.ROOT,
-            "%.0f of at most %.0f files are open",
+            "%.0f open files, limit %.0f",
             open.getAsDouble(),
             most.getAsDouble()),
         conns);
@@ -147,7 +147,7 @@ final class LifetimeChecks {
         member,
         verdict,
         found,
-        "< 80% with " + conns + " conns more",
+        "< 80% with " + conns + " more connections",
         "etcd: '80% of file descriptors are used'");
   }
 }

@@ -69,7 +69,7 @@ public final class MachineChecks {
             + FsyncProbe.WRITE_BYTES
             + " bytes, "
             + finding.fileSystem()
-            + (inMemory ? ": in memory, a sync costs nothing here)" : ")"));
+            + (inMemory ? ": in memory, so fsync does not reach a disk)" : ")"));
   }
 
   private static Check fsync(Path directory, Verdict verdict, String found) {
@@ -85,7 +85,7 @@ public final class MachineChecks {
         Topic.FSYNC,
         GENERATOR,
         Verdict.UNKNOWN,
-        "not measured: name a directory on etcd's disk with --dir",
+        "not measured: use --dir to specify a directory on etcd's disk",
         FSYNC_LIMIT,
         FAQ);
   }
@@ -97,7 +97,7 @@ public final class MachineChecks {
       time.sleep(CPU_SPAN);
       return cpu(probe.since());
     } catch (IOException e) {
-      return cpu(Verdict.UNKNOWN, "cannot be told: " + e.getMessage());
+      return cpu(Verdict.UNKNOWN, "cannot be measured: " + e.getMessage());
     }
   }
 
@@ -107,7 +107,7 @@ public final class MachineChecks {
         quiet ? Verdict.PASS : Verdict.WARN,
         String.format(
             Locale.ROOT,
-            "%d CPUs, of which others use %.0f%% and the host takes %.1f%%",
+            "%d CPUs, %.0f%% used by other processes, %.1f%% steal time",
             use.cpus(),
             use.busyPct(),
             use.stolenPct()));
@@ -115,7 +115,7 @@ public final class MachineChecks {
 
   private static Check cpu(Verdict verdict, String found) {
     return new Check(
-        Topic.GENERATOR_CPU, GENERATOR, verdict, found, "others <= 20%, host <= 2%", OURS);
+        Topic.GENERATOR_CPU, GENERATOR, verdict, found, "other processes <= 20%, steal <= 2%", OURS);
   }
 
   /**
@@ -126,7 +126,7 @@ public final class MachineChecks {
   public Check openFiles(int conns) {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
         ? openFiles(conns, unix.getMaxFileDescriptorCount(), unix.getOpenFileDescriptorCount())
-        : openFiles(conns, Verdict.UNKNOWN, "this system does not tell");
+        : openFiles(conns, Verdict.UNKNOWN, "not reported by this operating system");
   }
 
   static Check openFiles(int conns, long most, long open) {
@@ -134,7 +134,7 @@ public final class MachineChecks {
     return openFiles(
         conns,
         needed <= most ? Verdict.PASS : Verdict.FAIL,
-        "at most " + most + " open files, " + open + " are open");
+        open + " open files, limit " + most);
   }
 
   private static Check openFiles(int conns, Verdict verdict, String found) {
@@ -143,7 +143,7 @@ public final class MachineChecks {
         GENERATOR,
         verdict,
         found,
-        "room for " + conns + " conns and " + SPARE_FILES + " more",
+        "room for " + conns + " connections and " + SPARE_FILES + " other files",
         "ulimit -n");
   }
 }

@@ -53,7 +53,7 @@ public final class MemberChecks {
             + SortedTimes.text(finding.p50Ns())
             + ", p99 "
             + SortedTimes.text(finding.p99Ns())
-            + " for its cheapest answer"
+            + " for a minimal read"
             + (slowToConnect
                 ? String.format(
                     Locale.ROOT, "; connecting took %.1f s", measured.connectNs() / NS_PER_S)
@@ -75,7 +75,7 @@ public final class MemberChecks {
     try {
       return clock(member, clocks.measure(member.uri()));
     } catch (IOException e) {
-      return clock(member, Verdict.UNKNOWN, "cannot be told: " + e.getMessage());
+      return clock(member, Verdict.UNKNOWN, "cannot be measured: " + e.getMessage());
     }
   }
 
@@ -88,7 +88,7 @@ public final class MemberChecks {
         near ? Verdict.PASS : Verdict.WARN,
         String.format(
             Locale.ROOT,
-            "%+.0f ms against the generator's (± %.0f ms)",
+            "%+.0f ms from the generator's clock (± %.0f ms)",
             ms(offset.middle()),
             Math.ceil(ms(offset.error()))));
   }

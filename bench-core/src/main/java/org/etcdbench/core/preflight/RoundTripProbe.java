@@ -164,7 +164,7 @@ public final class RoundTripProbe {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new NoAnswerException(String.valueOf(cause.getMessage()));
     } catch (TimeoutException e) {
-      throw new NoAnswerException("no answer within " + PATIENCE_SECONDS + " s");
+      throw new NoAnswerException("no response within " + PATIENCE_SECONDS + " s");
     }
   }
 }

@@ -25,7 +25,7 @@ import org.etcdbench.core.scenario.ByteSizes;
 /** The checks of what members said of themselves; where a run would refuse, these fail. */
 record StateChecks(ClusterLook look) {
   /** Says that a run does the same. */
-  static final String REFUSAL = "etcd-bench run refuses";
+  static final String REFUSAL = "required by etcd-bench run";
 
   private static final double PERCENT = 100;
 
@@ -46,8 +46,8 @@ record StateChecks(ClusterLook look) {
       boolean answered = look.snapshot().members().get(i).answered();
       String found =
           health.healthy()
-              ? "answered in " + SortedTimes.text(health.tookNs())
-              : health.error() + (answered ? "" : "; nothing else was asked of it");
+              ? "responded in " + SortedTimes.text(health.tookNs())
+              : health.error() + (answered ? "" : "; remaining checks of this member skipped");
       checks.add(
           health(
               look.endpoints().get(i).member(),
@@ -75,7 +75,7 @@ record StateChecks(ClusterLook look) {
   Check members() {
     Optional<List<MemberEntry>> listed = look.snapshot().listed();
     if (listed.isEmpty()) {
-      return members(Verdict.UNKNOWN, "the member list cannot be had");
+      return members(Verdict.UNKNOWN, "cannot retrieve the member list");
     }
     List<String> wrong = new ArrayList<>(strangers(listed.orElseThrow()));
     List<String> unnamed = new ArrayList<>();
@@ -94,14 +94,14 @@ record StateChecks(ClusterLook look) {
       return members(Verdict.FAIL, String.join("; ", wrong));
     }
     return unnamed.isEmpty()
-        ? members(Verdict.PASS, "all " + listed.orElseThrow().size() + " are named")
+        ? members(Verdict.PASS, "the endpoints cover all members (" + listed.orElseThrow().size() + ")")
         : members(
             Verdict.WARN,
-            String.join(", ", unnamed) + " named by no endpoint: no load would go there");
+            String.join(", ", unnamed) + " would receive no load: missing from the endpoints");
   }
 
   private static Check members(Verdict verdict, String found) {
-    return ofCluster(Topic.MEMBERS, verdict, found, "each named once, and there");
+    return ofCluster(Topic.MEMBERS, verdict, found, "each member listed once and reachable");
   }
 
   /** Members that are no others of the same cluster. */
@@ -129,18 +129,18 @@ record StateChecks(ClusterLook look) {
       return alarms(Verdict.FAIL, raised.get());
     }
     return look.snapshot().alarms() == null
-        ? alarms(Verdict.UNKNOWN, "alarms cannot be asked for")
-        : alarms(Verdict.PASS, "none is active");
+        ? alarms(Verdict.UNKNOWN, "cannot retrieve the alarms")
+        : alarms(Verdict.PASS, "no active alarms");
   }
 
   private static Check alarms(Verdict verdict, String found) {
-    return ofCluster(Topic.ALARMS, verdict, found, "none is active");
+    return ofCluster(Topic.ALARMS, verdict, found, "no active alarms");
   }
 
   Check versions() {
     List<MemberStatus> answered = look.snapshot().answered();
     if (answered.isEmpty()) {
-      return versions(Verdict.UNKNOWN, "no member answers");
+      return versions(Verdict.UNKNOWN, "no member is responding");
     }
     return look.fitness()
         .versions()
@@ -149,7 +149,7 @@ record StateChecks(ClusterLook look) {
   }
 
   private static Check versions(Verdict verdict, String found) {
-    return ofCluster(Topic.VERSIONS, verdict, found, "one for all members");
+    return ofCluster(Topic.VERSIONS, verdict, found, "same version on all members");
   }
 
   List<Check> quotas() {
@@ -171,7 +171,7 @@ record StateChecks(ClusterLook look) {
         member
             .quota()
             .map(use)
-            .orElseGet(() -> ByteSizes.format(member.dbSizeBytes()) + "; its quota cannot be had"),
+            .orElseGet(() -> ByteSizes.format(member.dbSizeBytes()) + "; quota unknown"),
         "database <= " + QuotaLimits.START_PCT + "% of quota",
         REFUSAL);
   }
@@ -184,8 +184,8 @@ record StateChecks(ClusterLook look) {
         shared.isPresent() ? Verdict.WARN : Verdict.PASS,
         shared
             .map(SharedHost::text)
-            .orElse("no two have one address, none has one of this machine's"),
-        "one machine each",
-        "etcd-bench: else no capacities");
+            .orElse("no member shares an address with another member or this machine"),
+        "one machine per member",
+        "etcd-bench: required to measure capacity");
   }
 }

@@ -1,10 +1,11 @@
 /**
- * Is this cluster, disk, network and generator fit to be measured? Each check is made by itself and
- * says what it found, the limit that it was held to and who says so.
+ * Checks whether the cluster, disk, network and load generator are ready for a benchmark. Each
+ * check runs independently and reports what it found, the limit it applied and the source of that
+ * limit.
  *
- * <p>Must not know profiles, load, results on disk or how checks are printed.
+ * <p>Must not depend on profiles, load, saved results or how checks are printed.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.preflight;

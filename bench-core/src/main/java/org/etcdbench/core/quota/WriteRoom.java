@@ -65,16 +65,14 @@ public final class WriteRoom {
     double before = ScenarioWrites.bytesBefore(scenario) + Math.min(UNSEEN_BYTES, first);
     if (before > freeBytes) {
       throw new ClusterException(
-          "a database has room for "
+          "a database can grow by only "
               + ByteSizes.format(freeBytes)
-              + " more before its size limit, and "
+              + " before it reaches its size limit, but "
               + (keys == 0
                   ? "the first writes"
                   : "the "
                       + (long) keys
-                      + " keys that "
-                      + scenario.operation().noun()
-                      + " must find")
+                      + " prefilled keys for " + scenario.operation().noun())
               + " may need "
               + ByteSizes.format((long) before)
               + "; compact and defragment it, write less, or raise its quota");
@@ -104,8 +102,7 @@ public final class WriteRoom {
               new Trouble(
                   Trouble.Kind.QUOTA_NEAR,
                   room.get().describe()
-                      + ", and the writes since then and their cleanup may need "
-                      + ByteSizes.format((long) bytes)));
+                      + ", and later writes and their cleanup may need another " + ByteSizes.format((long) bytes)));
     }
   }
 

@@ -1,8 +1,8 @@
 /**
- * Sees to it that what a load writes fits into members' databases.
+ * Ensures that the data written by a load fits in the members' databases.
  *
- * <p>Must not know how a load is made, nor what is thought of its figures. Internal: may change
- * with every version.
+ * <p>Must not depend on how load is generated or how results are evaluated. Internal: may change in
+ * any version.
  */
 @NullMarked
 package org.etcdbench.core.quota;

@@ -1,11 +1,11 @@
 /**
- * Keeps what became of each request: response and service time in histograms per outcome and
- * second, written by any number of threads without a lock.
+ * Records the response time and service time of each request, in one histogram per outcome and
+ * second. Any number of threads can record without locking.
  *
- * <p>Must not know what was asked, of whom, or what the numbers mean. A recorder serves one
- * iteration and is never reset.
+ * <p>Must not depend on the request type, the target member or how the numbers are interpreted. A
+ * recorder is used for one iteration and is never reset.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.record;

@@ -59,7 +59,7 @@ public record Fingerprint(Map<String, String> items) {
 
     /** Such as {@code cpus: 2 against 4}. */
     public String text() {
-      return name + ": " + value + " against " + other;
+      return name + ": " + value + " vs " + other;
     }
   }
 
@@ -195,7 +195,7 @@ public record Fingerprint(Map<String, String> items) {
       byte[] digest = sha256.digest(text.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(digest).substring(0, HASH_CHARS);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 }

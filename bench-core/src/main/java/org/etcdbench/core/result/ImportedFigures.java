@@ -42,8 +42,8 @@ public record ImportedFigures(
     }
     check("qps", okPerSec);
     check("the mean latency", meanNs);
-    check("the least latency", minNs);
-    check("the greatest latency", maxNs);
+    check("the minimum latency", minNs);
+    check("the maximum latency", maxNs);
     check("the rounding", roundingPct);
     checkCounts(requests, errors);
     SortedMap<Integer, Double> sorted = new TreeMap<>(quantilesNs);
@@ -65,7 +65,7 @@ public record ImportedFigures(
     }
     if (requests != null && errors != null && errors > requests) {
       throw new IllegalArgumentException(
-          "errors must be at most the " + requests + " requests, got: " + errors);
+          "errors must not exceed the " + requests + " requests, got: " + errors);
     }
   }
 
@@ -80,12 +80,12 @@ public record ImportedFigures(
       String name = "the latency of quantile " + quantile.getKey() / 10.0 + "%";
       check(name, quantile.getValue());
       if (quantile.getValue() < last) {
-        throw new IllegalArgumentException(name + " is less than the one before it");
+        throw new IllegalArgumentException(name + " is lower than that of the previous quantile");
       }
       last = quantile.getValue();
     }
     if (maxNs != null && maxNs < last) {
-      throw new IllegalArgumentException("the greatest latency is less than another");
+      throw new IllegalArgumentException("the maximum latency is lower than another reported latency");
     }
   }
 

@@ -30,7 +30,7 @@ public record LatencySummary(
     }
     if (count > 0 && (p50Ns == null || p90Ns == null || p99Ns == null || p999Ns == null)) {
       throw new IllegalArgumentException(
-          "p50Ns, p90Ns, p99Ns and p999Ns must be there: there are " + count + " values");
+          "p50Ns, p90Ns, p99Ns and p999Ns are required when there are " + count + " values");
     }
   }
 

@@ -28,7 +28,7 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
     samples = List.copyOf(samples);
     if (count < 1 || samples.isEmpty() || samples.size() > Math.min(count, kind.mostSamples())) {
       throw new IllegalArgumentException(
-          "count and samples must be >= 1, samples at most count and "
+          "count and samples must be >= 1, and samples must not exceed count or "
               + kind.mostSamples()
               + ", got: "
               + count
@@ -50,7 +50,7 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
 
   /** What happened, how often, and what the longest took, as part of a sentence. */
   public String describe() {
-    return kind.label + (count == 1 ? " once" : " " + count + " times") + longest().describe(count);
+    return kind.label + (count == 1 ? " (once)" : " (" + count + " times)") + longest().describe(count);
   }
 
   /** What happened, by etcd's own words. */
@@ -60,7 +60,7 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
     /** "request stats": a unary request took more than 300 ms; etcd 3.5 on. */
     SLOW_REQUEST("a request took too long"),
     /** "slow fdatasync": the write-ahead log was synced for more than a second. */
-    SLOW_FDATASYNC("the log was slow to sync"),
+    SLOW_FDATASYNC("a WAL sync was slow"),
     /** "leader failed to send out heartbeat on time": the leader was held up. */
     LATE_HEARTBEAT("a heartbeat was sent late"),
     /** "lost leader" or "leader changed": the member's view of who leads changed. */
@@ -131,7 +131,7 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
     private String describe(long count) {
       StringBuilder words = new StringBuilder();
       if (tookNs != null) {
-        words.append(count == 1 ? ", for " : ", for at most ").append(duration(tookNs));
+        words.append(count == 1 ? ", duration " : ", max duration ").append(duration(tookNs));
         if (expectedNs != null) {
           words.append(" (expected: ").append(duration(expectedNs)).append(')');
         }

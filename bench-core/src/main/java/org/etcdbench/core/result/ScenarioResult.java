@@ -40,7 +40,7 @@ public record ScenarioResult(
     Objects.requireNonNull(verdict, "verdict is null");
     runs = List.copyOf(runs);
     if (imported != null && !runs.isEmpty()) {
-      throw new IllegalArgumentException("an imported row has no runs of ours");
+      throw new IllegalArgumentException("an imported row must not contain etcd-bench runs");
     }
   }
 

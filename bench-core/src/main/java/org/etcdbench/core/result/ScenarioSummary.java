@@ -35,7 +35,7 @@ public record ScenarioSummary(
     Objects.requireNonNull(verdict, "verdict is null");
     if (okPerSec == null && latency.count() > 0) {
       throw new IllegalArgumentException(
-          "okPerSec must be there: " + latency.count() + " requests succeeded");
+          "okPerSec is required because " + latency.count() + " requests succeeded");
     }
   }
 

@@ -1,10 +1,10 @@
 /**
- * What was measured, as immutable records: the result and its verdicts. The store that keeps it on
- * disk is a package of its own below this one.
+ * Immutable records for a benchmark result and its verdicts. The {@code store} subpackage saves
+ * them to disk.
  *
- * <p>Must not know how anything was measured: no cluster, no driver, no clock, no threads.
+ * <p>Must not depend on how results are measured: no cluster, driver, clock or threads.
  *
- * <p>For users, beside {@code org.etcdbench.api}.
+ * <p>For users, together with {@code org.etcdbench.api}.
  */
 @NullMarked
 package org.etcdbench.core.result;

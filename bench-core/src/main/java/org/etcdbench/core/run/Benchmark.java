@@ -141,7 +141,7 @@ public final class Benchmark {
 
     /** Ends it with what was measured, as another ended before its time. */
     void stopAfter(End other) {
-      ClusterException reason = new ClusterException("stopped, as another benchmark was");
+      ClusterException reason = new ClusterException("stopped because another benchmark ended early");
       sharing.closeAfter(reason);
       String left = leftBehind(reason);
       end = new End(result(startedAt, other.result().status()), left);
@@ -316,8 +316,7 @@ public final class Benchmark {
                 rows.note(
                     new Finding(
                         Code.DATA_DIFFERS,
-                        "members held different data when the last test on this cluster was over: it"
-                            + " is not known since which"),
+                        "members had different data after the last test on this cluster; any of its tests may be affected"),
                     run ->
                         run.sharing()
                             .filter(other -> other.cluster() == shared.cluster())

@@ -27,12 +27,12 @@ final class Caveats {
       caveats.add(
           new Finding(
               Code.DATA_IN_MEMORY,
-              "the members' data is on " + fileSystem + ": syncing it is free"));
+              "the members' data is on " + fileSystem + ", so fsync does not reach a disk"));
     }
     if (scenario.driver() == DriverKind.LOOPBACK) {
       caveats.add(
           new Finding(
-              Code.NO_MEMBERS, "nothing was sent to any member: the figures are the generator's"));
+              Code.NO_MEMBERS, "no requests were sent to etcd: the results measure only the load generator"));
     }
     return caveats;
   }

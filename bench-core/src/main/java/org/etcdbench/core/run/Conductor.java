@@ -150,7 +150,7 @@ final class Conductor {
       case CUT_OFF -> cutOff(event);
       case RECONNECT -> {
         changes.cutOff(List.of());
-        yield "all members reach each other again";
+        yield "the network partition was healed";
       }
       case UPGRADE -> upgrade(event.version());
       case DEFRAGMENT -> {
@@ -161,7 +161,7 @@ final class Conductor {
       }
       case COMPACT -> {
         changes.compact();
-        yield "the history of all keys was dropped";
+        yield "the key history was compacted";
       }
       case SNAPSHOT -> {
         String who = one(event);
@@ -187,7 +187,7 @@ final class Conductor {
     for (int number = 1; ; number++) {
       try {
         T result = attempt.run();
-        return Map.entry(result, number == 1 ? "" : ", at attempt " + number);
+        return Map.entry(result, number == 1 ? "" : " on attempt " + number);
       } catch (ClusterException e) {
         if (time.nanoTime() - deadlineNs > 0 || Thread.currentThread().isInterrupted()) {
           throw e;
@@ -273,13 +273,13 @@ final class Conductor {
     long fromNs = time.nanoTime();
     changes.start(who);
     awaitAnswer(who, fromNs);
-    return named + " was started again";
+    return named + " was restarted";
   }
 
   private String upgrade(String version) throws ClusterException, InterruptedException {
     Path etcd =
         Optional.ofNullable(binaries.get(version))
-            .orElseThrow(() -> new ClusterException("there is no etcd " + version));
+            .orElseThrow(() -> new ClusterException("no binary is available for etcd " + version));
     List<String> followersFirst = new ArrayList<>();
     for (Endpoint member : changes.members()) {
       if (!down.contains(member.member())) {
@@ -296,15 +296,14 @@ final class Conductor {
       changes.startWith(etcd, who);
       awaitAnswer(who, fromNs);
     }
-    return "each member in turn was restarted with etcd " + version;
-  }
+    return "rolling restart to etcd " + version + " finished"; }
 
   private void awaitAnswer(String who, long sinceNs) throws ClusterException, InterruptedException {
     long deadlineNs = time.nanoTime() + PATIENCE.toNanos();
     while (!timeline.answeredSince(who, sinceNs)) {
       if (time.nanoTime() - deadlineNs > 0) {
         throw new ClusterException(
-            who + " did not answer for " + (long) (PATIENCE.toNanos() / NS_PER_S) + " s");
+            who + " did not respond within " + (long) (PATIENCE.toNanos() / NS_PER_S) + " s");
       }
       time.sleep(POLL);
     }
@@ -338,12 +337,12 @@ final class Conductor {
         .map(Endpoint::member)
         .filter(who -> !who.equals(leader) && !down.contains(who) && !learners.contains(who))
         .findFirst()
-        .orElseThrow(() -> new ClusterException("there is no follower that runs"));
+        .orElseThrow(() -> new ClusterException("the cluster has no running follower"));
   }
 
   private String learner() throws ClusterException {
     return timeline.learners().stream()
         .findFirst()
-        .orElseThrow(() -> new ClusterException("there is no learner"));
+        .orElseThrow(() -> new ClusterException("the cluster has no learner"));
   }
 }

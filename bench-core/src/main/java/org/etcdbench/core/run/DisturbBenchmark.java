@@ -57,7 +57,7 @@ public final class DisturbBenchmark {
     public void await(DisturbedRun.Stage stage) throws ClusterException, InterruptedException {
       if (stage.cluster().changes().isEmpty()) {
         throw new ClusterException(
-            "only members that were started as local processes can be disturbed");
+            "only managed members that run as local processes can be disturbed");
       }
       stage.loads().begin(stage.cluster().endpoints());
       listener.loadStarted();

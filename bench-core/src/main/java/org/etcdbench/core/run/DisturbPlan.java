@@ -41,7 +41,7 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
   static Plan requireLoads(Plan plan, Duration length) {
     if (plan.sizes().size() > 1) {
       throw new IllegalArgumentException(
-          "one cluster is disturbed, and the profile has sizes "
+          "disturb needs a single cluster size, but the profile has sizes "
               + plan.sizes()
               + ": choose one, like --cluster local:3");
     }
@@ -50,31 +50,27 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
       if (!(scenario.load() instanceof OpenLoad load)) {
         throw new IllegalArgumentException(
             scenario.id()
-                + ": clients that wait for their answers send nothing while nobody answers; give a"
-                + " rate instead of clients, like rate: 300");
+                + ": clients wait for each response, so they send no requests during an outage; set a rate instead of clients, like rate: 300");
       }
       if (scenario.operations().stream().anyMatch(DisturbPlan::needsCalm)) {
         throw new IllegalArgumentException(
             scenario.id()
-                + ": watchers, history, expiry and keys that come and go cannot go on where members are lost and writes have no answer; measure them with run");
+                + ": tests that use watchers, history or expiry, or that create and delete keys, cannot continue after a member is lost or a write gets no response; use the run command for them");
       }
       if ("leader".equals(scenario.target().label())) {
         throw new IllegalArgumentException(
             scenario.id()
-                + ": its connections go to the leader alone, and would end with it; say"
-                + " target: all");
+                + ": the test connects only to the leader, so it would lose all connections if the leader stops; set target: all");
       }
       perSec += load.warmupPerSec();
     }
     if (perSec * length.toSeconds() > RequestLog.MOST) {
       throw new IllegalArgumentException(
-          "too many requests to remember each of them: "
+          "too many requests to record individually: "
               + Math.round(perSec)
               + "/s for "
               + length.toSeconds()
-              + " s; at most "
-              + RequestLog.MOST
-              + " in all");
+              + " s; the limit is " + RequestLog.MOST + " requests in total");
     }
     return plan;
   }

@@ -153,7 +153,7 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
   @Override
   public Optional<StopReason> reasonToStop(long nowNs) {
     return over
-        ? Optional.of(new StopReason(StopReason.Kind.DECIDED, "all is done"))
+        ? Optional.of(new StopReason(StopReason.Kind.DECIDED, "all events have finished"))
         : Optional.empty();
   }
 

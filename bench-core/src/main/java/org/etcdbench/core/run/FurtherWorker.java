@@ -121,7 +121,7 @@ public final class FurtherWorker {
                 && order.load().keyPrefix().startsWith("/etcd-bench/");
     if (!meant) {
       throw new ClusterException(
-          "it was asked to send to other members, or other keys, than it was started for");
+          "the worker refused to send requests to members or keys that it was not started for");
     }
   }
 

@@ -82,7 +82,7 @@ final class GuardMonitor implements AutoCloseable {
     List<String> changes = guards.rules().leaderChange() ? watch.leaderChanges() : List.of();
     if (!changes.isEmpty()) {
       watch.report(
-          new Trouble(Trouble.Kind.LEADER_CHANGED, changes.get(0) + "; so the run was stopped"));
+          new Trouble(Trouble.Kind.LEADER_CHANGED, changes.get(0) + ", so the run was stopped"));
     }
     Optional<Trouble> trouble = trouble();
     if (trouble.isPresent() && stoppedAtNs.isEmpty()) {

@@ -47,7 +47,7 @@ record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
       }
     } catch (InterruptedException e) {
       interrupted = true;
-      throw new ClusterException("interrupted while keys of ours were removed", e);
+      throw new ClusterException("interrupted while deleting benchmark keys", e);
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

@@ -200,7 +200,7 @@ final class MemberTimeline implements AutoCloseable {
       add(nowNs, Kind.RESPONDING_AGAIN, name, name + " is responding again");
     }
     if (!last.version().equals(status.version())) {
-      add(nowNs, Kind.VERSION_CHANGED, name, name + " runs etcd " + status.version());
+      add(nowNs, Kind.VERSION_CHANGED, name, name + " now runs etcd " + status.version());
     }
   }
 

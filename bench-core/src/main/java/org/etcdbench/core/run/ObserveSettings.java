@@ -31,14 +31,14 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
     long named = metricsUrls.stream().filter(ObserveSettings::isNamed).count();
     if (named != 0 && named != metricsUrls.size()) {
       throw new IllegalArgumentException(
-          "metrics-urls must all be URL, or all be member=URL, got: " + metricsUrls);
+          "metrics-urls must all have the same form, either URL or member=URL, got: " + metricsUrls);
     }
     Set<String> members = new HashSet<>();
     for (String text : metricsUrls) {
       String member = isNamed(text) ? text.substring(0, text.indexOf('=')) : "";
       target(member, member.isEmpty() ? text : text.substring(member.length() + 1));
       if (!member.isEmpty() && !members.add(member)) {
-        throw new IllegalArgumentException("metrics-urls name the member " + member + " twice");
+        throw new IllegalArgumentException("metrics-urls lists member " + member + " twice");
       }
     }
   }
@@ -93,7 +93,7 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
         String member = text.substring(0, text.indexOf('='));
         if (!targets.containsKey(member)) {
           throw new ClusterException(
-              "metrics-urls name the member " + member + ", but there are " + targets.keySet());
+              "metrics-urls lists unknown member " + member + "; the members are " + targets.keySet());
         }
         targets.put(member, target(member, text.substring(member.length() + 1)));
       }
@@ -105,7 +105,7 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
   private List<MetricsTarget> inOrder(List<String> members) throws ClusterException {
     if (members.size() != metricsUrls.size()) {
       throw new ClusterException(
-          "metrics-urls must be one for each of the members "
+          "metrics-urls must have one URL for each of the members "
               + members
               + ", got: "
               + metricsUrls.size());

@@ -31,7 +31,7 @@ final class Pinning {
       throw new ClusterException(
           "target "
               + target.label()
-              + " is none of the members that can be reached: "
+              + " matches none of the reachable members: "
               + members.stream().map(Endpoint::member).collect(Collectors.joining(", "))
               + "; the leader is "
               + leader);

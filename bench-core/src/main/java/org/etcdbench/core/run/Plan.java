@@ -101,11 +101,11 @@ public record Plan(
     Duration timed = timed(scenario.warmup()).plus(timed(scenario.measurement()));
     if (timed.compareTo(LONGEST_RUN) > 0) {
       throw new IllegalArgumentException(
-          "warmup and measurement of a run must last <= "
+          "warmup and measurement of a run must total <= "
               + Durations.format(LONGEST_RUN)
-              + " together, got: "
+              + ", got: "
               + Durations.format(timed)
-              + "; more runs, or several results, make a longer measurement");
+              + "; to measure for longer, use more runs or save several results");
     }
   }
 

@@ -135,7 +135,7 @@ final class RateTrials {
                     End.NOT_RECOVERED,
                     String.format(
                         Locale.ROOT,
-                        "a minute after %.0f requests/s the cluster was still slower than before",
+                        "the cluster had not recovered one minute after the trial at %.0f requests/s",
                         proposal.perSec())));
       }
     }

@@ -317,7 +317,7 @@ final class ScenarioRun {
       findings.add(
           new Finding(
               Code.NO_ANSWER,
-              result.unanswered() + " requests were not answered, not even by their deadline"));
+              result.unanswered() + " requests neither completed nor timed out by their deadline"));
     }
     Optional<StopReason> stopped = result.stopped();
     stopped

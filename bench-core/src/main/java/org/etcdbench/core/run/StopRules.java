@@ -44,7 +44,7 @@ public record StopRules(boolean leaderChange, List<LatencyLimit> latencies) {
       throw new IllegalArgumentException("stop-if must have at least one value");
     }
     if (texts.contains(OFF)) {
-      throw new IllegalArgumentException("stop-if: never stands alone, got: " + texts);
+      throw new IllegalArgumentException("stop-if: 'never' cannot be combined with other values, got: " + texts);
     }
     return new StopRules(true, texts.stream().map(StopRules::limit).toList());
   }
@@ -54,7 +54,7 @@ public record StopRules(boolean leaderChange, List<LatencyLimit> latencies) {
       return LatencyLimit.parse(text);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "stop-if: " + e.getMessage() + "; never switches it off", e);
+          "stop-if: " + e.getMessage() + "; use 'never' to disable it", e);
     }
   }
 }

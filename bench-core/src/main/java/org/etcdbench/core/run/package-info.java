@@ -1,9 +1,10 @@
 /**
- * Carries out a plan: brings up the cluster, drives the load, watches it, and hands over results.
+ * Executes a plan: starts the cluster, drives the load, monitors the cluster and returns the
+ * results.
  *
- * <p>Must not know YAML, files of results, a command line or a report.
+ * <p>Must not depend on YAML, result files, the command line or reports.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.run;

@@ -83,9 +83,7 @@ public final class ClusterEdges {
         : Optional.of(
             new Finding(
                 Code.NOT_TOLD,
-                "the members did not tell "
-                    + String.join(" and ", missing)
-                    + ", perhaps as the user may not ask: what became of that was not watched"));
+                "could not retrieve " + String.join(" and ", missing) + ", so changes were not monitored; the etcd user may lack permission"));
   }
 
   /**
@@ -108,7 +106,7 @@ public final class ClusterEdges {
       findings.addAll(all.subList(findings.size(), all.size()));
       return after;
     } catch (InterruptedException e) {
-      findings.add(new Finding(Code.INTERRUPTED, "the run was interrupted at its end"));
+      findings.add(new Finding(Code.INTERRUPTED, "the run was interrupted during the final cluster check"));
       return ClusterSnapshot.NONE;
     }
   }

@@ -57,7 +57,7 @@ public final class ClusterFindings {
             gone ->
                 new Finding(
                     Code.MEMBER_LOST,
-                    "member " + gone.getKey() + " was lost at the end: " + gone.getValue()))
+                    "member " + gone.getKey() + " was lost at the end of the run: " + gone.getValue()))
         .toList();
   }
 
@@ -79,7 +79,7 @@ public final class ClusterFindings {
       if (Thread.currentThread().isInterrupted()) {
         return Optional.empty();
       }
-      now = "nobody: " + e.getMessage();
+      now = "no known leader (" + e.getMessage() + ")";
     }
     String seen =
         watch.leaderChanges().stream().skip(changesBefore).collect(Collectors.joining("; "));
@@ -88,7 +88,7 @@ public final class ClusterFindings {
             Code.LEADER_CHANGED,
             "during iteration "
                 + iteration
-                + " the leader went from "
+                + " the leader changed from "
                 + before
                 + " to "
                 + now

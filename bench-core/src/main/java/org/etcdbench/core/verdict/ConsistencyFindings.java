@@ -48,10 +48,9 @@ final class ConsistencyFindings {
             alarm ->
                 add(
                     alarm.noSpace() ? Code.NO_SPACE : Code.ALARM,
-                    "after the load the alarm "
+                    "alarm "
                         + alarm.kind()
-                        + " is raised on member "
-                        + alarm.memberId()));
+                        + " was active on member " + alarm.memberId() + " after the load"));
   }
 
   private void memberList() {
@@ -95,7 +94,7 @@ final class ConsistencyFindings {
     if (!snapshot.notHashed().isEmpty()) {
       add(
           Code.DATA_NOT_COMPARED,
-          "whether all members hold the same data was not asked: " + snapshot.notHashed());
+          "the data consistency check was skipped: " + snapshot.notHashed());
     }
   }
 
@@ -107,18 +106,18 @@ final class ConsistencyFindings {
       case DIFFERENT ->
           add(
               Code.DATA_DIFFERS,
-              "members hold different data "
+              "members had different data "
                   + when
-                  + " the load, by their hashes at revision "
+                  + " the load; hashes at revision "
                   + hashes.revision()
                   + ": "
                   + text(hashes));
       case UNKNOWN ->
           add(
               Code.DATA_NOT_COMPARED,
-              "whether all members hold the same data "
+              "could not compare the members' data "
                   + when
-                  + " the load is not known: "
+                  + " the load: "
                   + text(hashes));
     }
   }

@@ -129,7 +129,7 @@ public final class GeneratorChecks {
             Code.LITTLES_LAW,
             String.format(
                 Locale.ROOT,
-                "throughput × mean service time is %.3f, but %.3f requests were seen under way",
+                "throughput × mean service time implies %.3f requests in flight, but %.3f were observed",
                 all.recordedNs / all.windowsNs,
                 all.sampledNs / all.windowsNs)));
   }
@@ -191,8 +191,7 @@ public final class GeneratorChecks {
                 Code.GENERATOR_LIMITED,
                 String.format(
                     Locale.ROOT,
-                    "the generator's busiest thread was on a CPU for %.0f%% of the time (limit %.0f"
-                        + "%%): its own queues are in the latencies",
+                    "the generator's busiest thread used %.0f%% of a CPU (limit %.0f%%), so latencies include queueing in the generator",
                     pct,
                     BUSIEST_THREAD_LIMIT_PCT)))
         : Optional.empty();
@@ -218,7 +217,7 @@ public final class GeneratorChecks {
     return measured.size() == 1
         ? ""
         : String.format(
-            Locale.ROOT, " (worst of %d such among %d iterations)", bad, measured.size());
+            Locale.ROOT, " (in %d of %d iterations; worst shown)", bad, measured.size());
   }
 
   private Optional<Finding> rate(IterationResult iteration) {
@@ -255,11 +254,11 @@ public final class GeneratorChecks {
     String message =
         String.format(
             Locale.ROOT,
-            "%.1f%% of the %d requests that were due were not sent in time: %s",
+            "%.1f%% of the %d scheduled requests were not sent in time: %s",
             unsentPct(iteration),
             schedule.due(),
             slots
-                ? "all slots were taken, " + schedule.mostBacklog() + " waited at the most"
+                ? "max-in-flight was reached and up to " + schedule.mostBacklog() + " requests were queued"
                 : "the generator could not keep up");
     return new Finding(slots ? Code.OVERLOADED : Code.GENERATOR_LIMITED, message);
   }
@@ -283,8 +282,7 @@ public final class GeneratorChecks {
                 Code.OVERLOADED,
                 String.format(
                     Locale.ROOT,
-                    "%d of the %d requests that were due ended only after the window, where %.0f were"
-                        + " under way on average: the cluster fell behind",
+                    "the cluster fell behind: %d of the %d scheduled requests finished after the measurement window, compared with an average of %.0f in flight",
                     schedule.endedLate(),
                     schedule.due(),
                     usual)));
@@ -313,8 +311,7 @@ public final class GeneratorChecks {
             excused ? Code.SENT_LATE : Code.GENERATOR_LIMITED,
             String.format(
                 Locale.ROOT,
-                "requests were sent late: start delay p%s is %.3f ms (limit %.3f ms); it is part of"
-                    + " the response time",
+                "requests were sent late: start delay p%s is %.3f ms (limit %.3f ms); response times include this delay",
                 percentile.getAsDouble() == 99.9 ? "99.9" : (int) percentile.getAsDouble(),
                 delays.percentileNs(percentile.getAsDouble()) / NS_PER_MS,
                 limitNs / NS_PER_MS)));
@@ -353,8 +350,7 @@ public final class GeneratorChecks {
                 Code.WAITED_FOR_SLOTS,
                 String.format(
                     Locale.ROOT,
-                    "%d of %d requests found all slots taken (max-in-flight) and waited; the wait is"
-                        + " in their response time",
+                    "%d of %d requests were queued because max-in-flight was reached; their response times include the wait",
                     waited,
                     due)));
   }

@@ -86,7 +86,7 @@ public final class Judge {
             tooMany ? Code.ERRORS : Code.SOME_ERRORS,
             String.format(
                 Locale.ROOT,
-                "%d of %d requests failed (%.3f%%, allowed are %s%%)",
+                "%d of %d requests failed (%.3f%%, limit %s%%)",
                 errors,
                 scenario.requests(),
                 pct,
@@ -100,7 +100,7 @@ public final class Judge {
               Code.LITTLES_LAW,
               String.format(
                   Locale.ROOT,
-                  "throughput × mean latency is %+.1f%% off the %d clients",
+                  "throughput × mean latency differs by %+.1f%% from the number of clients (%d)",
                   scenario.littlesLawPct(),
                   scenario.scenario().clients().orElseThrow())));
     }

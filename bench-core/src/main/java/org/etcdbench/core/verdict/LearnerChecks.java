@@ -36,8 +36,7 @@ public final class LearnerChecks {
             new Finding(
                 Code.LEARNER_LEFT_OUT,
                 learners.stream().sorted().collect(Collectors.joining(", "))
-                    + " got no load: learners serve neither writes nor linearizable reads; to read"
-                    + " a learner's own data name it as the target"));
+                    + " received no load: learners do not serve writes or linearizable reads; to send serializable reads to a learner, set it as the target"));
   }
 
   /** Refuses a scenario that names a learner as its target and sends more than it can serve. */

@@ -30,8 +30,7 @@ public final class MemberChecks {
                         Code.MEMBER_RESTARTED,
                         "member "
                             + member.member()
-                            + " was started anew while it was measured: its process is another one,"
-                            + " or its counters began again")));
+                            + " restarted during the measurement: its process changed or its counters were reset")));
     if (known.stream().noneMatch(finding -> finding.code() == Code.LEADER_CHANGED)) {
       members.stream()
           .filter(member -> !member.restarted() && changes(member) > 0)
@@ -43,10 +42,9 @@ public final class MemberChecks {
                           Code.LEADER_CHANGED,
                           String.format(
                               Locale.ROOT,
-                              "member %s saw the leader change while it was measured, so often: %.0f (%s)",
+                              "member %s reported %.0f leader %s during the measurement (%s)",
                               member.member(),
-                              changes(member),
-                              LEADER_CHANGES))));
+                              changes(member), changes(member) == 1 ? "change" : "changes", LEADER_CHANGES))));
     }
     return findings;
   }

@@ -41,8 +41,7 @@ final class MemberCpuChecks {
                     Code.MEMBERS_SHARED_CPU,
                     String.format(
                         Locale.ROOT,
-                        "members waited for CPUs that others used, %s longest: %.0f%% of the time in"
-                            + " run %d (limit %.0f%%); on machines of their own they would not",
+                        "members competed for CPU: %s waited the longest, %.0f%% of the time in run %d (limit %.0f%%); dedicated machines would avoid this",
                         worst.member(),
                         worst.pct(),
                         worst.run(),

@@ -94,13 +94,11 @@ final class PauseChecks {
             tooMuch && !excused ? Code.GENERATOR_LIMITED : Code.GENERATOR_PAUSED,
             String.format(
                 Locale.ROOT,
-                "in run %d the load generator was paused for %.2f%% of the time (limit %.0f%%%s), of"
-                    + " which garbage collection %.2f%%; at the longest for %.1f ms, in run %d,"
-                    + " whose p99 is %.1f ms",
+                "in run %d the load generator was paused for %.2f%% of the time (limit %.0f%%%s), including %.2f%% for garbage collection; the longest pause was %.1f ms, in run %d (p99 latency %.1f ms)",
                 run.run(),
                 pct,
                 LIMIT_PCT,
-                tooMuch && excused ? ", waived as " + why(run) : "",
+                tooMuch && excused ? ", not enforced because " + why(run) : "",
                 pauses.gcPct(),
                 pauses(longest).orElseThrow().longestNs() / NS_PER_MS,
                 longest.run(),

@@ -20,7 +20,7 @@ final class SilenceFindings {
             .filter(iteration -> overlap(silence, iteration))
             .toList();
     return touched.isEmpty()
-        ? new Finding(Code.SILENT_ASIDE, silence.sentence() + "; nothing was measured meanwhile")
+        ? new Finding(Code.SILENT_ASIDE, silence.sentence() + "; no measurement was in progress")
         : new Finding(Code.MEMBER_SILENT, silence.sentence() + "; " + during(touched));
   }
 
@@ -30,7 +30,7 @@ final class SilenceFindings {
   }
 
   private static String during(List<IterationResult> touched) {
-    return "that was during iteration "
+    return "this affected iteration "
         + touched.stream().map(i -> Integer.toString(i.index())).collect(Collectors.joining(", "));
   }
 }

@@ -28,14 +28,13 @@ public final class StreamLimitChecks {
             least ->
                 new Finding(
                     Code.STREAM_LIMIT,
-                    "a member serves at most "
+                    "a member allows at most "
                         + least
-                        + " requests at a time on one connection: on "
+                        + " concurrent requests per connection; requests were queued on "
                         + limits.length
                         + " of "
                         + connections.size()
-                        + " connections further ones had to wait, which is in their response time;"
-                        + " use more connections, or fewer clients for each"))
+                        + " connections, and their response times include the wait; use more connections or fewer clients per connection"))
         .findFirst();
   }
 }

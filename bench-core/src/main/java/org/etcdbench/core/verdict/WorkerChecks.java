@@ -55,7 +55,7 @@ public final class WorkerChecks {
                 + percent
                 + " "
                 + ms(togetherNs)
-                + " ms, by worker "
+                + " ms overall, per worker "
                 + times.values().stream().map(WorkerChecks::ms).collect(Collectors.joining(", "))
                 + " ms"));
     times.forEach(
@@ -69,7 +69,7 @@ public final class WorkerChecks {
                     Code.WORKER_APART,
                     String.format(
                         Locale.ROOT,
-                        "worker %d on %s is far off: p%d %s ms, against %s ms of the others",
+                        "worker %d on %s is an outlier: p%d is %s ms, compared with %s ms for the other workers",
                         one.number(),
                         one.host(),
                         percent,
@@ -87,7 +87,7 @@ public final class WorkerChecks {
         + count
         + (count == started ? "" : " of " + started)
         + " workers"
-        + (count == 1 ? "" : ", who began within " + ms(spreadNs) + " ms");
+        + (count == 1 ? "" : " that started within " + ms(spreadNs) + " ms of each other");
   }
 
   private static String ms(double ns) {

@@ -1,7 +1,7 @@
 /**
- * Says whether the figures of a run may be used, and what must be known of them.
+ * Decides whether the results of a run are valid, and reports findings about them.
  *
- * <p>Must not know how a load is made. Internal: may change with every version.
+ * <p>Must not depend on how load is generated. Internal: may change in any version.
  */
 @NullMarked
 package org.etcdbench.core.verdict;

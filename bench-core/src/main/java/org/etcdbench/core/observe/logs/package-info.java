@@ -1,10 +1,10 @@
 /**
- * What members of ours wrote to their logs while they were measured, read when that is over. etcd
- * logs JSON, so this package may know Jackson.
+ * Reads the log entries that managed members wrote during a measurement, after the measurement
+ * ends. etcd logs in JSON, so this package may use Jackson.
  *
- * <p>Must not know the load, its driver, or what the events mean for a result.
+ * <p>Must not depend on the load, its driver or how the events affect a result.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.observe.logs;

@@ -59,11 +59,11 @@ final class Page {
     try {
       TextFormat.read(text, Catalog::wants, page::add);
     } catch (NumberFormatException e) {
-      throw new PageFormatException("a bucket's bound is no number: " + e.getMessage());
+      throw new PageFormatException("a histogram bucket bound is not a number: " + e.getMessage());
     }
     page.requireSums();
     if (!page.etcd) {
-      throw new PageFormatException("the page has no metrics of etcd");
+      throw new PageFormatException("the response contains no etcd metrics");
     }
     Double committed = page.counters.get(Catalog.COMMITTED);
     Double applied = page.counters.get(Catalog.APPLIED);
@@ -106,7 +106,7 @@ final class Page {
 
   private static void require(boolean holds, String key) throws PageFormatException {
     if (!holds) {
-      throw new PageFormatException("what only grows has values that it cannot have: " + key);
+      throw new PageFormatException("a counter or histogram has invalid values: " + key);
     }
   }
 

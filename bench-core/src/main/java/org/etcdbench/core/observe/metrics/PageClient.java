@@ -100,7 +100,7 @@ final class PageClient {
             yield new String(in.readAllBytes(), StandardCharsets.UTF_8);
           }
         }
-        default -> throw new IOException("an encoding that was not asked for: " + encoding);
+        default -> throw new IOException("unexpected content encoding: " + encoding);
       };
     }
   }
@@ -152,7 +152,7 @@ final class PageClient {
         body.write(chunk, 0, read);
         if (time.nanoTime() - startedNs > timeout.toNanos()) {
           http.disconnect();
-          throw new SocketTimeoutException("the page goes on and on");
+          throw new SocketTimeoutException("timed out reading metrics");
         }
       }
       return body.toByteArray();

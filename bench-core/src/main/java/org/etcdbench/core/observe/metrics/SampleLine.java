@@ -33,7 +33,7 @@ final class SampleLine {
     Long timestampMs = at == line.length() ? null : timestamp(word());
     skipBlanks();
     if (at < line.length()) {
-      throw problem("something follows the sample");
+      throw problem("unexpected text after the sample");
     }
     return new Sample(name, labels, value, timestampMs);
   }
@@ -48,7 +48,7 @@ final class SampleLine {
       expect('=');
       skipBlanks();
       if (labels.put(label, quoted()) != null) {
-        throw problem("a label occurs twice");
+        throw problem("duplicate label");
       }
       skipBlanks();
       if (peek() == ',') {
@@ -68,7 +68,7 @@ final class SampleLine {
       at++;
     }
     if (at == from) {
-      throw problem("not a label's name");
+      throw problem("invalid label name");
     }
     return line.substring(from, at);
   }
@@ -97,7 +97,7 @@ final class SampleLine {
     return switch (c) {
       case 'n' -> '\n';
       case '\\', '"' -> c;
-      default -> throw problem("an unknown escape in a label's value");
+      default -> throw problem("unknown escape sequence in a label value");
     };
   }
 
@@ -134,7 +134,7 @@ final class SampleLine {
 
   private @Nullable Long timestamp(String word) throws PageFormatException {
     if (!WHOLE.matcher(word).matches()) {
-      throw problem("not a time in milliseconds");
+      throw problem("not a timestamp in milliseconds");
     }
     return Long.valueOf(word);
   }
@@ -147,7 +147,7 @@ final class SampleLine {
 
   private char peek() throws PageFormatException {
     if (at >= line.length()) {
-      throw problem("the line ends too early");
+      throw problem("unexpected end of line");
     }
     return line.charAt(at);
   }

@@ -36,7 +36,7 @@ final class TextFormat {
    */
   static void read(String page, Wanted wanted, Consumer<Sample> sink) throws PageFormatException {
     if (!page.endsWith("\n")) {
-      throw new PageFormatException("the page is cut off: it does not end in a line feed");
+      throw new PageFormatException("the metrics response is truncated: it does not end with a newline");
     }
     int number = 0;
     String name = "";
@@ -96,7 +96,7 @@ final class TextFormat {
     }
     String[] words = BLANKS.split(line, -1);
     if (words.length != 4 || !TYPES.contains(words[3])) {
-      throw new PageFormatException(number, line, "not a type");
+      throw new PageFormatException(number, line, "invalid metric type");
     }
   }
 }

@@ -1,15 +1,16 @@
 /**
- * What members say of themselves in Prometheus' text format: reads their pages, keeps the metrics
- * that explain a benchmark's figures, and makes differences over a run of them.
+ * Scrapes the members' metrics in the Prometheus text format, retains those that help explain
+ * benchmark results, and computes how they change over a run.
  *
- * <p>The parser is our own. Prometheus' client for Java only writes the format; what else is
- * published for reading it are scrapers of 2016 and their forks, whose last releases hang on a
- * protobuf model of 2013, keep histograms in a tree of strings and cannot skip what is not wanted.
- * Here a page is read each second from each member, on a machine that may run them too.
+ * <p>This package has its own parser because the Prometheus Java client only writes the format. The
+ * other published parsers are scrapers from 2016 and their forks. Their latest releases depend on a
+ * protobuf model from 2013, store histograms in a tree of strings and cannot skip unwanted metrics.
+ * Parsing must be cheap because every member is scraped once per second, possibly on the machine
+ * that also runs the members.
  *
- * <p>Must not know the load, its driver, or what the figures mean for a result.
+ * <p>Must not depend on the load, its driver or how metrics affect a result.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.observe.metrics;

@@ -39,7 +39,7 @@ public record LatencyLimit(int percentile, Duration limit) {
     Matcher matcher = FORM.matcher(text.strip());
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "a latency limit is p1..p99 or max, '>' and a duration, like p99>100ms, got: '"
+          "a latency limit must be p1..p99 or max, followed by '>' and a duration, like p99>100ms, got: '"
               + text
               + "'");
     }

@@ -128,10 +128,9 @@ public final class LatencyProbe implements AutoCloseable {
         : Optional.of(
             String.format(
                 Locale.ROOT,
-                "a separate read took %.1f ms (median), at most %.1f ms, of %d while load ran",
+                "probe latency under load: median %.1f ms, max %.1f ms (%d %s)",
                 tookNs[(tookNs.length - 1) / 2] / NS_PER_MS,
-                tookNs[tookNs.length - 1] / NS_PER_MS,
-                tookNs.length));
+                tookNs[tookNs.length - 1] / NS_PER_MS, tookNs.length, tookNs.length == 1 ? "read" : "reads"));
   }
 
   /** Returns whether there was anything to tell. */

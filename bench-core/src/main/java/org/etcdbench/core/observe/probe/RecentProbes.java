@@ -51,8 +51,7 @@ final class RecentProbes {
     Probe median = probes.stream().sorted(byTime).skip((probes.size() - 1) / 2).iterator().next();
     return String.format(
         Locale.ROOT,
-        "%d of the last %d separate reads took longer than stop-if %s allows: the slowest %.0f ms"
-            + " (member %s), the median %.1f ms",
+        "%d of the last %d probe reads exceeded stop-if %s: max %.0f ms (member %s), median %.1f ms",
         slow.size(),
         probes.size(),
         limit,

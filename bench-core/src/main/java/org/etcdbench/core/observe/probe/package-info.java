@@ -1,10 +1,10 @@
 /**
- * Asks an existing cluster lightly while load runs, as its other clients would, to see how long
- * they wait for their answers.
+ * Sends occasional reads to an existing cluster during the load, to measure the latency that the
+ * cluster's other clients experience.
  *
- * <p>Must not know the load, or what is done about the answer.
+ * <p>Must not depend on the load or on the action taken when latency is too high.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.core.observe.probe;

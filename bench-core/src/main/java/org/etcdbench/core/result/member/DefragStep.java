@@ -42,7 +42,7 @@ public record DefragStep(
     Objects.requireNonNull(endpoint, "endpoint is null");
     if ((outcome == Outcome.DONE) != error.isEmpty()) {
       throw new IllegalArgumentException(
-          "error must be empty for what is done and for nothing else, got: '" + error + "'");
+          "error must be empty if and only if the outcome is DONE, got: '" + error + "'");
     }
   }
 
@@ -56,7 +56,7 @@ public record DefragStep(
         null,
         null,
         null,
-        "a learner, which etcd does not let be defragmented");
+        "etcd does not allow defragmenting a learner");
   }
 
   /** One that had no turn. */

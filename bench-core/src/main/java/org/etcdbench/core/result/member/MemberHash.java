@@ -20,7 +20,7 @@ public record MemberHash(
     Objects.requireNonNull(endpoint, "endpoint is null");
     if ((hash == null) == error.isEmpty()) {
       throw new IllegalArgumentException(
-          "there must be either a hash or an error, got: " + hash + " and '" + error + "'");
+          "exactly one of hash and error must be set, got: " + hash + " and '" + error + "'");
     }
   }
 }

@@ -18,7 +18,7 @@ public record MemberHealth(String endpoint, boolean healthy, long tookNs, String
     Objects.requireNonNull(endpoint, "endpoint is null");
     if (healthy != error.isEmpty()) {
       throw new IllegalArgumentException(
-          "error must be empty for a healthy member and for no other, got: '" + error + "'");
+          "error must be empty if and only if the member is healthy, got: '" + error + "'");
     }
   }
 }

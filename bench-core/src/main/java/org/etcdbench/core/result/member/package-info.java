@@ -1,10 +1,10 @@
 /**
- * What members answer to an operator who asks or tells them something, as immutable records: their
- * health, the member list, hashes of their data, alarms, and what a defragmentation did.
+ * Immutable records for the results of operator commands: member health, the member list, data
+ * hashes, alarms and defragmentation results.
  *
- * <p>Must not know how they were asked, nor how it is shown.
+ * <p>Must not depend on how the data is retrieved or displayed.
  *
- * <p>For users, beside {@code org.etcdbench.api}.
+ * <p>For users, together with {@code org.etcdbench.api}.
  */
 @NullMarked
 package org.etcdbench.core.result.member;

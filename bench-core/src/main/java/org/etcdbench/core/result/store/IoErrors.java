@@ -20,7 +20,7 @@ public final class IoErrors {
 
   static String reason(IOException e) {
     if (e instanceof FileAlreadyExistsException) {
-      return "a file of that name is in the way";
+      return "a file with that name already exists";
     }
     if (e instanceof AccessDeniedException) {
       return "Permission denied";

@@ -45,7 +45,7 @@ final class LatencyCheck extends BeanDeserializerModifier {
       long recorded = latency.decode().getTotalCount();
       if (recorded != latency.count()) {
         throw new IllegalArgumentException(
-            "count is " + latency.count() + ", but the histogram holds " + recorded + " values");
+            "count is " + latency.count() + ", but the histogram contains " + recorded + " values");
       }
     }
   }

@@ -138,7 +138,7 @@ public final class ResultStore implements Closeable {
           path,
           begun
               ? "no result: the run ended before its first checkpoint"
-              : "no result of etcd-bench: it holds no " + RUN_JSON);
+              : "not an etcd-bench result: the directory has no " + RUN_JSON);
     }
     return file;
   }
@@ -266,7 +266,7 @@ public final class ResultStore implements Closeable {
         || name.equals(TIME_SERIES)
         || name.equals(MEMBERS)
         || name.endsWith(AtomicFile.PARTIAL_SUFFIX)) {
-      throw new IllegalArgumentException("the store itself writes '" + name + "'");
+      throw new IllegalArgumentException("the file name '" + name + "' is reserved by the result store");
     }
     AtomicFile.write(directory.resolve(name), content);
   }

@@ -82,7 +82,7 @@ final class RunJson {
       String json = MAPPER.writer(new ShallowPrinter()).writeValueAsString(result);
       return (json + "\n").getBytes(StandardCharsets.UTF_8);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("not a result to be kept: " + reason(e), e);
+      throw new IllegalArgumentException("cannot save the result: " + reason(e), e);
     }
   }
 
@@ -115,7 +115,7 @@ final class RunJson {
       throw new ResultFormatException(file, reason(e), e);
     } catch (CharacterCodingException e) {
       throw new ResultFormatException(
-          file, "is not UTF-8 text: it has characters of another encoding", e);
+          file, "is not UTF-8 text: it uses a different character encoding", e);
     }
   }
 
@@ -153,7 +153,7 @@ final class RunJson {
         parser.skipChildren();
       }
       if (parser.nextToken() != null) {
-        throw new JsonParseException(parser, "something stands behind the result");
+        throw new JsonParseException(parser, "unexpected content after the result");
       }
       return checkedVersion(content.file(), version);
     }
@@ -200,15 +200,15 @@ final class RunJson {
       throw new ResultFormatException(
           file,
           version.isMissingNode()
-              ? "not a result of etcd-bench: it has no " + SCHEMA_VERSION
-              : "not a result of etcd-bench: its " + SCHEMA_VERSION + " is " + version);
+              ? "not an etcd-bench result: it has no " + SCHEMA_VERSION
+              : "not an etcd-bench result: its " + SCHEMA_VERSION + " is " + version);
     }
     if (version.intValue() > BenchResult.SCHEMA_VERSION) {
       throw new ResultFormatException(
           file,
           "written by a newer etcd-bench (schema "
               + version
-              + "); this one reads up to "
+              + "); this version supports up to schema "
               + BenchResult.SCHEMA_VERSION);
     }
     return version.intValue();
@@ -219,7 +219,7 @@ final class RunJson {
     if (e instanceof JsonParseException || e.getCause() instanceof JsonParseException) {
       JsonProcessingException broken = e.getCause() instanceof JsonParseException cause ? cause : e;
       JsonLocation at = broken.getLocation();
-      return "broken JSON at line "
+      return "invalid JSON at line "
           + at.getLineNr()
           + ", column "
           + at.getColumnNr()

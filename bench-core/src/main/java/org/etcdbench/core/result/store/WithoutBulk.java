@@ -36,7 +36,7 @@ final class WithoutBulk {
       }
       JsonNode root = value(parser);
       if (parser.nextToken() != null) {
-        throw new JsonParseException(parser, "something stands behind the result");
+        throw new JsonParseException(parser, "unexpected content after the result");
       }
       return root;
     }

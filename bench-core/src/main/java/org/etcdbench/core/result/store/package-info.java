@@ -1,12 +1,12 @@
 /**
- * The result directory: keeps a {@link org.etcdbench.core.result.BenchResult} as {@code run.json}
- * and the interval histograms as {@code latency.hlog}, and reads them back. The files are described
+ * Writes and reads the result directory. A {@link org.etcdbench.core.result.BenchResult} is saved
+ * as {@code run.json}, and the interval histograms as {@code latency.hlog}. The files are described
  * in {@code docs/reference/result-format.md}.
  *
- * <p>The only package that knows the JSON of a result. Must not know how anything was measured or
- * how it is reported: no cluster, no driver, no clock, no threads, no tables.
+ * <p>This is the only package that handles the JSON format of a result. It must not depend on how
+ * results are measured or reported: no cluster, driver, clock, threads or tables.
  *
- * <p>For users, beside {@code org.etcdbench.api}.
+ * <p>For users, together with {@code org.etcdbench.api}.
  */
 @NullMarked
 package org.etcdbench.core.result.store;
