@@ -56,7 +56,7 @@ class CaptureCommandTest {
   void takesSizesAsPeopleWriteThemAndSaysThatNobodyAnswers(String size) {
     CliRun run = capture("--max-bytes", size).endsWith(ExitCode.FAILED);
 
-    assertThat(run.err()).startsWith("no member answers: " + NOBODY + ": ");
+    assertThat(run.err()).startsWith("no member is responding: " + NOBODY + ": ");
     assertThat(run.out()).isEmpty();
   }
 }

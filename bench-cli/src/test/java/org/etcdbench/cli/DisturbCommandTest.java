@@ -29,9 +29,9 @@ class DisturbCommandTest {
         "disturb failures --event kill-m7@20s | no member is called m7 then; there are m1, m2, m3",
         "disturb failures --event kill-leader@20s --event kill-leader@40s | would leave 1 of 3 voters",
         "disturb failures --event promote@20s | there is no learner then",
-        "disturb quick -p members=3 --event kill-leader@20s | give a rate instead of clients",
+        "disturb quick -p members=3 --event kill-leader@20s | set a rate instead of clients",
         "disturb failures --cluster local:3,5 | choose one, like --cluster local:3",
-        "disturb failures -p target=leader | say target: all",
+        "disturb failures -p target=leader | set target: all",
         "disturb open-load -p rate=100 -p target=all | say what to do, like --event kill-leader@30s",
         "disturb failures --cluster docker:3 | leave out --cluster docker",
         "disturb none | No profile or file \"none\""

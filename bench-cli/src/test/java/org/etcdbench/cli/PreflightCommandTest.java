@@ -56,7 +56,7 @@ class PreflightCommandTest {
         .contains("\ngenerator-cpu  generator  ")
         .doesNotContain("fsync");
     assertThat(preflight("--conns", "7", "--full").endsWith(ExitCode.OK).out())
-        .contains("open-files ", "room for 7 conns");
+        .contains("open-files ", "room for 7 connections");
   }
 
   @Test
@@ -75,7 +75,7 @@ class PreflightCommandTest {
     assertThat(run.out())
         .startsWith("{\n  \"fit\": false,\n")
         .contains("\"of\": \"127.0.0.1:1\"", "Connection refused")
-        .contains("not measured: name a directory on etcd's disk with --dir");
+        .contains("not measured: use --dir to specify a directory on etcd's disk");
     assertThat(run.err()).startsWith("# ").doesNotContain("only the generator");
   }
 }

@@ -470,9 +470,9 @@ class RunCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "soon           | --stop-if: a latency limit is p1..p99 or max | like p99>100ms, got: 'soon'",
+        "soon           | --stop-if: a latency limit must be p1..p99 or max | like p99>100ms, got: 'soon'",
         "p99>soon       | --stop-if: a duration is a whole number      | got: 'soon'",
-        "p99>100ms,never | --stop-if: never stands alone               | got: [p99>100ms, never]"
+        "p99>100ms,never | --stop-if: 'never' cannot be combined with other values | got: [p99>100ms, never]"
       })
   void saysWhatALimitForOtherClientsLooksLike(String limit, String what, String got) {
     refusedRun(at("http://a:1", "--stop-if", limit), what, got);

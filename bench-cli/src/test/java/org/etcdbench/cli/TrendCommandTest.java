@@ -133,8 +133,8 @@ class TrendCommandTest {
     assertThat(run.out()).contains("10 results of quick");
     assertThat(run.err().lines())
         .hasSize(6)
-        .anyMatch(line -> line.startsWith(broken + "/run.json: broken JSON at line"))
-        .anyMatch(line -> line.startsWith(foreign + "/run.json: not a result of etcd-bench"))
+        .anyMatch(line -> line.startsWith(broken + "/run.json: invalid JSON at line"))
+        .anyMatch(line -> line.startsWith(foreign + "/run.json: not an etcd-bench result"))
         .anyMatch(line -> line.startsWith(newer + "/run.json: written by a newer etcd-bench"))
         .anyMatch(line -> line.startsWith(partial + ": passed over, as it is partial"))
         .anyMatch(line -> line.startsWith(begun + ": no result: the run ended before"))

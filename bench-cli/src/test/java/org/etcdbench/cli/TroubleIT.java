@@ -77,8 +77,8 @@ class TroubleIT {
     assertThat(said.code()).isEqualTo(ExitCode.INVALID);
     assertThat(said.out())
         .containsPattern("  bottleneck\n.* no space")
-        .contains("space for the database ran out: ")
-        .containsPattern("NO_SPACE: .*NOSPACE of member")
+        .contains("the database ran out of space: ")
+        .containsPattern("NO_SPACE: .*NOSPACE on member")
         .contains("mvcc: database space exceeded");
   }
 
@@ -93,15 +93,16 @@ class TroubleIT {
     assertThat(said.code()).isEqualTo(ExitCode.INVALID);
     assertThat(said.out())
         .containsPattern("  bottleneck\n.* member lost, leader")
-        .containsPattern("MEMBER_SILENT: member m\\d did not answer from \\S+Z to \\S+Z")
+        .containsPattern("MEMBER_SILENT: member m\\d did not respond from \\S+Z to \\S+Z")
         .contains("LEADER_CHANGED: ")
         .contains("Members' logs while it was measured")
-        .containsPattern("(?m)^  m1(, m\\d)*: the leader was lost or changed (once|2 times)$");
+        .containsPattern(
+            "(?m)^  m1(, m\\d)*: the leader was lost or changed \\((once|2 times)\\)$");
     // what waited for another leader, or for etcd to give it up after 7 s; 3.4 does not log that
     if (version.equals("3.5")) {
       assertThat(said.out())
           .containsPattern(
-              "m\\d: a request took too long( \\d+ times)?.* for (at most )?[1-9]\\.\\d\\d s")
+              "m\\d: a request took too long.* \\((once|\\d+ times)\\), (max )?duration [1-9]\\.\\d\\d s")
           .containsPattern("NOTE SLOW_APPLY: m\\d logged in run 1 that a request took too long");
     }
   }
@@ -139,8 +140,8 @@ class TroubleIT {
     assertThat(said.out())
         .contains("Members' logs while it was measured")
         .containsPattern(
-            "m1: a request took too long to apply \\d+ times, for at most [\\d.]+ m?s \\(expected:"
-                + " 10 ms\\): read-only\\s+range key:\"/big/\" range_end:\"/big0\": 2900"
+            "m1: a request took too long to apply \\(\\d+ times\\), max duration [\\d.]+ m?s \\(expected:"
+                + " 10 ms\\):\\s+read-only\\s+range key:\"/big/\" range_end:\"/big0\": 2900"
                 + " keys,\\s+12\\.\\d MiB")
         .containsPattern("NOTE SLOW_APPLY: m1 logged in run 1 that a request took too long");
   }

@@ -65,7 +65,7 @@ class SlurmIT {
         .extracting(one -> one.host() + ":" + one.requests())
         .containsExactly("w1:400", "w2:400", "w3:400", "w4:400");
     assertThat(rows.get(1).verdict().findings())
-        .anyMatch(note -> note.message().startsWith("worker 3 on w3 is far off"));
+        .anyMatch(note -> note.message().startsWith("worker 3 on w3 is an outlier"));
     assertThat(rows.get(2).verdict().label()).contains("WORKER_LOST");
   }
 

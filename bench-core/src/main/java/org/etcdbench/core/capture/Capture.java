@@ -105,7 +105,9 @@ public final class Capture {
     }
     if (revisions > 1) {
       remarks.add(
-          "History was compacted during the scan, so keys were read at " + revisions + " revisions");
+          "History was compacted during the scan, so keys were read at "
+              + revisions
+              + " revisions");
     }
     return remarks;
   }

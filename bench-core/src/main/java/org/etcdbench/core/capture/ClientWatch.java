@@ -127,7 +127,8 @@ final class ClientWatch {
     } else if (ended.isPresent()) {
       remarks.add("The watch on writes ended" + after + ": " + ended.get());
     } else if (bytes >= maxBytes) {
-      remarks.add("Reached the size limit" + after + ": clients had written " + Figures.bytes(bytes));
+      remarks.add(
+          "Reached the size limit" + after + ": clients had written " + Figures.bytes(bytes));
     } else {
       report(length, bytes);
       return length.compareTo(most) < 0;

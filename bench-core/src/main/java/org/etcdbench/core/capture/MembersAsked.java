@@ -47,7 +47,9 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
       Optional<MemberEntry> entry = entry(listed, statuses.get(i), url.toString());
       if (entry.isEmpty() && statuses.get(i).answered() && !listed.isEmpty()) {
         throw new ClusterException(
-            "the member at " + url + " is not in the same cluster as the first member that responded");
+            "the member at "
+                + url
+                + " is not in the same cluster as the first member that responded");
       }
       endpoints.add(
           new Endpoint(entry.map(MemberEntry::name).orElse(Endpoint.of(url).member()), url));

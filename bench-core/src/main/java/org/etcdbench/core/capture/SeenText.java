@@ -81,7 +81,9 @@ final class SeenText {
                           + " puts/s and "
                           + Figures.rate(calls.txnsPerSec())
                           + " txns/s (measured)"
-                          + (txns && puts ? "; the choice of put or txn for each prefix is assumed" : ""))
+                          + (txns && puts
+                              ? "; the choice of put or txn for each prefix is assumed"
+                              : ""))
               .orElse("The choice of put or txn for each prefix is assumed"));
     }
     double changes = sum(seen, KeySet::changes);

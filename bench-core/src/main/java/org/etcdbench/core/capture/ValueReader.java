@@ -27,7 +27,8 @@ final class ValueReader {
         if (from < keys.size()) {
           if (bytes >= maxBytes) {
             return Optional.of(
-                "Sampled fewer values than planned: reached the size limit after " + Figures.bytes(bytes));
+                "Sampled fewer values than planned: reached the size limit after "
+                    + Figures.bytes(bytes));
           }
           try {
             List<Integer> sizes =

@@ -94,7 +94,8 @@ final class Evidence {
   }
 
   Optional<String> generator() {
-    return finding(Set.of(Code.GENERATOR_LIMITED)).map(text -> "limited by the load generator: " + text);
+    return finding(Set.of(Code.GENERATOR_LIMITED))
+        .map(text -> "limited by the load generator: " + text);
   }
 
   Optional<String> noSpace() {
@@ -173,7 +174,8 @@ final class Evidence {
         "the leader reached its CPU limit"
             + (used == null || most == null
                 ? ""
-                : " (used " + Figures.pct(used) + ", limit " + Figures.pct(most) + ")") + " and was throttled in "
+                : " (used " + Figures.pct(used) + ", limit " + Figures.pct(most) + ")")
+            + " and was throttled in "
             + Figures.pct(indicators.getOrDefault(LEADER_THROTTLED_PCT, 0.0))
             + " of scheduler periods"
             + logged(LogEvents.Kind.LATE_HEARTBEAT));
@@ -206,7 +208,9 @@ final class Evidence {
     }
     slowSync().ifPresent(found::add);
     return Optional.of(
-        "limited by the leader's disk: " + String.join(", ", found) + logged(LogEvents.Kind.SLOW_FDATASYNC));
+        "limited by the leader's disk: "
+            + String.join(", ", found)
+            + logged(LogEvents.Kind.SLOW_FDATASYNC));
   }
 
   private boolean writes() {
@@ -295,7 +299,9 @@ final class Evidence {
       return Optional.of(
           "CPU-bound: the leader used "
               + Figures.pct(leader)
-              + " CPU (limit " + Figures.pct(most) + ")"
+              + " CPU (limit "
+              + Figures.pct(most)
+              + ")"
               + logged(LogEvents.Kind.LATE_HEARTBEAT));
     }
     return Optional.empty();
@@ -319,7 +325,11 @@ final class Evidence {
         stolen != null && stolen > 1 ? ", including " + Figures.pct(stolen) + " steal time" : "";
     String others =
         above(OTHERS_BUSY_PCT, OTHERS_LIMIT_PCT)
-            .map(pct -> (host.isEmpty() ? ", including " : " and ") + Figures.pct(pct) + " from other processes")
+            .map(
+                pct ->
+                    (host.isEmpty() ? ", including " : " and ")
+                        + Figures.pct(pct)
+                        + " from other processes")
             .orElse("");
     return Figures.pctAbove(taken, CPU_LIMIT_PCT) + host + others + figures();
   }
@@ -339,7 +349,9 @@ final class Evidence {
                 ms ->
                     "limited by the network between members: the quorum round trip takes "
                         + Figures.ms(ms)
-                        + " of the " + Figures.ms(responseMs) + " mean latency")
+                        + " of the "
+                        + Figures.ms(responseMs)
+                        + " mean latency")
         : Optional.empty();
   }
 

@@ -41,7 +41,9 @@ final class LargeRanges {
     return answers.stream()
         .max(Comparator.comparingDouble(Answers::all))
         .filter(most -> large > MOST_OF_ALL * all)
-        .map(most -> "large range responses, " + ByteSizes.format(Math.round(most.bytes())) + " each");
+        .map(
+            most ->
+                "large range responses, " + ByteSizes.format(Math.round(most.bytes())) + " each");
   }
 
   private static Answers answers(Mix mix, Call call) {

@@ -107,13 +107,17 @@ final class TimeSplit {
     return roundTripMs == null
         ? ""
         : whole(
-            responseMs, List.of(Figures.ms(roundTripMs) + " for the quorum round trip"), roundTripMs);
+            responseMs,
+            List.of(Figures.ms(roundTripMs) + " for the quorum round trip"),
+            roundTripMs);
   }
 
   private static String whole(double responseMs, List<String> parts, double pathMs) {
     String rest =
         pathMs < responseMs
-            ? "; the remaining " + Figures.ms(responseMs - pathMs) + " is spent waiting for batches, queues or CPU"
+            ? "; the remaining "
+                + Figures.ms(responseMs - pathMs)
+                + " is spent waiting for batches, queues or CPU"
             : "; this exceeds the mean because some requests waited for only part of a step";
     return "Mean latency " + Figures.ms(responseMs) + ": " + String.join(", ", parts) + rest;
   }

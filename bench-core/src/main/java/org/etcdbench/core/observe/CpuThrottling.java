@@ -26,7 +26,9 @@ public record CpuThrottling(
         Locale.ROOT,
         "%s reached the %sCPU limit of %s and %s throttled in %.0f%% of scheduler periods (%.1f s, summed over all CPUs)",
         String.join(", ", processes),
-        processes.size() > 1 ? "shared " : "", HostProbe.text(limitCpus), processes.size() > 1 ? "were" : "was",
+        processes.size() > 1 ? "shared " : "",
+        HostProbe.text(limitCpus),
+        processes.size() > 1 ? "were" : "was",
         throttledPct,
         throttledNs / NS_PER_S);
   }

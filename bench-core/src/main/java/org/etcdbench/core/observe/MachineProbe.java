@@ -37,7 +37,8 @@ public final class MachineProbe {
       throw new IOException(
           "CPU usage is unknown because the machine has "
               + cpus
-              + " CPUs but this process is limited to " + HostProbe.text(usable));
+              + " CPUs but this process is limited to "
+              + HostProbe.text(usable));
     }
   }
 

@@ -134,10 +134,7 @@ final class LifetimeChecks {
         member,
         needed > most.getAsDouble() ? Verdict.FAIL : roomy,
         String.format(
-            Locale.ROOT,
-            "%.0f open files, limit %.0f",
-            open.getAsDouble(),
-            most.getAsDouble()),
+            Locale.ROOT, "%.0f open files, limit %.0f", open.getAsDouble(), most.getAsDouble()),
         conns);
   }
 

@@ -115,7 +115,12 @@ public final class MachineChecks {
 
   private static Check cpu(Verdict verdict, String found) {
     return new Check(
-        Topic.GENERATOR_CPU, GENERATOR, verdict, found, "other processes <= 20%, steal <= 2%", OURS);
+        Topic.GENERATOR_CPU,
+        GENERATOR,
+        verdict,
+        found,
+        "other processes <= 20%, steal <= 2%",
+        OURS);
   }
 
   /**
@@ -132,9 +137,7 @@ public final class MachineChecks {
   static Check openFiles(int conns, long most, long open) {
     long needed = open + conns + SPARE_FILES;
     return openFiles(
-        conns,
-        needed <= most ? Verdict.PASS : Verdict.FAIL,
-        open + " open files, limit " + most);
+        conns, needed <= most ? Verdict.PASS : Verdict.FAIL, open + " open files, limit " + most);
   }
 
   private static Check openFiles(int conns, Verdict verdict, String found) {

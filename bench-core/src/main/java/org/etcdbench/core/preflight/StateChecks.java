@@ -94,7 +94,8 @@ record StateChecks(ClusterLook look) {
       return members(Verdict.FAIL, String.join("; ", wrong));
     }
     return unnamed.isEmpty()
-        ? members(Verdict.PASS, "the endpoints cover all members (" + listed.orElseThrow().size() + ")")
+        ? members(
+            Verdict.PASS, "the endpoints cover all members (" + listed.orElseThrow().size() + ")")
         : members(
             Verdict.WARN,
             String.join(", ", unnamed) + " would receive no load: missing from the endpoints");

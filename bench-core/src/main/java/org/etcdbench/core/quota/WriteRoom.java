@@ -70,9 +70,7 @@ public final class WriteRoom {
               + " before it reaches its size limit, but "
               + (keys == 0
                   ? "the first writes"
-                  : "the "
-                      + (long) keys
-                      + " prefilled keys for " + scenario.operation().noun())
+                  : "the " + (long) keys + " prefilled keys for " + scenario.operation().noun())
               + " may need "
               + ByteSizes.format((long) before)
               + "; compact and defragment it, write less, or raise its quota");
@@ -102,7 +100,8 @@ public final class WriteRoom {
               new Trouble(
                   Trouble.Kind.QUOTA_NEAR,
                   room.get().describe()
-                      + ", and later writes and their cleanup may need another " + ByteSizes.format((long) bytes)));
+                      + ", and later writes and their cleanup may need another "
+                      + ByteSizes.format((long) bytes)));
     }
   }
 

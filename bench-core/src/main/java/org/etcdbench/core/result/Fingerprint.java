@@ -59,7 +59,7 @@ public record Fingerprint(Map<String, String> items) {
 
     /** Such as {@code cpus: 2 against 4}. */
     public String text() {
-      return name + ": " + value + " vs " + other;
+      return name + ": " + value + " against " + other;
     }
   }
 

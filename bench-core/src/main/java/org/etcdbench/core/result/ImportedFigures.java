@@ -85,7 +85,8 @@ public record ImportedFigures(
       last = quantile.getValue();
     }
     if (maxNs != null && maxNs < last) {
-      throw new IllegalArgumentException("the maximum latency is lower than another reported latency");
+      throw new IllegalArgumentException(
+          "the maximum latency is lower than another reported latency");
     }
   }
 

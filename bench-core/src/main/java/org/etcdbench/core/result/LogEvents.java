@@ -50,7 +50,9 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
 
   /** What happened, how often, and what the longest took, as part of a sentence. */
   public String describe() {
-    return kind.label + (count == 1 ? " (once)" : " (" + count + " times)") + longest().describe(count);
+    return kind.label
+        + (count == 1 ? " (once)" : " (" + count + " times)")
+        + longest().describe(count);
   }
 
   /** What happened, by etcd's own words. */

@@ -77,7 +77,12 @@ public record MemberMetrics(
     }
     if ((from == null) != (to == null) || (from == null) != (scrapes == 0)) {
       throw new IllegalArgumentException(
-          "from and to must be set if and only if scrapes > 0, got: " + from + ", " + to + ", " + scrapes);
+          "from and to must be set if and only if scrapes > 0, got: "
+              + from
+              + ", "
+              + to
+              + ", "
+              + scrapes);
     }
     if (from != null && to != null && to.isBefore(from)) {
       throw new IllegalArgumentException("to must not be before from, got: " + to + ", " + from);

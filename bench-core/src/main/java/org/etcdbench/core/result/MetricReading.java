@@ -66,7 +66,10 @@ public sealed interface MetricReading {
       for (Bucket bucket : buckets) {
         if (bucket.le() <= bound || bucket.count() < below || bucket.count() > count) {
           throw new IllegalArgumentException(
-              "bounds and cumulative counts must be ascending, with counts up to " + count + ", got: " + buckets);
+              "bounds and cumulative counts must be ascending, with counts up to "
+                  + count
+                  + ", got: "
+                  + buckets);
         }
         bound = bucket.le();
         below = bucket.count();

@@ -107,7 +107,8 @@ final class AuditedKeys {
                   ? "no voting member is responding"
                   : String.join("; ", failures)));
     }
-    failures.forEach(failure -> log.warn("skipped a member in the audit for lost writes: {}", failure));
+    failures.forEach(
+        failure -> log.warn("skipped a member in the audit for lost writes: {}", failure));
   }
 
   private static BitSet present(Scenario audited, Cluster cluster, Endpoint member, Time time)

@@ -141,7 +141,8 @@ public final class Benchmark {
 
     /** Ends it with what was measured, as another ended before its time. */
     void stopAfter(End other) {
-      ClusterException reason = new ClusterException("stopped because another benchmark ended early");
+      ClusterException reason =
+          new ClusterException("stopped because another benchmark ended early");
       sharing.closeAfter(reason);
       String left = leftBehind(reason);
       end = new End(result(startedAt, other.result().status()), left);

@@ -32,7 +32,8 @@ final class Caveats {
     if (scenario.driver() == DriverKind.LOOPBACK) {
       caveats.add(
           new Finding(
-              Code.NO_MEMBERS, "no requests were sent to etcd: the results measure only the load generator"));
+              Code.NO_MEMBERS,
+              "no requests were sent to etcd: the results measure only the load generator"));
     }
     return caveats;
   }

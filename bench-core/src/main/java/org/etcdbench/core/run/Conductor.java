@@ -296,7 +296,8 @@ final class Conductor {
       changes.startWith(etcd, who);
       awaitAnswer(who, fromNs);
     }
-    return "rolling restart to etcd " + version + " finished"; }
+    return "rolling restart to etcd " + version + " finished";
+  }
 
   private void awaitAnswer(String who, long sinceNs) throws ClusterException, InterruptedException {
     long deadlineNs = time.nanoTime() + PATIENCE.toNanos();

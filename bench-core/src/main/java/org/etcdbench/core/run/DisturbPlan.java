@@ -70,7 +70,9 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
               + Math.round(perSec)
               + "/s for "
               + length.toSeconds()
-              + " s; the limit is " + RequestLog.MOST + " requests in total");
+              + " s; the limit is "
+              + RequestLog.MOST
+              + " requests in total");
     }
     return plan;
   }

@@ -31,7 +31,8 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
     long named = metricsUrls.stream().filter(ObserveSettings::isNamed).count();
     if (named != 0 && named != metricsUrls.size()) {
       throw new IllegalArgumentException(
-          "metrics-urls must all have the same form, either URL or member=URL, got: " + metricsUrls);
+          "metrics-urls must all have the same form, either URL or member=URL, got: "
+              + metricsUrls);
     }
     Set<String> members = new HashSet<>();
     for (String text : metricsUrls) {
@@ -93,7 +94,10 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
         String member = text.substring(0, text.indexOf('='));
         if (!targets.containsKey(member)) {
           throw new ClusterException(
-              "metrics-urls lists unknown member " + member + "; the members are " + targets.keySet());
+              "metrics-urls lists unknown member "
+                  + member
+                  + "; the members are "
+                  + targets.keySet());
         }
         targets.put(member, target(member, text.substring(member.length() + 1)));
       }

@@ -49,7 +49,8 @@ public record Session(
         time,
         listener,
         scenario -> {
-          throw new IllegalArgumentException("no code is registered to send the requests of " + scenario.id());
+          throw new IllegalArgumentException(
+              "no code is registered to send the requests of " + scenario.id());
         },
         Optional.empty());
   }

@@ -44,7 +44,8 @@ public record StopRules(boolean leaderChange, List<LatencyLimit> latencies) {
       throw new IllegalArgumentException("stop-if must have at least one value");
     }
     if (texts.contains(OFF)) {
-      throw new IllegalArgumentException("stop-if: 'never' cannot be combined with other values, got: " + texts);
+      throw new IllegalArgumentException(
+          "stop-if: 'never' cannot be combined with other values, got: " + texts);
     }
     return new StopRules(true, texts.stream().map(StopRules::limit).toList());
   }

@@ -83,7 +83,9 @@ public final class ClusterEdges {
         : Optional.of(
             new Finding(
                 Code.NOT_TOLD,
-                "could not retrieve " + String.join(" and ", missing) + ", so changes were not monitored; the etcd user may lack permission"));
+                "could not retrieve "
+                    + String.join(" and ", missing)
+                    + ", so changes were not monitored; the etcd user may lack permission"));
   }
 
   /**
@@ -106,7 +108,8 @@ public final class ClusterEdges {
       findings.addAll(all.subList(findings.size(), all.size()));
       return after;
     } catch (InterruptedException e) {
-      findings.add(new Finding(Code.INTERRUPTED, "the run was interrupted during the final cluster check"));
+      findings.add(
+          new Finding(Code.INTERRUPTED, "the run was interrupted during the final cluster check"));
       return ClusterSnapshot.NONE;
     }
   }

@@ -57,7 +57,10 @@ public final class ClusterFindings {
             gone ->
                 new Finding(
                     Code.MEMBER_LOST,
-                    "member " + gone.getKey() + " was lost at the end of the run: " + gone.getValue()))
+                    "member "
+                        + gone.getKey()
+                        + " was lost at the end of the run: "
+                        + gone.getValue()))
         .toList();
   }
 

@@ -50,7 +50,9 @@ final class ConsistencyFindings {
                     alarm.noSpace() ? Code.NO_SPACE : Code.ALARM,
                     "alarm "
                         + alarm.kind()
-                        + " was active on member " + alarm.memberId() + " after the load"));
+                        + " was active on member "
+                        + alarm.memberId()
+                        + " after the load"));
   }
 
   private void memberList() {
@@ -115,10 +117,7 @@ final class ConsistencyFindings {
       case UNKNOWN ->
           add(
               Code.DATA_NOT_COMPARED,
-              "could not compare the members' data "
-                  + when
-                  + " the load: "
-                  + text(hashes));
+              "could not compare the members' data " + when + " the load: " + text(hashes));
     }
   }
 

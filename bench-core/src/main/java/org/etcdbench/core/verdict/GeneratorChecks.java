@@ -258,7 +258,9 @@ public final class GeneratorChecks {
             unsentPct(iteration),
             schedule.due(),
             slots
-                ? "max-in-flight was reached and up to " + schedule.mostBacklog() + " requests were queued"
+                ? "max-in-flight was reached and up to "
+                    + schedule.mostBacklog()
+                    + " requests were queued"
                 : "the generator could not keep up");
     return new Finding(slots ? Code.OVERLOADED : Code.GENERATOR_LIMITED, message);
   }

@@ -44,7 +44,9 @@ public final class MemberChecks {
                               Locale.ROOT,
                               "member %s reported %.0f leader %s during the measurement (%s)",
                               member.member(),
-                              changes(member), changes(member) == 1 ? "change" : "changes", LEADER_CHANGES))));
+                              changes(member),
+                              changes(member) == 1 ? "change" : "changes",
+                              LEADER_CHANGES))));
     }
     return findings;
   }

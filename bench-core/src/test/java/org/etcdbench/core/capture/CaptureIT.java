@@ -199,7 +199,7 @@ class CaptureIT {
           .hasSize(1)
           .first()
           .asString()
-          .matches("Ended after \\d+ of 120 s: clients had written [\\d.]+ KiB");
+          .matches("Reached the size limit after \\d+ of 120 s: clients had written [\\d.]+ KiB");
     }
   }
 
@@ -233,7 +233,7 @@ class CaptureIT {
       assertThat(seen.sets()).extracting(KeySet::path).containsExactly("/registry/pods");
       assertThat(set(seen, "/registry/pods").updated()).isEqualTo(1);
       assertThat(seen.remarks())
-          .contains("The user may read some of the keys only; the others are left out");
+          .contains("The etcd user can read only some keys; the other keys are omitted");
       assertThatExceptionOfType(NotPermittedException.class)
           .isThrownBy(() -> look(cluster.endpoints(), as("nobody"), () -> {}))
           .withMessageStartingWith("user nobody may not read any key: ");
@@ -259,7 +259,7 @@ class CaptureIT {
         assertThat(set(seen, "/a/b").keys()).isEqualTo(1);
         assertThat(seen.writes()).isEmpty();
         assertThat(seen.remarks().toString())
-            .contains("What is written is not known: ", "not supported for learner");
+            .contains("Cannot watch writes: ", "not supported for learner");
       }
     }
   }

@@ -68,7 +68,8 @@ class ProfileTextTest {
             "{\"keys\":\"registry-leases\",\"operation\":\"range\",\"rate\":3.88}",
             "{\"keys\":\"registry-pods\",\"operation\":\"range\",\"rate\":1.12}");
     assertThat(profile.at("/description").asText())
-        .isEqualTo("what the cluster at etcd-1 did on 2026-12-24 from 10:00 to 10:01 UTC");
+        .isEqualTo(
+            "workload of the cluster at etcd-1, captured on 2026-12-24 from 10:00 to 10:01 UTC");
   }
 
   @Test
@@ -78,9 +79,9 @@ class ProfileTextTest {
             "# m3 does not answer\n",
             "# /registry/leases: 100 keys, 10 updates/s (measured)\n",
             "mean 870 (600 writes, measured); median 870, p90 870, largest 870 (100 keys, sampled)",
-            "# Not in this load: 12 watches, 0.25 new leases/s (measured)\n",
-            "# 5 reads/s (measured); of which keys, and of how many at a time, is assumed\n",
-            "# Left out, as nobody wrote there: /registry/secrets (1,204 keys, about 3.5 MiB)\n");
+            "# Not reproduced by this profile: 12 watches, 0.25 new leases/s (measured)\n",
+            "# 5 reads/s (measured); the keys read and the number of keys per read are assumed\n",
+            "# Omitted because no writes were observed: /registry/secrets (1,204 keys, about 3.5 MiB)\n");
   }
 
   @Test
@@ -105,7 +106,7 @@ class ProfileTextTest {
     assertThat(text(seen("etcd-1", List.of(leases, users), WRITES, null)))
         .contains("keys: registry-leases, operation: txn, rate: 10,")
         .contains("keys: users, operation: put, rate: 1,")
-        .contains("# Whether keys are written by put or txn is assumed\n");
+        .contains("# The choice of put or txn for each prefix is assumed\n");
   }
 
   @Test
@@ -122,7 +123,7 @@ class ProfileTextTest {
     // 6 to 21 writes each, a minute
     assertThat(calls.get(LoadShares.MOST_SETS))
         .contains("\"keys\":\"others-16-prefixes\"", "\"rate\":3.6", "\"key-space\":160");
-    assertThat(text).doesNotContain("Left out");
+    assertThat(text).doesNotContain("Omitted");
   }
 
   @Test
@@ -137,7 +138,7 @@ class ProfileTextTest {
             text(
                 seen("a\": {b} # 'c\n- d", List.of(yes, number, power, same, pods), WRITES, null)));
 
-    assertThat(profile.at("/description").asText()).contains("a\": {b} # 'c\n- d did on");
+    assertThat(profile.at("/description").asText()).contains("a\": {b} # 'c\n- d, captured on");
     assertThat(profile.at("/scenarios/0/mix").findValues("keys"))
         .allMatch(JsonNode::isTextual)
         .extracting(JsonNode::asText)

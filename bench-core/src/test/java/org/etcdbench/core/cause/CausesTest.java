@@ -44,9 +44,7 @@ class CausesTest {
     assertThat(cause.also()).isEmpty();
     assertThat(cause.text())
         .startsWith(
-            "no bottleneck found: the clients wait for their answers, so the"
-                + " response time sets the throughput (leader CPU 20% of CPUs whose number is not"
-                + " known, fsync p99 ");
+            "no bottleneck found: each client waits for its response, so latency determines throughput (leader CPU 20% of an unknown limit, fsync p99 ");
   }
 
   @Test
@@ -76,7 +74,7 @@ class CausesTest {
     assertThat(cause.kind()).isEqualTo(Kind.CPU);
     assertThat(cause.text())
         .startsWith(
-            "CPU-bound on a shared host: its CPUs were taken for 97%, of it 4% by its own host"
+            "CPU-bound on a shared host: CPU usage was 97%, including 4% steal time"
                 + " (leader CPU 97%, fsync p99 1.00 ms)");
   }
 
@@ -86,7 +84,7 @@ class CausesTest {
 
     // three members and the generator take a fifth of a CPU each, of two
     assertThat(cause.indicator(Indicator.OTHERS_BUSY_PCT)).hasValue(56);
-    assertThat(cause.text()).contains("of it 56% by neither members nor generator");
+    assertThat(cause.text()).contains("including 56% from other processes");
   }
 
   @Test
@@ -145,8 +143,7 @@ class CausesTest {
     assertThat(often.kind()).isEqualTo(Kind.LEADER_CPU);
     assertThat(often.text())
         .startsWith(
-            "the leader used up its share of the CPUs, and was paused in 90% of the scheduler's"
-                + " periods");
+            "the leader reached its CPU limit and was throttled in 90% of scheduler periods");
     assertThat(cause(PUT, Watched.members(3).throttled(1, 9), limit).kind()).isEqualTo(Kind.NONE);
   }
 
@@ -166,8 +163,7 @@ class CausesTest {
     assertThat(cause.kind()).isEqualTo(Kind.NONE);
     assertThat(cause.text())
         .endsWith(
-            "(leader CPU 20% of CPUs whose number is not known); how busy the CPUs were that"
-                + " members share with the generator is not known");
+            "(leader CPU 20% of an unknown limit); CPU usage of the host that members share with the generator is unknown");
     assertThat(cause(READ, Watched.members(3).here(1)).text()).endsWith("(leader CPU 20%)");
   }
 
@@ -181,7 +177,7 @@ class CausesTest {
     Cause cause = cause(READ, watched);
 
     assertThat(cause.kind()).isEqualTo(Kind.CPU);
-    assertThat(cause.text()).isEqualTo("CPU-bound: the leader used 360% of its 400%");
+    assertThat(cause.text()).isEqualTo("CPU-bound: the leader used 360% CPU (limit 400%)");
   }
 
   @Test
@@ -191,8 +187,7 @@ class CausesTest {
     assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
     assertThat(cause.text())
         .matches(
-            "the leader's disk: a sync is 12\\.0 ms of the \\d\\.\\d\\d ms that a write takes, p99 of a"
-                + " sync 12\\.0 ms, mean 12\\.0 ms");
+            "limited by the leader's disk: fsync takes 12\\.0 ms of the \\d\\.\\d\\d ms mean write latency, fsync p99 12\\.0 ms, mean 12\\.0 ms");
   }
 
   /** As measured with 1 ms added to each sync of 3 members: 0.79 ms before, 2.97 ms then. */
@@ -206,8 +201,7 @@ class CausesTest {
     assertThat(after.also()).isEmpty();
     assertThat(after.text())
         .matches(
-            "the leader's disk: a sync is 2\\.97 ms of the \\d\\.\\d\\d ms that a write takes; also slow"
-                + " commits of a member's database seen: p99 31\\.0 ms");
+            "limited by the leader's disk: fsync takes 2\\.97 ms of the \\d\\.\\d\\d ms mean write latency; also slow backend commits: p99 31\\.0 ms");
   }
 
   private static Watched slowDisk(double syncMs) {
@@ -236,10 +230,9 @@ class CausesTest {
     assertThat(cause.kind()).isEqualTo(Kind.CPU);
     assertThat(cause.also()).isEmpty();
     assertThat(cause.text())
-        .startsWith("CPU-bound on a shared host: its CPUs were taken for 96%")
+        .startsWith("CPU-bound on a shared host: CPU usage was 96%")
         .endsWith(
-            "; also slow syncs seen: p99 of a sync 12.0 ms, mean 12.0 ms; also slow commits of a"
-                + " member's database seen: p99 90.0 ms");
+            "; also slow WAL syncs: fsync p99 12.0 ms, mean 12.0 ms; also slow backend commits: p99 90.0 ms");
   }
 
   @Test
@@ -247,7 +240,7 @@ class CausesTest {
     Cause cause = ofManyClients(Watched.members(3).syncs(1, 480, 12));
 
     assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
-    assertThat(cause.text()).startsWith("slow syncs seen: p99 of a sync 12.0 ms");
+    assertThat(cause.text()).startsWith("slow WAL syncs: fsync p99 12.0 ms");
   }
 
   /** Writes of 100 clients, which take 30 ms. */
@@ -270,7 +263,7 @@ class CausesTest {
   @Test
   void saysOfWhatIsJustAboveALimitThatItIs() {
     assertThat(cause(PUT, Watched.members(3).here(3).machine(85.02, 0)).text())
-        .startsWith("CPU-bound on a shared host: its CPUs were taken for 85.02%");
+        .startsWith("CPU-bound on a shared host: CPU usage was 85.02%");
     assertThat(cause(PUT, Watched.members(3).here(3).machine(84.95, 0)).kind())
         .isEqualTo(Kind.NONE);
   }
@@ -280,7 +273,8 @@ class CausesTest {
     Cause cause = cause(PUT, Watched.members(3).syncs(1, 9_500, 1));
 
     assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
-    assertThat(cause.text()).isEqualTo("the leader's disk: it synced 95% of the time");
+    assertThat(cause.text())
+        .isEqualTo("limited by the leader's disk: fsync was running 95% of the time");
   }
 
   @Test
@@ -293,7 +287,7 @@ class CausesTest {
     Cause cause = cause(PUT, Watched.members(3).applies(2, 9_300, 1));
 
     assertThat(cause.kind()).isEqualTo(Kind.APPLY);
-    assertThat(cause.text()).isEqualTo("a member was applying 93% of the time");
+    assertThat(cause.text()).isEqualTo("a member was busy applying proposals 93% of the time");
   }
 
   @Test
@@ -301,7 +295,9 @@ class CausesTest {
     Cause cause = cause(PUT, Watched.members(3).roundTrip(2, 2.5).roundTrip(3, 80));
 
     assertThat(cause.kind()).isEqualTo(Kind.NETWORK);
-    assertThat(cause.text()).startsWith("the network between members: 2.50 ms of ");
+    assertThat(cause.text())
+        .startsWith(
+            "limited by the network between members: the quorum round trip takes 2.50 ms of ");
   }
 
   @Test
@@ -309,7 +305,7 @@ class CausesTest {
     Cause cause = cause(PUT, Watched.members(3).commits(3, 100, 30));
 
     assertThat(cause.kind()).isEqualTo(Kind.BACKEND_COMMIT);
-    assertThat(cause.text()).startsWith("slow commits of a member's database seen: p99 30.0 ms");
+    assertThat(cause.text()).startsWith("slow backend commits: p99 30.0 ms");
   }
 
   @Test
@@ -329,7 +325,8 @@ class CausesTest {
     assertThat(cause.kind()).isEqualTo(Kind.APPLY);
     assertThat(cause.also()).containsExactly(Kind.WAL_FSYNC, Kind.CPU);
     assertThat(cause.text())
-        .startsWith("a member was applying 92% of the time; also the leader's disk: ");
+        .startsWith(
+            "a member was busy applying proposals 92% of the time; also limited by the leader's disk: ");
   }
 
   @Test
@@ -339,15 +336,16 @@ class CausesTest {
     Cause cause = cause(PUT, Watched.members(3).syncs(1, 9_500, 1), limited);
 
     assertThat(cause.kind()).isEqualTo(Kind.GENERATOR);
-    assertThat(cause.text()).startsWith("the generator: its busiest thread was busy for 99%");
+    assertThat(cause.text())
+        .startsWith("limited by the load generator: its busiest thread was busy for 99%");
   }
 
   @Test
   void blamesAChangeOfLeadershipForWhatFollowed() {
-    Finding changed = new Finding(Code.LEADER_CHANGED, "the leader went from m1 to m2");
+    Finding changed = new Finding(Code.LEADER_CHANGED, "the leader changed from m1 to m2");
 
     assertThat(cause(PUT, Watched.members(3), changed).text())
-        .isEqualTo("the leader went from m1 to m2");
+        .isEqualTo("the leader changed from m1 to m2");
   }
 
   @Test
@@ -361,16 +359,15 @@ class CausesTest {
         cause(
             PUT,
             watched,
-            new Finding(Code.LEADER_CHANGED, "the leader went from m1 to m2"),
+            new Finding(Code.LEADER_CHANGED, "the leader changed from m1 to m2"),
             new Finding(Code.MEMBER_SILENT, "member m1 did not answer"));
 
     assertThat(cause.kind()).isEqualTo(Kind.MEMBER);
     assertThat(cause.also()).containsExactly(Kind.LEADER_CHANGE);
     assertThat(cause.text())
         .startsWith(
-            "member m1 did not answer; m1 logged in run 1 that a heartbeat was sent late 2 times,"
-                + " for at most 3.06 s; also the leader went from m1 to m2; m2 logged in run 1 that"
-                + " the leader was lost or changed once");
+            "member m1 did not answer; m1 logged in run 1 that a heartbeat was sent late (2 times), max duration 3.06 s; also the leader changed from m1 to m2; m2 logged in run 1 that"
+                + " the leader was lost or changed (once)");
   }
 
   @Test
@@ -386,20 +383,22 @@ class CausesTest {
     Cause cause = cause(PUT, Watched.members(3), new Finding(Code.NO_SPACE, "m1 has 24.0 MiB"));
 
     assertThat(cause.kind()).isEqualTo(Kind.NO_SPACE);
-    assertThat(cause.text()).isEqualTo("space for the database ran out: m1 has 24.0 MiB");
+    assertThat(cause.text()).isEqualTo("the database ran out of space: m1 has 24.0 MiB");
   }
 
   @Test
   void doesNotSayThatSpaceRanOutWhereTheRunWasStoppedBefore() {
-    Finding near = new Finding(Code.QUOTA_NEAR, "we stop at 1.9 GiB, so that it is not reached");
+    Finding near =
+        new Finding(Code.QUOTA_NEAR, "the load stops at 1.9 GiB to stay below the quota");
 
     Cause cause = cause(PUT, Watched.members(3), near);
 
     assertThat(cause.kind()).isEqualTo(Kind.NO_SPACE);
     assertThat(cause.text())
-        .isEqualTo("stopped before space ran out: we stop at 1.9 GiB, so that it is not reached");
+        .isEqualTo(
+            "stopped before the database ran out of space: the load stops at 1.9 GiB to stay below the quota");
     assertThat(cause(PUT, Watched.members(3), near, new Finding(Code.NO_SPACE, "full")).text())
-        .isEqualTo("space for the database ran out: full");
+        .isEqualTo("the database ran out of space: full");
   }
 
   @Test
@@ -412,8 +411,7 @@ class CausesTest {
     assertThat(cause.also()).containsExactly(Kind.WAL_FSYNC);
     assertThat(cause.text())
         .startsWith(
-            "an alarm was raised: the alarm CORRUPT is raised on member 8e9e05c5; also the"
-                + " leader's disk: ");
+            "an alarm was raised: the alarm CORRUPT is raised on member 8e9e05c5; also limited by the leader's disk: ");
   }
 
   @Test
@@ -428,8 +426,8 @@ class CausesTest {
     assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
     assertThat(cause.text())
         .isEqualTo(
-            "slow syncs seen: m2 logged in run 1 that the log was slow to sync 2 times, for at most"
-                + " 1.30 s; 3 of them in all logs");
+            "slow WAL syncs: m2 logged in run 1 that a WAL sync was slow (2 times), max duration"
+                + " 1.30 s; 3 such events across all logs");
   }
 
   @Test
@@ -445,10 +443,9 @@ class CausesTest {
 
     assertThat(cause(PUT, watched).text())
         .startsWith(
-            "a member was applying 93% of the time, up to 1234 proposals committed and not yet"
-                + " applied; m1 logged in run 1 that a request took too long to apply 7 times, for"
-                + " at most 412 ms; also CPU-bound on a shared host")
-        .endsWith("; m1 logged in run 1 that a heartbeat was sent late once, for 250 ms");
+            "a member was busy applying proposals 93% of the time, up to 1234 proposals committed but not yet"
+                + " applied; m1 logged in run 1 that a request took too long to apply (7 times), max duration 412 ms; also CPU-bound on a shared host")
+        .endsWith("; m1 logged in run 1 that a heartbeat was sent late (once), duration 250 ms");
   }
 
   @Test
@@ -457,7 +454,7 @@ class CausesTest {
         .isEqualTo(Kind.NO_SPACE);
     assertThat(failing("etcdserver: too many requests").text())
         .startsWith(
-            "members were too far behind in applying: 3 times \"etcdserver: too many requests\"");
+            "members fell behind in applying proposals: 3 requests failed with \"etcdserver: too many requests\"");
     assertThat(failing("no answer within the deadline").kind()).isEqualTo(Kind.ERRORS);
   }
 
@@ -465,7 +462,7 @@ class CausesTest {
   void doesNotCallErrorsWhatIsExplainedAlready() {
     assertThat(failing("etcdserver: too many requests").also()).isEmpty();
     assertThat(failing("etcdserver: too many requests").text())
-        .endsWith(", up to 5001 proposals committed and not yet applied");
+        .endsWith(", up to 5001 proposals committed but not yet applied");
   }
 
   private Cause failing(String text) {
@@ -537,9 +534,8 @@ class CausesTest {
 
     assertThat(split)
         .matches(
-            "Of 3\\.\\d\\d ms mean: 0\\.80 ms the leader's WAL sync, 1\\.40 ms meanwhile the quorum's"
-                + " \\(0\\.30 ms of it the way there and back\\), 0\\.050 ms to apply; the other"
-                + " 2\\.\\d\\d ms is waiting: batches, queues, CPU");
+            "Mean latency 3\\.\\d\\d ms: 0\\.80 ms for the leader's WAL sync, 1\\.40 ms in parallel for the quorum's WAL sync"
+                + " \\(including a 0\\.30 ms round trip\\), 0\\.050 ms to apply; the remaining 2\\.\\d\\d ms is spent waiting for batches, queues or CPU");
   }
 
   @Test

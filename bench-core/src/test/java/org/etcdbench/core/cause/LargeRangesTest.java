@@ -20,8 +20,8 @@ class LargeRangesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "operation: list, limit: 1300, value-size: 10KiB|large ranges, 12.7 MiB each",
-        "mix: { range: 99, list: 1 }, value-size: 10KiB|large ranges, 4.9 MiB each",
+        "operation: list, limit: 1300, value-size: 10KiB|large range responses, 12.7 MiB each",
+        "mix: { range: 99, list: 1 }, value-size: 10KiB|large range responses, 4.9 MiB each",
         "operation: list, limit: 5, value-size: 10KiB|''",
         "mix: { range: 99.99, list: 0.01 }, value-size: 10KiB|''",
         "operation: put|''"

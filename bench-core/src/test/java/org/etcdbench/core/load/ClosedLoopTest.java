@@ -141,7 +141,8 @@ class ClosedLoopTest {
     LoopResult result = run(FakeDriver.neverAnswering(time), HUNDRED);
 
     assertThat(result.stopped())
-        .contains(new StopReason(StopReason.Kind.LIMIT, "the iteration was cut off after 10 s"));
+        .contains(
+            new StopReason(StopReason.Kind.LIMIT, "the iteration reached its time limit of 10 s"));
     assertThat(result.unanswered()).isEqualTo(CLIENTS);
     assertThat(result.recording().outcomes()).isEmpty();
     assertThat(result.windowNs()).isZero();

@@ -64,7 +64,7 @@ class ClusterWatchTest {
         .contains(
             new Trouble(
                 Trouble.Kind.MEMBER_LOST,
-                "member m3 was lost at 2026-01-31T12:00:00Z: it does not answer: connection"
+                "member m3 was lost at 2026-01-31T12:00:00Z: it is not responding: connection"
                     + " refused"));
   }
 
@@ -94,8 +94,8 @@ class ClusterWatchTest {
 
     assertThat(watch.leaderChanges())
         .containsExactly(
-            "leadership was seen to go from m1 to m2 at 2026-01-31T12:00:00Z",
-            "leadership was seen to go from m2 to m1 at 2026-01-31T12:00:00Z");
+            "leader change from m1 to m2 detected at 2026-01-31T12:00:00Z",
+            "leader change from m2 to m1 detected at 2026-01-31T12:00:00Z");
   }
 
   @Test
@@ -126,11 +126,11 @@ class ClusterWatchTest {
                 Instant.parse("2026-01-31T12:00:00Z"),
                 true,
                 "connection refused",
-                List.of("leadership was seen to go from m1 to m2 at 2026-01-31T12:00:00Z")));
+                List.of("leader change from m1 to m2 detected at 2026-01-31T12:00:00Z")));
     assertThat(watch.silences().get(0).sentence())
         .isEqualTo(
-            "member m1 did not answer from 2026-01-31T12:00:00Z to 2026-01-31T12:00:00Z: connection"
-                + " refused; leadership was seen to go from m1 to m2 at 2026-01-31T12:00:00Z");
+            "member m1 did not respond from 2026-01-31T12:00:00Z to 2026-01-31T12:00:00Z: connection"
+                + " refused; leader change from m1 to m2 detected at 2026-01-31T12:00:00Z");
   }
 
   @Test
@@ -154,8 +154,7 @@ class ClusterWatchTest {
         .contains(
             new Trouble(
                 Trouble.Kind.NO_SPACE,
-                "alarm NOSPACE of member 8e9e05c52164694d was seen at 2026-01-31T12:00:00Z: the"
-                    + " database of m1, who told of it, has 17.0 MiB"));
+                "alarm NOSPACE on member 8e9e05c52164694d was detected at 2026-01-31T12:00:00Z; it was reported by m1, whose database size is 17.0 MiB"));
   }
 
   @Test
@@ -168,7 +167,7 @@ class ClusterWatchTest {
     assertThat(watch.trouble())
         .map(Trouble::sentence)
         .hasValueSatisfying(
-            text -> assertThat(text).contains("CORRUPT of member ffffffffffffffff"));
+            text -> assertThat(text).contains("CORRUPT on member ffffffffffffffff"));
   }
 
   @Test
@@ -194,8 +193,7 @@ class ClusterWatchTest {
         .contains(
             new Trouble(
                 Trouble.Kind.QUOTA_NEAR,
-                "the database of m2 had 950.0 MiB at 2026-01-31T12:00:00Z; we stop at 950.0 MiB, so"
-                    + " that its quota is not reached"));
+                "the database of m2 was 950.0 MiB at 2026-01-31T12:00:00Z; the load stops at 950.0 MiB to stay below the quota"));
   }
 
   @Test

@@ -121,9 +121,7 @@ class CpuQuotasTest {
             new CpuThrottling(List.of("the generator", "m1"), 1.5, 40, 2_500_000_000L));
     assertThat(watch.read().get(0).sentence())
         .isEqualTo(
-            "the generator, m1 may use 1.5 CPUs together, had used them up in 40% of the"
-                + " scheduler's periods, and stood still until the next (2.5 s, added up over"
-                + " CPUs)");
+            "the generator, m1 reached the shared CPU limit of 1.5 and were throttled in 40% of scheduler periods (2.5 s, summed over all CPUs)");
   }
 
   private static String stat(long periods, long throttled, long throttledUs) {

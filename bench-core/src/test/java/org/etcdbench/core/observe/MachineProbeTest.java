@@ -41,9 +41,8 @@ class MachineProbeTest {
     assertThatThrownBy(() -> MachineProbe.start(stat, usable))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            "the machine has 12 CPUs and this process may use "
-                + usable
-                + ": how busy those are is not known");
+            "CPU usage is unknown because the machine has 12 CPUs but this process is limited to "
+                + usable);
   }
 
   @Test
@@ -72,7 +71,7 @@ class MachineProbeTest {
 
     assertThatThrownBy(() -> MachineProbe.start(stat, 1))
         .isInstanceOf(IOException.class)
-        .hasMessage("no line 'cpu' in " + stat);
+        .hasMessage("no 'cpu' line in " + stat);
   }
 
   private static String cpus(int count) {

@@ -47,6 +47,6 @@ class ClockProbeTest {
   void saysWhatItGotInsteadOfATime() {
     assertThatThrownBy(() -> ClockProbe.offset(NOON, NOON, "soon"))
         .isInstanceOf(IOException.class)
-        .hasMessage("its answer tells no time, date: 'soon'");
+        .hasMessage("the response has no valid Date header, got: 'soon'");
   }
 }

@@ -94,8 +94,10 @@ class ClusterChecksIT {
         Check check = one(checks, topic, name);
         assertThat(check.verdict()).as("%s", check).isEqualTo(Verdict.PASS);
       }
-      assertThat(one(checks, Topic.WAL_FSYNC, name).found()).contains("syncs since it started");
-      assertThat(one(checks, Topic.BACKEND_COMMIT, name).found()).contains("commits since it");
+      assertThat(one(checks, Topic.WAL_FSYNC, name).found())
+          .contains("syncs since the member started");
+      assertThat(one(checks, Topic.BACKEND_COMMIT, name).found())
+          .contains("commits since the member");
       assertThat(one(checks, Topic.ROUND_TRIP, name).found()).startsWith("p50 ");
     }
     for (Topic topic :
@@ -112,7 +114,7 @@ class ClusterChecksIT {
     assertThat(one(checks, Topic.SHARED_HOST, "cluster").verdict()).isEqualTo(Verdict.WARN);
     assertThat(one(checks, Topic.LEADER, "cluster").found())
         .startsWith(cluster.control().leadership().toString())
-        .contains("changes seen since start: m1 ");
+        .contains("leader changes since startup: m1 ");
   }
 
   /** One version will do: who is let into which is seen elsewhere. */
@@ -169,7 +171,7 @@ class ClusterChecksIT {
   private static void requireHurt(List<Check> checks, String hurt, String why) {
     Check failed = one(checks, Topic.HEALTH, hurt);
     assertThat(failed.verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(failed.found()).contains(why).endsWith("; nothing else was asked of it");
+    assertThat(failed.found()).contains(why).endsWith("; remaining checks of this member skipped");
     assertThat(checks).filteredOn(check -> check.subject().equals(hurt)).hasSize(1);
     List<String> others = new ArrayList<>(List.of("m1", "m2", "m3"));
     others.remove(hurt);

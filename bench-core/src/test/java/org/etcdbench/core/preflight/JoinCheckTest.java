@@ -21,7 +21,7 @@ class JoinCheckTest {
     assertThat(check.verdict()).isEqualTo(Verdict.PASS);
     assertThat(check.found())
         .isEqualTo(
-            "a database of 412 MB, read from m2 in 4.0 s (103 MB/s): a new member needs about 15 s");
+            "read a 412 MB database from m2 in 4.0 s (103 MB/s); a new member needs about 15 s to join");
   }
 
   @Test
@@ -29,7 +29,8 @@ class JoinCheckTest {
     Check check = JoinCheck.of(member(8_000_000_000L, 1_000_000_000L), 8_000_000_000L, 70);
 
     assertThat(check.verdict()).isEqualTo(Verdict.WARN);
-    assertThat(check.found()).endsWith("147 s; 7000 MB of it are free: defragment first");
+    assertThat(check.found())
+        .endsWith("147 s to join; 7000 MB of the database is free space, so defragment first");
   }
 
   @Test

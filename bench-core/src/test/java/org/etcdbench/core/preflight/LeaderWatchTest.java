@@ -34,7 +34,7 @@ class LeaderWatchTest {
 
     assertThat(check.verdict()).isEqualTo(Verdict.PASS);
     assertThat(check.found()).isEqualTo("m1 (term 2)");
-    assertThat(check.limit()).startsWith("one, same for 5s;");
+    assertThat(check.limit()).startsWith("same leader for 5s;");
     assertThat(time.passed()).isBetween(Duration.ofSeconds(5), Duration.ofMillis(5_250));
   }
 
@@ -61,7 +61,8 @@ class LeaderWatchTest {
     Check check = check(Map.of("m1", lifetime));
 
     assertThat(check.verdict()).isEqualTo(expected);
-    assertThat(check.found()).contains("; changes seen since start: m1 " + (long) changes + " in ");
+    assertThat(check.found())
+        .contains("; leader changes since startup: m1 " + (long) changes + " in ");
   }
 
   @Test

@@ -62,7 +62,7 @@ class LifetimeChecksTest {
     assertThat(slow.verdict()).isEqualTo(Verdict.WARN);
     assertThat(slow.found())
         .isEqualTo(
-            "p99 about 12.00 ms (between 8.00 ms and 16.00 ms) of 10000 syncs since it started"
+            "p99 about 12.00 ms (between 8.00 ms and 16.00 ms) over 10000 syncs since the member started"
                 + " 3 h ago");
     assertThat(fast.verdict()).isEqualTo(Verdict.PASS);
     assertThat(fast.limit()).isEqualTo("p99 < 10 ms");
@@ -88,7 +88,7 @@ class LifetimeChecksTest {
     Check check = LifetimeChecks.walFsync("m1", wal(1_000, new Bucket(8.192, 10)));
 
     assertThat(check.verdict()).isEqualTo(Verdict.WARN);
-    assertThat(check.found()).startsWith("p99 above 8192.00 ms of 1000 syncs");
+    assertThat(check.found()).startsWith("p99 above 8192.00 ms over 1000 syncs");
   }
 
   @Test
@@ -96,7 +96,8 @@ class LifetimeChecksTest {
     Check check = LifetimeChecks.walFsync("m1", wal(999, new Bucket(0.008, 999)));
 
     assertThat(check.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(check.found()).isEqualTo("only 999 syncs since it started 3 h ago: too few to tell");
+    assertThat(check.found())
+        .isEqualTo("only 999 syncs since the member started 3 h ago, too few to estimate p99");
   }
 
   @Test
@@ -107,7 +108,7 @@ class LifetimeChecksTest {
                 LifetimeChecks.backendCommit("m1", SILENT),
                 LifetimeChecks.files("m1", SILENT, 1)))
         .allMatch(check -> check.verdict() == Verdict.UNKNOWN)
-        .allMatch(check -> check.found().equals("it does not tell"));
+        .allMatch(check -> check.found().equals("not reported by the member"));
   }
 
   @ParameterizedTest

@@ -69,7 +69,7 @@ class MachineChecksTest {
     assertThat(MachineChecks.cpu(new MachineUse(4, 20.1, 0)).verdict()).isEqualTo(Verdict.WARN);
     Check stolen = MachineChecks.cpu(new MachineUse(4, 3, 2.5));
     assertThat(stolen.verdict()).isEqualTo(Verdict.WARN);
-    assertThat(stolen.found()).isEqualTo("4 CPUs, of which others use 3% and the host takes 2.5%");
+    assertThat(stolen.found()).isEqualTo("4 CPUs, 3% used by other processes, 2.5% steal time");
   }
 
   @Test
@@ -77,8 +77,8 @@ class MachineChecksTest {
     assertThat(MachineChecks.openFiles(1000, 1_306, 50).verdict()).isEqualTo(Verdict.PASS);
     Check check = MachineChecks.openFiles(1000, 1_305, 50);
     assertThat(check.verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(check.found()).isEqualTo("at most 1305 open files, 50 are open");
-    assertThat(check.limit()).isEqualTo("room for 1000 conns and 256 more");
+    assertThat(check.found()).isEqualTo("50 open files, limit 1305");
+    assertThat(check.limit()).isEqualTo("room for 1000 connections and 256 other files");
   }
 
   @Test

@@ -90,7 +90,7 @@ class StateChecksTest {
     assertThat(checks)
         .filteredOn(check -> check.topic() != Topic.QUOTA)
         .allMatch(check -> check.verdict() == Verdict.PASS);
-    assertThat(checks.get(0).found()).isEqualTo("answered in 1.50 ms");
+    assertThat(checks.get(0).found()).isEqualTo("responded in 1.50 ms");
   }
 
   @Test
@@ -101,7 +101,8 @@ class StateChecksTest {
     assertThat(checks.health())
         .extracting(Check::verdict)
         .containsExactly(Verdict.PASS, Verdict.FAIL);
-    assertThat(checks.health().get(1).found()).isEqualTo("refused; nothing else was asked of it");
+    assertThat(checks.health().get(1).found())
+        .isEqualTo("refused; remaining checks of this member skipped");
     assertThat(checks.members().verdict()).isEqualTo(Verdict.PASS);
     assertThat(checks.quotas()).extracting(Check::subject).containsExactly("m1");
   }
@@ -131,7 +132,7 @@ class StateChecksTest {
 
     Check unnamed = checks(there, MemberFacts.NONE).members();
     assertThat(unnamed.verdict()).isEqualTo(Verdict.WARN);
-    assertThat(unnamed.found()).isEqualTo("m2 named by no endpoint: no load would go there");
+    assertThat(unnamed.found()).isEqualTo("m2 would receive no load: missing from the endpoints");
     Check missing = checks(gone, apart).members();
     assertThat(missing.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(missing.found())
@@ -182,7 +183,7 @@ class StateChecksTest {
     assertThat(checks.alarms().verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(checks.members().verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(checks.quotas().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(checks.quotas().get(0).found()).isEqualTo("50 B; its quota cannot be had");
+    assertThat(checks.quotas().get(0).found()).isEqualTo("50 B; quota unknown");
   }
 
   @ParameterizedTest

@@ -58,8 +58,8 @@ class WriteRoomTest {
               trouble -> {
                 assertThat(trouble.kind()).isEqualTo(Trouble.Kind.QUOTA_NEAR);
                 assertThat(trouble.sentence())
-                    .startsWith("the database of m2 had 3.0 MiB at ")
-                    .contains("we stop at 4.0 MiB", "the writes since then");
+                    .startsWith("the database of m2 was 3.0 MiB at ")
+                    .contains("the load stops at 4.0 MiB", "later writes");
               });
     }
   }
@@ -104,7 +104,8 @@ class WriteRoomTest {
     WriteRoom.require(putsForSeconds(), 408_000);
     assertThatThrownBy(() -> WriteRoom.require(putsForSeconds(), 407_999))
         .isInstanceOf(ClusterException.class)
-        .hasMessageContaining("a database has room for 398.4 KiB more before its size limit")
+        .hasMessageContaining(
+            "a database can grow by only 398.4 KiB before it reaches its size limit")
         .hasMessageContaining("the first writes may need 398.4 KiB");
     // what writes little needs little
     WriteRoom.require(puts(new IterationLength.Requests(10)), 4_080);
@@ -114,6 +115,6 @@ class WriteRoomTest {
   void refusesToWriteKeysForReadsThatDoNotFit() throws Exception {
     WriteRoom.require(reads(100_000), 40_800_000);
     assertThatThrownBy(() -> WriteRoom.require(reads(100_000), 40_799_999))
-        .hasMessageContaining("the 100000 keys that reads must find may need 38.9 MiB");
+        .hasMessageContaining("the 100000 prefilled keys for reads may need 38.9 MiB");
   }
 }

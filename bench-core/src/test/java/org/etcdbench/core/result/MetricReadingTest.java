@@ -79,13 +79,13 @@ class MetricReadingTest {
   void refusesCountsThatShrink() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Histogram(9, 1, List.of(new Bucket(1, 5), new Bucket(2, 4))))
-        .withMessageContaining("must grow up to 9");
+        .withMessageContaining("must be ascending, with counts up to 9");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Histogram(3, 1, List.of(new Bucket(1, 5))))
-        .withMessageContaining("must grow up to 3");
+        .withMessageContaining("must be ascending, with counts up to 3");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Histogram(5, 1, List.of(new Bucket(2, 4), new Bucket(2, 5))))
-        .withMessageContaining("must grow up to 5");
+        .withMessageContaining("must be ascending, with counts up to 5");
   }
 
   @Test

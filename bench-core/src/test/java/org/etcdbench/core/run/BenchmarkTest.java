@@ -290,7 +290,7 @@ class BenchmarkTest {
         .singleElement()
         .extracting(Finding::message)
         .asString()
-        .startsWith("the members did not tell the alarms, ");
+        .startsWith("could not retrieve the alarms, ");
   }
 
   @Test
@@ -320,10 +320,12 @@ class BenchmarkTest {
     assertThat(notes("tmpfs"))
         .containsExactly(
             new Finding(Code.SHARED_HOST, "all on one machine"),
-            new Finding(Code.DATA_IN_MEMORY, "the members' data is on tmpfs: syncing it is free"),
+            new Finding(
+                Code.DATA_IN_MEMORY,
+                "the members' data is on tmpfs, so fsync does not reach a disk"),
             new Finding(
                 Code.NO_MEMBERS,
-                "nothing was sent to any member: the figures are the generator's"));
+                "no requests were sent to etcd: the results measure only the load generator"));
     assertThat(notes("ext4"))
         .extracting(Finding::code)
         .containsExactly(Code.SHARED_HOST, Code.NO_MEMBERS);
@@ -365,8 +367,7 @@ class BenchmarkTest {
 
     assertThat(end.result().status()).isEqualTo(Status.FAILED);
     assertThat(end.failed())
-        .contains(
-            "target m4 is none of the members that can be reached: m1, m2, m3; the leader is m1");
+        .contains("target m4 matches none of the reachable members: m1, m2, m3; the leader is m1");
     assertThat(listening.lines()).containsExactly("run 1/1: m3 r1", "went wrong: m3 r1");
   }
 

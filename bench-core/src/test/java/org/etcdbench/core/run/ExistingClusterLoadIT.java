@@ -238,7 +238,7 @@ class ExistingClusterLoadIT {
         .extracting(Finding::message)
         .asString()
         .startsWith("2 of the last ")
-        .contains(" took longer than stop-if p99>1s allows: the slowest ");
+        .contains(" exceeded stop-if p99>1s: max ");
     assertThat(run.ok().count()).isPositive();
     assertThat(Duration.ofNanos(run.iterations().get(0).windowNs()))
         .isLessThan(Duration.ofSeconds(10));
@@ -281,7 +281,7 @@ class ExistingClusterLoadIT {
     Optional<String> failed = end.failed();
     assertThat(failed)
         .hasValueSatisfying(
-            text -> assertThat(text).contains("run 1 of 2", "the leader went from"));
+            text -> assertThat(text).contains("run 1 of 2", "the leader changed from"));
     assertThat(onlyRun(end).findings())
         .filteredOn(finding -> finding.code() == Code.LEADER_CHANGED)
         .extracting(Finding::message)

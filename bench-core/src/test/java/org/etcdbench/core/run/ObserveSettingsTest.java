@@ -69,28 +69,29 @@ class ObserveSettingsTest {
   void refusesAnotherNumberThanThereAreMembers() {
     assertThatThrownBy(() -> targets("http://c:1"))
         .isInstanceOf(ClusterException.class)
-        .hasMessage("metrics-urls must be one for each of the members [m1, m2], got: 1");
+        .hasMessage("metrics-urls must have one URL for each of the members [m1, m2], got: 1");
   }
 
   @Test
   void refusesAMemberThatThereIsNot() {
     assertThatThrownBy(() -> targets("m3=http://c:1"))
         .isInstanceOf(ClusterException.class)
-        .hasMessage("metrics-urls name the member m3, but there are [m1, m2]");
+        .hasMessage("metrics-urls lists unknown member m3; the members are [m1, m2]");
   }
 
   @Test
   void refusesAMemberTwice() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> targets("m1=http://c:1", "m1=http://d:1"))
-        .withMessage("metrics-urls name the member m1 twice");
+        .withMessage("metrics-urls lists member m1 twice");
   }
 
   @Test
   void refusesNamesOfSomeOnly() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> targets("m1=http://c:1", "http://d:1"))
-        .withMessageStartingWith("metrics-urls must all be URL, or all be member=URL, got: ");
+        .withMessageStartingWith(
+            "metrics-urls must all have the same form, either URL or member=URL, got: ");
   }
 
   @ParameterizedTest
@@ -116,7 +117,7 @@ class ObserveSettingsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> targets("m1=http://somebody:secret@c:1"))
         .withMessage(
-            "metrics-urls: metrics URL must not hold a user or password, got one for host c");
+            "metrics-urls: metrics URL must not contain a user name or password, got one for host c");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new MetricsTarget("m1", URI.create("http://:secret@c:1/")))
         .withMessageNotContaining("secret");

@@ -45,14 +45,14 @@ class PinningTest {
     assertThatThrownBy(() -> Pinning.assign(Target.of("m4"), MEMBERS, "m2", 1, Set.of()))
         .isInstanceOf(ClusterException.class)
         .hasMessage(
-            "target m4 is none of the members that can be reached: m1, m2, m3; the leader is m2");
+            "target m4 matches none of the reachable members: m1, m2, m3; the leader is m2");
     assertThatThrownBy(() -> Pinning.assign(Target.LEADER, MEMBERS, "m9", 1, Set.of()))
         .hasMessage(
-            "target leader is none of the members that can be reached: m1, m2, m3; the leader is"
+            "target leader matches none of the reachable members: m1, m2, m3; the leader is"
                 + " m9");
     assertThatThrownBy(
             () -> Pinning.assign(Target.FOLLOWERS, MEMBERS.subList(0, 1), "m1", 1, Set.of()))
-        .hasMessageStartingWith("target followers is none of the members");
+        .hasMessageStartingWith("target followers matches none of the reachable members");
   }
 
   @Test

@@ -30,8 +30,7 @@ class PlanTest {
     return Stream.of(
         refusal("scenarios must be >= 1, got: 0", () -> Plans.of(1)),
         refusal(
-            "warmup and measurement of a run must last <= 6h together, got: 25200001ms; more runs,"
-                + " or several results, make a longer measurement",
+            "warmup and measurement of a run must total <= 6h, got: 25200001ms; to measure for longer, use more runs or save several results",
             () -> Plans.of(1, lasting(Duration.ofHours(7).plusMillis(1)))),
         refusal("runs must be 1..1000, got: 0", () -> Plans.of(0, ROW)),
         refusal("runs must be 1..1000, got: 1001", () -> Plans.of(1001, ROW)),

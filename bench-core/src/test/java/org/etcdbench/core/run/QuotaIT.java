@@ -60,10 +60,10 @@ class QuotaIT extends RunsOnExistingMembers {
       RunResult run = onlyRun(end.result());
       Cause cause = end.result().scenarios().get(0).foundCause().orElseThrow();
       assertThat(cause.kind()).isEqualTo(Cause.Kind.NO_SPACE);
-      assertThat(cause.text()).startsWith("space for the database ran out: ").contains("NOSPACE");
+      assertThat(cause.text()).startsWith("the database ran out of space: ").contains("NOSPACE");
       assertThat(run.ok().count()).isPositive();
       assertThat(of(run, Code.NO_SPACE))
-          .anySatisfy(text -> assertThat(text).contains("NOSPACE of member", "has "))
+          .anySatisfy(text -> assertThat(text).contains("NOSPACE on member", "database size is "))
           .anySatisfy(text -> assertThat(text).contains("mvcc: database space exceeded"));
       assertThat(of(run, Code.LEFT_BEHIND)).isEmpty();
       assertThat(of(run, Code.AFTERMATH))
@@ -124,7 +124,7 @@ class QuotaIT extends RunsOnExistingMembers {
           .contains(Cause.Kind.NO_SPACE);
       assertThat(of(run, Code.QUOTA_NEAR))
           .singleElement()
-          .satisfies(text -> assertThat(text).contains("the database of m1 had", "22.8 MiB"));
+          .satisfies(text -> assertThat(text).contains("the database of m1 was", "22.8 MiB"));
       assertThat(run.ok().count()).isPositive();
       assertThat(of(run, Code.AFTERMATH)).anySatisfy(t -> assertThat(t).contains("of its quota"));
       assertThat(raw.count()).isZero();
@@ -159,7 +159,7 @@ class QuotaIT extends RunsOnExistingMembers {
       assertThat(of(run, Code.QUOTA_NEAR))
           .singleElement()
           .asString()
-          .contains("we stop at 3.8 MiB, so that its quota is not reached");
+          .contains("the load stops at 3.8 MiB to stay below the quota");
       assertThat(run.ok().count()).isPositive();
       assertThat(run.iterations()).allMatch(iteration -> iteration.errorTexts().isEmpty());
       assertThat(run.after().raised()).isEmpty();
@@ -187,7 +187,7 @@ class QuotaIT extends RunsOnExistingMembers {
           .hasValueSatisfying(
               text ->
                   assertThat(text)
-                      .contains("more before its size limit", "the first writes may need"));
+                      .contains("before it reaches its size limit", "the first writes may need"));
       assertThat(raw.revision()).isEqualTo(1);
     }
   }

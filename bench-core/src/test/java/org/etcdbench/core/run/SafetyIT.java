@@ -126,14 +126,14 @@ class SafetyIT extends RunsOnExistingMembers {
 
       Cause cause = result.scenarios().get(0).foundCause().orElseThrow();
       assertThat(cause.kind()).isEqualTo(Cause.Kind.MEMBER);
-      assertThat(cause.text()).contains("did not answer from ");
+      assertThat(cause.text()).contains("did not respond from ");
       assertThat(of(run, Code.MEMBER_LOST)).isEmpty();
       assertThat(of(run, Code.MEMBER_SILENT))
           .singleElement()
           .satisfies(
               text ->
                   assertThat(text)
-                      .matches("member m\\d did not answer from \\S+Z to \\S+Z: .*iteration 1"));
+                      .matches("member m\\d did not respond from \\S+Z to \\S+Z: .*iteration 1"));
       assertThat(run.after().data()).map(DataHashes::verdict).contains(DataHashes.Verdict.EQUAL);
     }
   }

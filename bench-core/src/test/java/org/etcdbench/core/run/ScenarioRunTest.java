@@ -137,8 +137,10 @@ class ScenarioRunTest {
     assertThat(run.findings())
         .containsExactly(
             CAVEAT,
-            new Finding(Code.NO_ANSWER, "4 requests were not answered, not even by their deadline"),
-            new Finding(Code.TIMED_OUT, "during warm-up: the iteration was cut off after 10 s"));
+            new Finding(
+                Code.NO_ANSWER, "4 requests neither completed nor timed out by their deadline"),
+            new Finding(
+                Code.TIMED_OUT, "during warm-up: the iteration reached its time limit of 10 s"));
     assertThat(run.iterations()).hasSize(1);
   }
 
@@ -197,7 +199,7 @@ class ScenarioRunTest {
             CAVEAT,
             new Finding(
                 Code.LEADER_CHANGED,
-                "during iteration 1 the leader went from m1 (term 2) to m1 (term 3)"));
+                "during iteration 1 the leader changed from m1 (term 2) to m1 (term 3)"));
     assertThat(run.iterations()).hasSize(2);
   }
 
@@ -215,8 +217,8 @@ class ScenarioRunTest {
 
     assertThat(run.findings().get(1).message())
         .matches(
-            "during iteration 1 the leader went from m1 \\(term 2\\) to m3 \\(term 4\\);"
-                + " leadership was seen to go from m1 to m3 at 2026-01-31T12:00:00\\.\\d{1,3}Z");
+            "during iteration 1 the leader changed from m1 \\(term 2\\) to m3 \\(term 4\\);"
+                + " leader change from m1 to m3 detected at 2026-01-31T12:00:00\\.\\d{1,3}Z");
   }
 
   @Test
@@ -230,7 +232,7 @@ class ScenarioRunTest {
         .contains(
             new Finding(
                 Code.LEADER_CHANGED,
-                "during iteration 1 the leader went from m1 (term 2) to nobody: no leader"));
+                "during iteration 1 the leader changed from m1 (term 2) to no known leader (no leader)"));
   }
 
   @Test

@@ -28,10 +28,9 @@ class StopRulesTest {
   void saysWhatWouldBeRight() {
     assertThatThrownBy(() -> StopRules.parse(List.of("soon")))
         .hasMessage(
-            "stop-if: a latency limit is p1..p99 or max, '>' and a duration, like p99>100ms, got:"
-                + " 'soon'; never switches it off");
+            "stop-if: a latency limit must be p1..p99 or max, followed by '>' and a duration, like p99>100ms, got: 'soon'; use 'never' to disable it");
     assertThatThrownBy(() -> StopRules.parse(List.of("never", "p99>1s")))
-        .hasMessage("stop-if: never stands alone, got: [never, p99>1s]");
+        .hasMessage("stop-if: 'never' cannot be combined with other values, got: [never, p99>1s]");
     assertThatThrownBy(() -> StopRules.parse(List.of())).hasMessageContaining("at least one");
   }
 }

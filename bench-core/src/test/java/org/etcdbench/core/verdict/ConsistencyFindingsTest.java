@@ -50,7 +50,7 @@ class ConsistencyFindingsTest {
         .containsExactly(
             new Finding(
                 Code.DATA_DIFFERS,
-                "members hold different data after the load, by their hashes at revision 9:"
+                "members had different data after the load; hashes at revision 9:"
                     + " http://m1 ff, http://m2 fe"));
     assertThat(findings).allMatch(Finding::invalidates);
   }
@@ -61,7 +61,7 @@ class ConsistencyFindingsTest {
         .containsExactly(
             new Finding(
                 Code.DATA_NOT_COMPARED,
-                "whether all members hold the same data after the load is not known: http://m1 ff,"
+                "could not compare the members' data after the load: http://m1 ff,"
                     + " http://m2 refused"));
   }
 
@@ -73,8 +73,7 @@ class ConsistencyFindingsTest {
         .containsExactly(
             new Finding(
                 Code.DATA_NOT_COMPARED,
-                "whether all members hold the same data was not asked: databases have up to 1.0"
-                    + " GiB"));
+                "the data consistency check was skipped: databases have up to 1.0" + " GiB"));
   }
 
   @Test

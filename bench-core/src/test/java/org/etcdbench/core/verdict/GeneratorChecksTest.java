@@ -161,7 +161,7 @@ class GeneratorChecksTest {
         .containsExactly(
             new Finding(
                 Code.LITTLES_LAW,
-                "throughput × mean service time is 2.000, but 4.000 requests were seen under way"));
+                "throughput × mean service time implies 2.000 requests in flight, but 4.000 were observed"));
   }
 
   @ParameterizedTest
@@ -181,8 +181,7 @@ class GeneratorChecksTest {
         .containsExactly(
             new Finding(
                 Code.GENERATOR_LIMITED,
-                "the generator's busiest thread was on a CPU for 93% of the time (limit 70%): its"
-                    + " own queues are in the latencies"));
+                "the generator's busiest thread used 93% of a CPU (limit 70%), so latencies include queueing in the generator"));
 
     driver = DriverKind.LOOPBACK;
     assertThat(findings(1)).isEmpty();
@@ -197,9 +196,8 @@ class GeneratorChecksTest {
         .containsExactly(
             org.assertj.core.groups.Tuple.tuple(
                 Code.GENERATOR_LIMITED,
-                "requests were sent late: start delay p99.9 is 1.500 ms (limit 1.000 ms); it is part"
-                    + " of the response time"));
-    assertThat(findings(4).get(0).message()).endsWith(" (worst of 4 such among 4 iterations)");
+                "requests were sent late: start delay p99.9 is 1.500 ms (limit 1.000 ms); response times include this delay"));
+    assertThat(findings(4).get(0).message()).endsWith(" (in 4 of 4 iterations; worst shown)");
   }
 
   @Test
@@ -211,8 +209,7 @@ class GeneratorChecksTest {
         .containsExactly(
             new Finding(
                 Code.WAITED_FOR_SLOTS,
-                "400 of 10000 requests found all slots taken (max-in-flight) and waited; the wait is"
-                    + " in their response time"));
+                "400 of 10000 requests were queued because max-in-flight was reached; their response times include the wait"));
   }
 
   @Test
@@ -224,8 +221,7 @@ class GeneratorChecksTest {
         .containsExactly(Code.OVERLOADED, Code.WAITED_FOR_SLOTS);
     assertThat(findings(1).get(0).message())
         .isEqualTo(
-            "10.0% of the 10000 requests that were due were not sent in time: all slots were"
-                + " taken, 1000 waited at the most");
+            "10.0% of the 10000 scheduled requests were not sent in time: max-in-flight was reached and up to 1000 requests were queued");
   }
 
   @Test
@@ -236,7 +232,7 @@ class GeneratorChecksTest {
         .containsExactly(
             new Finding(
                 Code.GENERATOR_LIMITED,
-                "2.0% of the 10000 requests that were due were not sent in time: the generator"
+                "2.0% of the 10000 scheduled requests were not sent in time: the generator"
                     + " could not keep up"));
   }
 
@@ -271,8 +267,7 @@ class GeneratorChecksTest {
         .contains(
             new Finding(
                 Code.OVERLOADED,
-                "2000 of the 10000 requests that were due ended only after the window, where 1000 were"
-                    + " under way on average: the cluster fell behind"));
+                "the cluster fell behind: 2000 of the 10000 scheduled requests finished after the measurement window, compared with an average of 1000 in flight"));
   }
 
   @Test

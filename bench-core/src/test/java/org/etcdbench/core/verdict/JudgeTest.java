@@ -81,7 +81,7 @@ class JudgeTest {
   void refusesMoreErrorsThanAllowed() {
     assertThat(judge(0.1, run(1, 2, WINDOW_NS), run(2, 1, WINDOW_NS)).findings())
         .containsExactly(
-            new Finding(Code.ERRORS, "3 of 2000 requests failed (0.150%, allowed are 0.1%)"));
+            new Finding(Code.ERRORS, "3 of 2000 requests failed (0.150%, limit 0.1%)"));
     assertThat(judge(0, run(1, 1, WINDOW_NS)).label()).isEqualTo("ERRORS");
   }
 
@@ -91,7 +91,7 @@ class JudgeTest {
 
     assertThat(verdict.findings())
         .containsExactly(
-            new Finding(Code.SOME_ERRORS, "3 of 2000 requests failed (0.150%, allowed are 0.15%)"));
+            new Finding(Code.SOME_ERRORS, "3 of 2000 requests failed (0.150%, limit 0.15%)"));
     assertThat(verdict.valid()).isTrue();
   }
 
@@ -103,7 +103,10 @@ class JudgeTest {
     assertThat(judge(0, run).findings())
         .containsExactly(
             new Finding(
-                Code.LITTLES_LAW, "throughput × mean latency is " + off + "% off the 10 clients"));
+                Code.LITTLES_LAW,
+                "throughput × mean latency differs by "
+                    + off
+                    + "% from the number of clients (10)"));
   }
 
   @ParameterizedTest

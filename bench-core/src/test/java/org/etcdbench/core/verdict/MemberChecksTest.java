@@ -36,7 +36,8 @@ class MemberChecksTest {
             finding -> {
               assertThat(finding.code()).isEqualTo(Code.MEMBER_RESTARTED);
               assertThat(finding.invalidates()).isTrue();
-              assertThat(finding.message()).startsWith("member m2 was started anew");
+              assertThat(finding.message())
+                  .startsWith("member m2 restarted during the measurement");
             });
   }
 
@@ -52,7 +53,7 @@ class MemberChecksTest {
               assertThat(finding.invalidates()).isTrue();
               assertThat(finding.message())
                   .isEqualTo(
-                      "member m1 saw the leader change while it was measured, so often: 2 ("
+                      "member m1 reported 2 leader changes during the measurement ("
                           + CHANGES
                           + ")");
             });

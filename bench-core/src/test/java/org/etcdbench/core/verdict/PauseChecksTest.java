@@ -78,9 +78,7 @@ class PauseChecksTest {
               assertThat(finding.code()).isEqualTo(Code.GENERATOR_LIMITED);
               assertThat(finding.message())
                   .startsWith(
-                      "in run 1 the load generator was paused for 1.10% of the time (limit 1%), of"
-                          + " which garbage collection 0.00%; at the longest for 2.0 ms, in run 1,"
-                          + " whose p99 is ");
+                      "in run 1 the load generator was paused for 1.10% of the time (limit 1%), including 0.00% for garbage collection; the longest pause was 2.0 ms, in run 1 (p99 latency ");
             });
   }
 
@@ -102,7 +100,7 @@ class PauseChecksTest {
             finding -> {
               assertThat(finding.code()).isEqualTo(Code.GENERATOR_PAUSED);
               assertThat(finding.invalidates()).isFalse();
-              assertThat(finding.message()).contains("at the longest for 50.0 ms");
+              assertThat(finding.message()).contains("the longest pause was 50.0 ms");
             });
   }
 
@@ -130,9 +128,8 @@ class PauseChecksTest {
             finding ->
                 assertThat(finding.message())
                     .startsWith(
-                        "in run 1 the load generator was paused for 30.00% of the time (limit 1%, waived"
-                            + " as members share its machine)")
-                    .contains("; at the longest for 226.0 ms, in run 2, whose p99 is "));
+                        "in run 1 the load generator was paused for 30.00% of the time (limit 1%, not enforced because members share its machine)")
+                    .contains("; the longest pause was 226.0 ms, in run 2 (p99 latency "));
   }
 
   @Test

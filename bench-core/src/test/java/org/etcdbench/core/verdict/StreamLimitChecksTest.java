@@ -55,7 +55,7 @@ class StreamLimitChecksTest {
               assertThat(finding.code()).isEqualTo(Finding.Code.STREAM_LIMIT);
               assertThat(finding.invalidates()).isFalse();
               assertThat(finding.message())
-                  .startsWith("a member serves at most 250 requests at a time on one connection")
+                  .startsWith("a member allows at most 250 concurrent requests per connection")
                   .contains("2 of 3 connections");
             });
   }

@@ -71,13 +71,12 @@ class CauseTableTest {
     Kind kind = large ? Kind.CPU : Kind.NONE;
     String text =
         large
-            ? "CPU-bound on a shared host: its CPUs were taken for 97%, of it 4% by its own host"
+            ? "CPU-bound on a shared host: CPU usage was 97%, including 4% steal time"
                 + " (leader CPU 61%, generator CPU 22%, fsync p99 3.10 ms)"
             : "nothing that is watched was at its limit";
     String split =
         put
-            ? "Of 2.50 ms mean: 0.90 ms the leader's WAL sync, 1.40 ms meanwhile the quorum's; the"
-                + " other 1.10 ms is waiting: batches, queues, CPU"
+            ? "Mean latency 2.50 ms: 0.90 ms for the leader's WAL sync, 1.40 ms in parallel for the quorum's WAL sync; the remaining 1.10 ms is spent waiting for batches, queues or CPU"
             : "";
     return new Cause(
         kind,

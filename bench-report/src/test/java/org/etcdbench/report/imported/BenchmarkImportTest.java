@@ -293,7 +293,7 @@ class BenchmarkImportTest {
         "\"ms\" ! \"h\" ! dataItems[0].unit: must be ns, us, ms or s, got: \"h\"",
         "\"v1\" ! \"v2\" ! version: must be \"v1\", got: \"v2\"",
         "13.2716 ! \"fast\" ! dataItems[0].data.Perc50: must be a number >= 0, got: \"fast\"",
-        "13.2716 ! 51 ! dataItems[0]: the latency of quantile 90.0% is less than the one before",
+        "13.2716 ! 51 ! dataItems[0]: the latency of quantile 90.0% is lower than that of the previous quantile",
         "\"unit\" ! \"unit ! broken JSON",
       })
   void namesTheFieldOfABadPerfdash(String old, String changed, String message) {

@@ -22,7 +22,8 @@ public record MetricsTarget(String member, URI url) {
     if (url.getUserInfo() != null) {
       // it would stand in the result
       throw new IllegalArgumentException(
-          "metrics URL must not contain a user name or password, got one for host " + url.getHost());
+          "metrics URL must not contain a user name or password, got one for host "
+              + url.getHost());
     }
   }
 }

@@ -36,7 +36,8 @@ final class TextFormat {
    */
   static void read(String page, Wanted wanted, Consumer<Sample> sink) throws PageFormatException {
     if (!page.endsWith("\n")) {
-      throw new PageFormatException("the metrics response is truncated: it does not end with a newline");
+      throw new PageFormatException(
+          "the metrics response is truncated: it does not end with a newline");
     }
     int number = 0;
     String name = "";

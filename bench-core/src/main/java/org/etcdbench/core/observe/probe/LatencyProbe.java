@@ -130,7 +130,9 @@ public final class LatencyProbe implements AutoCloseable {
                 Locale.ROOT,
                 "probe latency under load: median %.1f ms, max %.1f ms (%d %s)",
                 tookNs[(tookNs.length - 1) / 2] / NS_PER_MS,
-                tookNs[tookNs.length - 1] / NS_PER_MS, tookNs.length, tookNs.length == 1 ? "read" : "reads"));
+                tookNs[tookNs.length - 1] / NS_PER_MS,
+                tookNs.length,
+                tookNs.length == 1 ? "read" : "reads"));
   }
 
   /** Returns whether there was anything to tell. */

@@ -33,7 +33,8 @@ public final class Baselines {
   /** The system's locks are those of processes: threads of one need another. */
   private static final Object IN_PROCESS = new Object();
 
-  private static final String EXPECTED = "must be a JSON object that maps baseline names to result directories";
+  private static final String EXPECTED =
+      "must be a JSON object that maps baseline names to result directories";
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}");
   private static final TypeReference<Map<String, List<String>>> FORM = new TypeReference<>() {};
 
@@ -97,7 +98,9 @@ public final class Baselines {
   public void pin(String name, List<String> results) throws IOException {
     if (!isName(name)) {
       throw new IllegalArgumentException(
-          "a baseline name must contain only letters, digits, '_', '.' and '-', got: '" + name + "'");
+          "a baseline name must contain only letters, digits, '_', '.' and '-', got: '"
+              + name
+              + "'");
     }
     synchronized (IN_PROCESS) {
       try (FileChannel channel = openLock();

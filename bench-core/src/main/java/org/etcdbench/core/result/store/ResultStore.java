@@ -266,7 +266,8 @@ public final class ResultStore implements Closeable {
         || name.equals(TIME_SERIES)
         || name.equals(MEMBERS)
         || name.endsWith(AtomicFile.PARTIAL_SUFFIX)) {
-      throw new IllegalArgumentException("the file name '" + name + "' is reserved by the result store");
+      throw new IllegalArgumentException(
+          "the file name '" + name + "' is reserved by the result store");
     }
     AtomicFile.write(directory.resolve(name), content);
   }

@@ -87,16 +87,16 @@ class LogWatchTest {
 
     assertThat(events(events, Kind.SLOW_APPLY).describe())
         .matches(
-            "a request took too long to apply 5 times, for at most (435|123) ms \\(expected: 100"
+            "a request took too long to apply \\(5 times\\), max duration (435|123) ms \\(expected: 100"
                 + " ms\\): read-only range key:\"/big/\" range_end:\"/big0\": 2900 keys, 12.5 MiB");
     assertThat(events(events, Kind.LATE_HEARTBEAT).describe())
-        .matches("a heartbeat was sent late once, for 3\\.\\d\\d s \\(expected: 200 ms\\)");
+        .matches("a heartbeat was sent late \\(once\\), duration 3\\.\\d\\d s \\(expected: 200 ms\\)");
     assertThat(events(events, Kind.SLOW_FDATASYNC).describe())
-        .isEqualTo("the log was slow to sync 2 times, for at most 1.30 s (expected: 1.00 s)");
+        .isEqualTo("a WAL sync was slow (2 times), max duration 1.30 s (expected: 1.00 s)");
     assertThat(events(events, Kind.LEADER_LOST).describe())
-        .isEqualTo("the leader was lost or changed 2 times");
+        .isEqualTo("the leader was lost or changed (2 times)");
     assertThat(events(events, Kind.SLOW_READ_INDEX).describe())
-        .isEqualTo("a read waited too long for the leader 3 times, for at most 7.00 s");
+        .isEqualTo("a read waited too long for the leader (3 times), max duration 7.00 s");
   }
 
   @Test
@@ -206,7 +206,7 @@ class LogWatchTest {
     assertThat(compactions.samples()).hasSize(100);
     assertThat(compactions.samples().get(61).at()).isEqualTo("2026-11-24T20:01:01.976Z");
     assertThat(compactions.describe())
-        .isEqualTo("history was compacted 120 times, for at most 120 ms");
+        .isEqualTo("history was compacted (120 times), max duration 120 ms");
   }
 
   @Test

@@ -52,6 +52,6 @@ class LifetimeReaderTest {
   void refusesAPageOfSomethingElse() {
     assertThatThrownBy(() -> LifetimeReader.lifetime("up 1\n", Instant.EPOCH))
         .isInstanceOf(PageFormatException.class)
-        .hasMessageContaining("no metrics of etcd");
+        .hasMessageContaining("no etcd metrics");
   }
 }

@@ -171,6 +171,6 @@ class MemberSeriesTest {
   void refusesThePageOfAnother() {
     assertThatThrownBy(() -> Page.read("process_cpu_seconds_total 1\n"))
         .isInstanceOf(PageFormatException.class)
-        .hasMessage("the page has no metrics of etcd");
+        .hasMessage("the response contains no etcd metrics");
   }
 }

@@ -112,17 +112,13 @@ class ScraperTest {
       value = {
         "<!DOCTYPE html><html></html> | line 1: not a sample: <!DOCTYPE html><html></html>",
         "{\"health\":\"true\"} | line 1: not a sample: {\"health\":\"true\"}",
-        "process_cpu_seconds_total 1 | the page has no metrics of etcd",
+        "process_cpu_seconds_total 1 | the response contains no etcd metrics",
         "etcd_mvcc_put_total seven | line 1: not a number: etcd_mvcc_put_total seven",
-        "etcd_mvcc_put_total -1 | what only grows has values that it cannot have: etcd_mvcc_put_total",
-        "etcd_disk_wal_fsync_duration_seconds_sum NaN | what only grows has values that it cannot"
-            + " have: etcd_disk_wal_fsync_duration_seconds",
-        "etcd_disk_wal_fsync_duration_seconds_count +Inf | what only grows has values that it"
-            + " cannot have: etcd_disk_wal_fsync_duration_seconds",
-        "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"NaN\"} 1 | what only grows has values"
-            + " that it cannot have: etcd_disk_wal_fsync_duration_seconds",
-        "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"wide\"} 1 | a bucket's bound is no"
-            + " number: For input string: \"wide\"",
+        "etcd_mvcc_put_total -1 | a counter or histogram has invalid values: etcd_mvcc_put_total",
+        "etcd_disk_wal_fsync_duration_seconds_sum NaN | a counter or histogram has invalid values: etcd_disk_wal_fsync_duration_seconds",
+        "etcd_disk_wal_fsync_duration_seconds_count +Inf | a counter or histogram has invalid values: etcd_disk_wal_fsync_duration_seconds",
+        "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"NaN\"} 1 | a counter or histogram has invalid values: etcd_disk_wal_fsync_duration_seconds",
+        "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"wide\"} 1 | a histogram bucket bound is not a number: For input string: \"wide\"",
       })
   void countsAPageOfSomethingElseAsAFailure(String line, String reason) {
     assertThat(failure(text(line + "\n"))).isEqualTo(reason);
@@ -131,8 +127,8 @@ class ScraperTest {
   @Test
   void countsAPageThatIsCutOffAsAFailure() {
     assertThat(failure(text(PAGE + "etcd_mvcc_put_tot")))
-        .isEqualTo("the page is cut off: it does not end in a line feed");
-    assertThat(failureOfNothing()).contains("cut off");
+        .isEqualTo("the metrics response is truncated: it does not end with a newline");
+    assertThat(failureOfNothing()).contains("truncated");
   }
 
   private String failureOfNothing() {
@@ -168,7 +164,7 @@ class ScraperTest {
                   exchange.getResponseBody().write(PAGE.charAt(0));
                   exchange.getResponseBody().flush();
                 }))
-        .isEqualTo("no answer within 2 s");
+        .isEqualTo("no response within 2 s");
   }
 
   @Test

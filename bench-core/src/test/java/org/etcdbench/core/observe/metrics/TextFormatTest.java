@@ -84,6 +84,6 @@ class TextFormatTest {
   void refusesAPageThatIsCutOff() {
     assertThatThrownBy(() -> read("a 1\nb 1"))
         .isInstanceOf(PageFormatException.class)
-        .hasMessageContaining("cut off");
+        .hasMessageContaining("truncated");
   }
 }

@@ -31,7 +31,7 @@ class LatencyLimitTest {
     assertThatThrownBy(() -> LatencyLimit.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "a latency limit is p1..p99 or max, '>' and a duration, like p99>100ms, got: '"
+            "a latency limit must be p1..p99 or max, followed by '>' and a duration, like p99>100ms, got: '"
                 + text
                 + "'");
   }

@@ -50,8 +50,7 @@ class RecentProbesTest {
 
     assertThat(beyond("p99>100ms"))
         .contains(
-            "2 of the last 32 separate reads took longer than stop-if p99>100ms allows: the slowest"
-                + " 250 ms (member m1), the median 3.0 ms");
+            "2 of the last 32 probe reads exceeded stop-if p99>100ms: max 250 ms (member m1), median 3.0 ms");
   }
 
   @Test

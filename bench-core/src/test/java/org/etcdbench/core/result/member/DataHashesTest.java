@@ -52,8 +52,8 @@ class DataHashesTest {
   @Test
   void wantsAHashOrAReason() {
     assertThatThrownBy(() -> new MemberHash("http://m", null, null, ""))
-        .hasMessage("there must be either a hash or an error, got: null and ''");
+        .hasMessage("exactly one of hash and error must be set, got: null and ''");
     assertThatThrownBy(() -> new MemberHash("http://m", 1L, null, "silent"))
-        .hasMessage("there must be either a hash or an error, got: 1 and 'silent'");
+        .hasMessage("exactly one of hash and error must be set, got: 1 and 'silent'");
   }
 }

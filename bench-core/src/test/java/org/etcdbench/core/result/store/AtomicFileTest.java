@@ -46,7 +46,7 @@ class AtomicFileTest {
         .withMessageStartingWith("cannot write " + target + ": ");
     assertThatIOException()
         .isThrownBy(() -> AtomicFile.replace(below, NEW))
-        .withMessage("cannot write " + below + ": a file of that name is in the way");
+        .withMessage("cannot write " + below + ": a file with that name already exists");
     assertThat(names(directory)).containsExactlyInAnyOrder("file", "plain");
   }
 

@@ -37,7 +37,7 @@ class BaselinesTest {
     assertThatThrownBy(() -> new Baselines(folder).find("nightly"))
         .isInstanceOf(ResultFormatException.class)
         .hasMessageEndingWith(
-            "baselines.json: must be an object of names and the results' directories");
+            "baselines.json: must be a JSON object that maps baseline names to result directories");
   }
 
   @Test

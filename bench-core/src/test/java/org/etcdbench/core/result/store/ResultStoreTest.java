@@ -172,7 +172,7 @@ class ResultStoreTest {
     try (ResultStore store = create()) {
       assertThatIllegalArgumentException()
           .isThrownBy(() -> store.writeFile(name, "x"))
-          .withMessage("the store itself writes '" + name + "'");
+          .withMessage("the file name '" + name + "' is reserved by the result store");
     }
   }
 
@@ -259,7 +259,7 @@ class ResultStoreTest {
     Path file = Files.writeString(root.resolve("results"), "x");
     assertThatIOException()
         .isThrownBy(() -> ResultStore.create(file, StoreSamples.STARTED_AT, "quick"))
-        .withMessage("cannot create " + file + ": a file of that name is in the way");
+        .withMessage("cannot create " + file + ": a file with that name already exists");
     Path below = file.resolve("deeper");
     assertThatIOException()
         .isThrownBy(() -> ResultStore.create(below, StoreSamples.STARTED_AT, "quick"))
@@ -287,7 +287,7 @@ class ResultStoreTest {
         .hasMessage(missing + ": No such file or directory");
     assertThatThrownBy(() -> ResultStore.load(root))
         .isInstanceOf(ResultFormatException.class)
-        .hasMessage(root + ": no result of etcd-bench: it holds no run.json");
+        .hasMessage(root + ": not an etcd-bench result: the directory has no run.json");
     try (ResultStore store = create()) {
       store.appendIntervals(List.of(entry()));
       assertThatThrownBy(() -> ResultStore.load(store.directory()))

@@ -111,13 +111,13 @@ class ResultSummaryTest {
 
     assertThatThrownBy(() -> summary(json.substring(0, json.length() / 2)))
         .isInstanceOf(ResultFormatException.class)
-        .hasMessageContaining("broken JSON at line");
+        .hasMessageContaining("invalid JSON at line");
     assertThatThrownBy(() -> summary(json + "<<<<<<< ours"))
         .isInstanceOf(ResultFormatException.class)
-        .hasMessageContaining("broken JSON at line");
+        .hasMessageContaining("invalid JSON at line");
     assertThatThrownBy(() -> summary(json + json))
         .isInstanceOf(ResultFormatException.class)
-        .hasMessageContaining("something stands behind the result");
+        .hasMessageContaining("unexpected content after the result");
   }
 
   @Test
@@ -125,9 +125,9 @@ class ResultSummaryTest {
     String json = json(ResultSamples.twoSizes());
 
     assertThatThrownBy(() -> summary(""))
-        .hasMessage(file() + ": not a result of etcd-bench: it has no schemaVersion");
+        .hasMessage(file() + ": not an etcd-bench result: it has no schemaVersion");
     assertThatThrownBy(() -> summary("[1, 2]"))
-        .hasMessage(file() + ": not a result of etcd-bench: it has no schemaVersion");
+        .hasMessage(file() + ": not an etcd-bench result: it has no schemaVersion");
     assertThatThrownBy(
             () ->
                 summary(

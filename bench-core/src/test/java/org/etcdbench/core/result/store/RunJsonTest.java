@@ -171,7 +171,7 @@ class RunJsonTest {
   void refusesANewerVersionBeforeItLooksAtTheRest() {
     assertRefused("{\"schemaVersion\": 7, \"id\": []}")
         .hasMessageEndingWith(
-            "run.json: written by a newer etcd-bench (schema 7); this one reads up to 4");
+            "run.json: written by a newer etcd-bench (schema 7); this version supports up to schema 4");
   }
 
   @ParameterizedTest
@@ -179,18 +179,16 @@ class RunJsonTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{\"name\": \"other\"} | not a result of etcd-bench: it has no schemaVersion",
-        "[1, 2] | not a result of etcd-bench: it has no schemaVersion",
-        "`` | not a result of etcd-bench: it has no schemaVersion",
-        "[{\"jmhVersion\": \"1.37\", \"benchmark\": \"etcd.put\"}] | not a result of etcd-bench: it"
-            + " has no schemaVersion",
-        "{\"version\": \"v1\", \"dataItems\": []} | not a result of etcd-bench: it has no"
-            + " schemaVersion",
-        "{\"schemaVersion\": 2147483648} | not a result of etcd-bench: its schemaVersion is"
+        "{\"name\": \"other\"} | not an etcd-bench result: it has no schemaVersion",
+        "[1, 2] | not an etcd-bench result: it has no schemaVersion",
+        "`` | not an etcd-bench result: it has no schemaVersion",
+        "[{\"jmhVersion\": \"1.37\", \"benchmark\": \"etcd.put\"}] | not an etcd-bench result: it has no schemaVersion",
+        "{\"version\": \"v1\", \"dataItems\": []} | not an etcd-bench result: it has no schemaVersion",
+        "{\"schemaVersion\": 2147483648} | not an etcd-bench result: its schemaVersion is"
             + " 2147483648",
-        "{\"schemaVersion\": \"1\"} | not a result of etcd-bench: its schemaVersion is \"1\"",
-        "{\"schemaVersion\": 0} | not a result of etcd-bench: its schemaVersion is 0",
-        "{\"schemaVersion\": 1.5} | not a result of etcd-bench: its schemaVersion is 1.5",
+        "{\"schemaVersion\": \"1\"} | not an etcd-bench result: its schemaVersion is \"1\"",
+        "{\"schemaVersion\": 0} | not an etcd-bench result: its schemaVersion is 0",
+        "{\"schemaVersion\": 1.5} | not an etcd-bench result: its schemaVersion is 1.5",
       })
   void refusesForeignFiles(String json, String reason) {
     assertRefused(json).hasMessageEndingWith("run.json: " + reason);
@@ -199,20 +197,20 @@ class RunJsonTest {
   @Test
   void namesLineAndColumnOfBrokenJson() {
     assertRefused("{\n  \"schemaVersion\": 1,\n  \"id\" 5 }")
-        .hasMessageContaining("run.json: broken JSON at line 3, column 8");
+        .hasMessageContaining("run.json: invalid JSON at line 3, column 8");
   }
 
   @Test
   void refusesTornFilesWhereverTheyEnd() throws IOException {
     String json = golden();
     for (int end = 1; end < json.length() - 2; end += 997) {
-      assertRefused(json.substring(0, end)).hasMessageContaining("run.json: broken JSON at line");
+      assertRefused(json.substring(0, end)).hasMessageContaining("run.json: invalid JSON at line");
     }
   }
 
   @Test
   void refusesAFileOfZeroBytesThatACrashLeft() {
-    assertRefused("\0".repeat(64)).hasMessageContaining("run.json: broken JSON at line 1");
+    assertRefused("\0".repeat(64)).hasMessageContaining("run.json: invalid JSON at line 1");
   }
 
   @ParameterizedTest
@@ -245,16 +243,15 @@ class RunJsonTest {
         "\"driver\": \"other\" | \"driver\": \"wrk\" | scenarios[3].scenario.driver: | wrk",
         "\"okPerSec\": 1443.0 | \"okPerSec\": -1.0 | scenarios[3].imported.figures: | qps must be"
             + " >= 0, got: -1.0",
-        "\"990\": 8000000.0 | \"990\": 1.0 | scenarios[3].imported.figures: | quantile 99.0% is"
-            + " less than the one before it",
+        "\"990\": 8000000.0 | \"990\": 1.0 | scenarios[3].imported.figures: | quantile 99.0% is lower than that of the previous quantile",
         "\"990\": 8000000.0 | \"p99\": 1.0 | scenarios[3].imported.figures.quantilesNs | p99",
         "\"key_space\" | \"size\" | scenarios[3].imported.unknown | size",
         "\"source\": \"table.md, line 9\" | \"x\": 1 | scenarios[3].imported.source: | Missing"
             + " required",
         "\"etcdVersion\": \"3.6.1\" | \"v\": 1 | environment.etcdVersion: | Missing required",
-        "\"id\": \"20260131T120000Z-quick\" | \"id\": 1, \"id\": 2 | broken JSON | Duplicate field"
+        "\"id\": \"20260131T120000Z-quick\" | \"id\": 1, \"id\": 2 | invalid JSON | Duplicate field"
             + " 'id'",
-        "\"count\": 250 | \"count\": 251 | response: | count is 251, but the histogram holds 250",
+        "\"count\": 250 | \"count\": 251 | response: | count is 251, but the histogram contains 250",
       })
   void namesFieldAndReasonOfADamagedFile(String old, String changed, String where, String why)
       throws IOException {
@@ -369,7 +366,7 @@ class RunJsonTest {
     assertThat(read(marked)).isEqualTo(read(golden()));
     assertThat(read(marked.getBytes(StandardCharsets.UTF_16LE))).isEqualTo(read(golden()));
     assertThatThrownBy(() -> read(golden().getBytes(Charset.forName("GBK"))))
-        .hasMessageEndingWith("is not UTF-8 text: it has characters of another encoding");
+        .hasMessageEndingWith("is not UTF-8 text: it uses a different character encoding");
   }
 
   private static String golden() throws IOException {
