@@ -225,7 +225,8 @@ class OpenLoopTest {
             reason -> {
               assertThat(reason.kind()).isEqualTo(StopReason.Kind.OVERLOADED);
               assertThat(reason.message())
-                  .matches("\\d+ scheduled requests were still unsent, the oldest for .*s, because .*");
+                  .matches(
+                      "\\d+ scheduled requests were still unsent, the oldest for .*s, because .*");
             });
     // the first that found no slot was due after 10 ms
     assertThat(result.windowNs()).isBetween(1_010_000_000L, 1_040_000_000L);

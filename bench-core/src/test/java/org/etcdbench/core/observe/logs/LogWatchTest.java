@@ -90,7 +90,8 @@ class LogWatchTest {
             "a request took too long to apply \\(5 times\\), max duration (435|123) ms \\(expected: 100"
                 + " ms\\): read-only range key:\"/big/\" range_end:\"/big0\": 2900 keys, 12.5 MiB");
     assertThat(events(events, Kind.LATE_HEARTBEAT).describe())
-        .matches("a heartbeat was sent late \\(once\\), duration 3\\.\\d\\d s \\(expected: 200 ms\\)");
+        .matches(
+            "a heartbeat was sent late \\(once\\), duration 3\\.\\d\\d s \\(expected: 200 ms\\)");
     assertThat(events(events, Kind.SLOW_FDATASYNC).describe())
         .isEqualTo("a WAL sync was slow (2 times), max duration 1.30 s (expected: 1.00 s)");
     assertThat(events(events, Kind.LEADER_LOST).describe())
