@@ -32,5 +32,5 @@
 @endfor
 </dl>
 @endif
-<p class="tools"><button id="copy-figures" type="button" hidden="hidden">Copy figures</button> <button id="copy-picture" type="button" hidden="hidden">Copy as picture</button></p>
+<p class="tools"><button id="copy-figures" type="button" hidden="hidden">Copy table</button> <button id="copy-picture" type="button" hidden="hidden">Copy as image</button></p>
 </article>

@@ -1,9 +1,9 @@
 /**
- * Reads results and says what they mean: tables, comparisons, machine-readable formats.
+ * Interprets results and presents them as tables, comparisons and machine-readable formats.
  *
- * <p>Must not know a clock, a thread, etcd or a command line.
+ * <p>Must not depend on clocks, threads, etcd or the command line.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report;

@@ -94,14 +94,14 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     boolean farApart = largest.getMax() > FAR_APART * largest.getMin();
     long comparing = groups.stream().filter(Group::compares).count();
     return farApart && comparing * 2 > groups.size()
-        ? new BarChart(title + ", each row on a scale of its own", unit, groups, Scaling.BY_GROUP)
+        ? new BarChart(title + ", each row scaled separately", unit, groups, Scaling.BY_GROUP)
         : new BarChart(title, unit, groups);
   }
 
   @Override
   public String description() {
     return groups.isEmpty()
-        ? "There is nothing to show."
+        ? "No data."
         : groups.stream().map(this::sentence).collect(Collectors.joining(" "));
   }
 

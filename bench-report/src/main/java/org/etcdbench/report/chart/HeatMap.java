@@ -88,13 +88,13 @@ public record HeatMap(
     /** It is as good as 1. */
     SAME("", "same"),
     /** It may be 1. */
-    UNSURE("~", "cannot tell"),
+    UNSURE("~", "unclear"),
     /** It may be chance. */
     TOO_FEW_RUNS("~", "too few runs"),
     /** It is of figures that must not be used. */
-    INVALID("\u2717\u202f", "must not be used"),
+    INVALID("\u2717\u202f", "invalid"),
     /** It is 1, as it is what the others are set against. */
-    BASE("base", "the base");
+    BASE("base", "baseline");
 
     private final String sign;
     private final String words;
@@ -129,7 +129,7 @@ public record HeatMap(
   @Override
   public String description() {
     return rows.isEmpty()
-        ? "There is nothing to show."
+        ? "No data."
         : rows.stream().map(this::sentence).collect(Collectors.joining(" "));
   }
 

@@ -78,7 +78,7 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
   @Override
   public String description() {
     return curves.isEmpty()
-        ? "There is nothing to show."
+        ? "No data."
         : Stream.concat(
                 curves.stream().map(PercentileChart::describe),
                 targets.stream().map(target -> "Target: " + target.label() + "."))
@@ -91,7 +91,7 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
             .filter(at -> at.percentile() > 0)
             .map(PercentileChart::text)
             .collect(Collectors.joining(", "));
-    return curve.label() + ": " + (figures.isEmpty() ? "no latency" : figures) + ".";
+    return curve.label() + ": " + (figures.isEmpty() ? "no latency data" : figures) + ".";
   }
 
   private static String text(At at) {

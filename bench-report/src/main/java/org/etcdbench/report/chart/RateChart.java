@@ -31,9 +31,9 @@ public record RateChart(
 
   /** What a trial has shown. */
   public enum Outcome {
-    HOLDS("holds", Ink.BETTER, Marker.CIRCLE),
-    FAILS("fails", Ink.WORSE, Marker.CROSS),
-    UNDECIDED("undecided", Ink.UNSURE, Marker.DIAMOND);
+    HOLDS("passed", Ink.BETTER, Marker.CIRCLE),
+    FAILS("failed", Ink.WORSE, Marker.CROSS),
+    UNDECIDED("inconclusive", Ink.UNSURE, Marker.DIAMOND);
 
     private final String word;
     private final Ink ink;
@@ -89,12 +89,12 @@ public record RateChart(
   @Override
   public String description() {
     if (trials.isEmpty()) {
-      return "There is nothing to show.";
+      return "No data.";
     }
     Stream<String> tried =
         trials.stream().sorted(Comparator.comparingDouble(Trial::perSec)).map(this::text);
     Stream<String> between =
-        Stream.ofNullable(capacity).map(range -> "The capacity lies " + text(range) + ".");
+        Stream.ofNullable(capacity).map(range -> "The capacity is " + text(range) + ".");
     Stream<String> asked = targets.stream().map(target -> "Target: " + target.label() + ".");
     return Stream.of(tried.map(text -> text + "."), between, asked)
         .flatMap(texts -> texts)
@@ -103,7 +103,7 @@ public record RateChart(
 
   private String text(Trial trial) {
     String latency =
-        Double.isFinite(trial.ms()) ? figure + " " + Unit.MS.text(trial.ms()) : "falls behind";
+        Double.isFinite(trial.ms()) ? figure + " " + Unit.MS.text(trial.ms()) : "could not keep up";
     return Unit.PER_SEC.text(trial.perSec()) + " " + trial.outcome().word + ", " + latency;
   }
 
@@ -132,8 +132,8 @@ public record RateChart(
             7);
     band(svg, frame, xs);
     Axes axes = new Axes(svg, frame);
-    axes.left(ys, Unit.MS, figure + " of the response time" + (ys.logarithmic() ? " (log)" : ""));
-    axes.bottom(xs, Unit.PER_SEC.ticks(xs), "requests that were due");
+    axes.left(ys, Unit.MS, figure + " response time" + (ys.logarithmic() ? " (log)" : ""));
+    axes.bottom(xs, Unit.PER_SEC.ticks(xs), "offered request rate");
     line(svg, xs, ys);
     for (Trial trial : trials) {
       svg.path(trial.outcome().marker.path(xs.at(trial.perSec()), place(ys, trial), 4.5))
@@ -169,7 +169,7 @@ public record RateChart(
       double width = Math.max(2, xs.at(capacity.toPerSec()) - from);
       svg.rect(from, frame.top(), width, frame.bottom() - frame.top());
       svg.ink(Ink.BAND).attr("fill-opacity", 0.22);
-      svg.endWithTip("the capacity lies " + text(capacity));
+      svg.endWithTip("the capacity is " + text(capacity));
     }
   }
 
@@ -202,7 +202,7 @@ public record RateChart(
     }
     if (capacity != null) {
       LineStyle band = new LineStyle(Ink.BAND, "", Marker.SQUARE);
-      entries.add(new Legend.Entry("the capacity lies here", band, Legend.Kind.MARK));
+      entries.add(new Legend.Entry("capacity range", band, Legend.Kind.MARK));
     }
     return new Legend(entries, 0, Svg.WIDTH);
   }

@@ -50,7 +50,7 @@ public record SplitBar(String title, Unit unit, List<Row> rows) implements Chart
   @Override
   public String description() {
     return rows.isEmpty()
-        ? "There is nothing to show."
+        ? "No data."
         : rows.stream().map(this::sentence).collect(Collectors.joining(" "));
   }
 
@@ -60,7 +60,7 @@ public record SplitBar(String title, Unit unit, List<Row> rows) implements Chart
             .filter(part -> part.value() > 0)
             .map(this::text)
             .collect(Collectors.joining(", "));
-    return "%s: %s, of it %s.".formatted(row.label(), text(row.whole()), parts);
+    return "%s: %s, made up of %s.".formatted(row.label(), text(row.whole()), parts);
   }
 
   private String text(Part part) {

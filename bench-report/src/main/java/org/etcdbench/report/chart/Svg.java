@@ -112,7 +112,7 @@ final class Svg {
   String finish() {
     end();
     if (!open.isEmpty()) {
-      throw new IllegalStateException("not ended: " + open);
+      throw new IllegalStateException("unclosed elements: " + open);
     }
     return out.append('\n').toString();
   }

@@ -96,7 +96,7 @@ public record TimeChart(
       double[] values = finite(name, line -> line.points().stream().mapToDouble(Point::y));
       double[] all = finite(name, Line::values);
       return values.length == 0
-          ? name + " no value"
+          ? name + " has no data"
           : "%s %s to %s, median %s"
               .formatted(
                   name,
@@ -220,7 +220,7 @@ public record TimeChart(
     sections = List.copyOf(sections);
     events = List.copyOf(events);
     if (panels.isEmpty()) {
-      throw new IllegalArgumentException("a chart over time must have a panel");
+      throw new IllegalArgumentException("a time chart needs at least one panel");
     }
   }
 
@@ -299,7 +299,7 @@ public record TimeChart(
     boolean shaded =
         panels.stream().flatMap(p -> p.lines().stream()).anyMatch(l -> !l.ranges().isEmpty());
     String each = "time; each point is " + pointSec + " s";
-    return shaded ? each + ", the shade goes from the least second to the greatest" : each;
+    return shaded ? each + ", shading shows the per-second min and max" : each;
   }
 
   private static Legend legend(List<String> names, EventMarks marks) {

@@ -113,7 +113,7 @@ final class TimeTips {
       case MEAN_AND_RANGE ->
           "%s (%s to %s)"
               .formatted(mean, unit.text(DoubleStream.of(all).min().orElse(0)), greatest);
-      case GREATEST -> "at most " + greatest;
+      case GREATEST -> "max " + greatest;
     };
   }
 }

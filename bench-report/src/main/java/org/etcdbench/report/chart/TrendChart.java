@@ -78,7 +78,7 @@ public record TrendChart(
             .orElse(-1);
     if (last >= scores.size()) {
       throw new IllegalArgumentException(
-          "there are %s scores, and no score %s".formatted(scores.size(), last));
+          "score index must be below %s, got: %s".formatted(scores.size(), last));
     }
   }
 
@@ -86,10 +86,10 @@ public record TrendChart(
   public String description() {
     double[] finite = finite().toArray();
     if (finite.length == 0) {
-      return "There is no score.";
+      return "No data.";
     }
     String range =
-        "%s scores from %s to %s, between %s and %s."
+        "%s results from %s to %s, between %s and %s."
             .formatted(
                 finite.length,
                 scores.get(0).date(),
@@ -98,11 +98,11 @@ public record TrendChart(
                 unit.text(DoubleStream.of(finite).max().orElse(Double.NaN)));
     Stream<String> changed =
         sorted().stream()
-            .map(c -> "Changed at %s: %s, %s.".formatted(date(c.at()), c.label(), c.call().word()));
+            .map(c -> "Changed on %s: %s, %s.".formatted(date(c.at()), c.label(), c.call().word()));
     Stream<String> spikes =
         scores.stream()
             .filter(Score::spike)
-            .map(s -> "Spike at %s: %s.".formatted(s.date(), unit.text(s.value())));
+            .map(s -> "Spike on %s: %s.".formatted(s.date(), unit.text(s.value())));
     return Stream.of(Stream.of(range), changed, spikes)
         .flatMap(s -> s)
         .collect(Collectors.joining(" "));
@@ -157,7 +157,7 @@ public record TrendChart(
 
   private Legend legend() {
     List<Legend.Entry> entries = new ArrayList<>();
-    entries.add(entry("score", new LineStyle(Ink.S1, "", Marker.CIRCLE), Legend.Kind.MARK));
+    entries.add(entry("result", new LineStyle(Ink.S1, "", Marker.CIRCLE), Legend.Kind.MARK));
     if (!segments.isEmpty()) {
       LineStyle style = new LineStyle(Ink.LABEL, "", Marker.BAR);
       entries.add(entry("mean between changes", style, Legend.Kind.STEP));

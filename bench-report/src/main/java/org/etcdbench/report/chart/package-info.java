@@ -1,10 +1,9 @@
 /**
- * Draws figures that it is handed as SVG: the same bytes for the same figures everywhere, readable
- * without a style sheet, without a script, in print and for a screen reader.
+ * Draws values as SVG. The same input produces the same bytes on every platform. Charts are readable without style sheets or scripts, in print, and with a screen reader.
  *
- * <p>Must not know results, metrics, HTML pages or what a figure means.
+ * <p>Must not depend on results, metrics or HTML pages, or know what a value means.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.chart;

@@ -69,7 +69,7 @@ final class CauseWords {
       case LEADER_CPU ->
           Stream.concat(
               percent("leader CPU", cause, Indicator.LEADER_CPU_PCT),
-              percent("at its limit", cause, Indicator.LEADER_THROTTLED_PCT));
+              percent("throttled", cause, Indicator.LEADER_THROTTLED_PCT));
       case APPLY -> percent("applying", cause, Indicator.APPLY_BUSY_PCT);
       case NETWORK -> ms("round trip", cause, Indicator.QUORUM_ROUND_TRIP_MS);
       case GENERATOR -> percent("generator CPU", cause, Indicator.GENERATOR_CPU_PCT);

@@ -81,7 +81,7 @@ public final class Comparability {
     lines.add(
         String.format(
             Locale.ROOT,
-            "nearest are '%s' of %s and '%s' of %s, which differ in",
+            "the closest tests are '%s' in %s and '%s' in %s, which differ in",
             nearest.one(),
             results.get(nearest.oneSource()).id(),
             nearest.other(),
@@ -160,7 +160,7 @@ public final class Comparability {
       for (Comparison.Row row : group.rows()) {
         int runs = row.result().runCount();
         if (runs != base) {
-          rows.computeIfAbsent(base + " against " + runs, r -> new ArrayList<>())
+          rows.computeIfAbsent(base + " vs " + runs, r -> new ArrayList<>())
               .add(group.label());
         }
       }

@@ -81,13 +81,13 @@ public sealed interface ComparedKey {
 
   private static IllegalArgumentException noKey(String label) {
     return new IllegalArgumentException(
-        "no key '"
+        "unknown key '"
             + label
-            + "'; there are: "
+            + "'; test keys: "
             + ScenarioKey.labels()
-            + "; of environments: "
+            + "; environment keys: "
             + EnvironmentKey.labels()
-            + "; and "
+            + "; or "
             + RESULT);
   }
 }

@@ -44,7 +44,7 @@ public record Difference(
     Objects.requireNonNull(metric, "metric is null");
     Objects.requireNonNull(whyNot, "whyNot is null");
     if ((ratio == null) == whyNot.isEmpty()) {
-      throw new IllegalArgumentException("there must be a ratio, or a reason why not");
+      throw new IllegalArgumentException("exactly one of ratio and whyNot must be set");
     }
   }
 
@@ -130,11 +130,11 @@ public record Difference(
     }
     if (Arrays.stream(scores).anyMatch(Double::isNaN)) {
       return Optional.of(
-          row.importedRow().isPresent() ? "not given" : "a run has too few requests for it");
+          row.importedRow().isPresent() ? "not in the imported data" : "a run has too few requests for this metric");
     }
     return Arrays.stream(scores).allMatch(score -> score > 0 && Double.isFinite(score))
         ? Optional.empty()
-        : Optional.of("a run has a value of 0, which no ratio can be made of");
+        : Optional.of("a run has a value of 0, so no ratio can be computed");
   }
 
   private static double[] scores(Metric metric, ScenarioResult row) {

@@ -18,7 +18,7 @@ public record RowPattern(String text) {
   public RowPattern {
     Objects.requireNonNull(text, "text is null");
     if (text.isBlank()) {
-      throw new IllegalArgumentException("a pattern of rows must not be blank");
+      throw new IllegalArgumentException("a test pattern must not be blank");
     }
   }
 
@@ -44,9 +44,9 @@ public record RowPattern(String text) {
     for (RowPattern pattern : patterns) {
       if (labels.stream().noneMatch(pattern::matches)) {
         throw new IllegalArgumentException(
-            "no row matches '"
+            "no test matches '"
                 + pattern.text()
-                + "'; there are: "
+                + "'; available tests: "
                 + labels.stream().distinct().collect(Collectors.joining(", ")));
       }
     }

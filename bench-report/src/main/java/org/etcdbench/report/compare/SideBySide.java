@@ -86,13 +86,13 @@ final class SideBySide {
         String first = results.get(one.source()).id();
         throw new IllegalArgumentException(
             one.source() == next.source()
-                ? first + " has " + what + " twice, and nothing tells the two apart"
+                ? first + " has " + what + " twice, and the two tests cannot be distinguished"
                 : first
                     + " and "
                     + results.get(next.source()).id()
                     + " both have "
                     + what
-                    + ", so they do not differ in it; compare them by result, or choose other rows");
+                    + ", so that key does not distinguish them; use --by result, or select other tests");
       }
     }
   }

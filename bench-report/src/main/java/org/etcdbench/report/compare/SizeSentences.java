@@ -135,7 +135,7 @@ public final class SizeSentences {
     if (interval.isEmpty()) {
       return name + " " + text.ratio() + " (preliminary)";
     }
-    String behind = within.isEmpty() ? "" : ", within one run each";
+    String behind = within.isEmpty() ? "" : ", from one run per side";
     return difference.shown() == Difference.Shown.NOTHING
         ? "no significant difference in " + name + " (" + interval + behind + ")"
         : (name.equals("qps") ? text.ratio() + " the qps" : name + " " + text.ratio())
@@ -150,9 +150,7 @@ public final class SizeSentences {
     return result.verdict().valid()
         ? Optional.empty()
         : Optional.of(
-            "the figures of "
-                + row.value()
-                + " members are not valid ("
+            "the results for " + row.value() + " members are invalid ("
                 + result.verdict().label()
                 + ")");
   }

@@ -1,10 +1,9 @@
 /**
- * Puts scenarios side by side that differ in one thing only, of one result or of several, and says
- * how much they differ and how sure that is.
+ * Compares scenarios that differ in exactly one setting, within one result or across several, and reports the size and statistical significance of each difference.
  *
- * <p>Must not know how a comparison is laid out, or whether a difference is good.
+ * <p>Must not know how a comparison is laid out or whether a difference is good.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.compare;

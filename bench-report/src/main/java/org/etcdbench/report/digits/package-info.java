@@ -1,10 +1,9 @@
 /**
- * Writes numbers in digits, the same way in tables, charts, sentences and pages, and in every
- * locale.
+ * Formats numbers consistently in tables, charts, sentences and pages, in every locale.
  *
- * <p>Must not know what a number measures, or where its text goes.
+ * <p>Must not know what a number measures or where the text goes.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.digits;

@@ -130,7 +130,7 @@ final class CauseTable {
                 cause.filter(CauseTable::blames).map(Cause::text).orElse(""),
                 cause.map(Cause::timeSplit).orElse(""),
                 Growth.of(base.result(), row.result())
-                    .map(growth -> "Against " + base.value() + ": " + growth)
+                    .map(growth -> "Compared with " + base.value() + ": " + growth)
                     .orElse(""))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(". "));

@@ -40,7 +40,7 @@ final class ClusterText {
   void write(Appendable out) throws IOException {
     List<String> lines = lines();
     if (!lines.isEmpty()) {
-      out.append("Clusters, before and after\n\n");
+      out.append("Cluster state before and after the runs\n\n");
       for (String line : lines) {
         out.append(String.join("\n  ", Wrap.at(line, Wrap.PROSE_WIDTH))).append('\n');
       }
@@ -92,8 +92,8 @@ final class ClusterText {
     return "databases differ in size: "
         + String.join(", ", sizes)
         + (change.inUseDiverges()
-            ? "; so do the parts in use: members have not compacted, or written, alike"
-            : "; the parts in use do not: it is fragmentation, which a defragmentation ends");
+            ? "; the sizes in use also differ, so the members have compacted or written different amounts"
+            : "; the sizes in use match, so defragmentation would remove the difference");
   }
 
   /**
@@ -106,7 +106,7 @@ final class ClusterText {
 
   private static void lag(MemberChange member, List<String> remarks) {
     if (member.lag() > 0) {
-      remarks.add(member.name() + " was " + member.lag() + " entries behind in the end");
+      remarks.add(member.name() + " was " + member.lag() + " entries behind when the run ended");
     }
   }
 
@@ -114,9 +114,9 @@ final class ClusterText {
     long bytes = member.dbSizeBytes();
     if (bytes > SMALL_BYTES && PERCENT * member.freeBytes() > MUCH_FREE_PCT * bytes) {
       remarks.add(
-          "a defragmentation of "
+          "defragmenting "
               + member.name()
-              + " would give back about "
+              + " would free about "
               + ByteSizes.format(member.freeBytes())
               + " of "
               + ByteSizes.format(bytes));

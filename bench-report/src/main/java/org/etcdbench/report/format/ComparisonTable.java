@@ -55,7 +55,7 @@ final class ComparisonTable {
       out.append("There is nothing to compare.\n");
       return;
     }
-    String which = comparison.values().size() == 1 ? "only" : "base:";
+    String which = comparison.values().size() == 1 ? "only" : "baseline:";
     out.append("By " + comparison.key().label() + " (" + which + " " + base.get() + ")\n");
     Wrap.writeProse(legend(), out);
     out.append('\n');
@@ -90,13 +90,13 @@ final class ComparisonTable {
     boolean open = any(Row::open);
     boolean closed = any(row -> !row.open());
     return Stream.of(
-            open ? "offered: requests per second that were due; " : "",
-            "qps: successes per second over all runs, \u00b1 its 95% confidence interval; ",
+            open ? "offered: scheduled requests per second; " : "",
+            "qps: successful requests per second across all runs, \u00b1 its 95% confidence interval; ",
             "mean, p50, p99: response time in ms",
-            open ? ", from the moment a request was due" : "",
-            closed ? "; Little: how far qps x mean is from the clients" : "",
-            closed ? "; a load 10/100 is 10 conns, 100 clients" : "",
-            open ? "; a load 10@500/s is 10 conns, 500 requests per second" : "",
+            open ? ", measured from the scheduled send time" : "",
+            closed ? "; Little: deviation of qps x mean from the client count (Little's law)" : "",
+            closed ? "; 10/100 means 10 connections and 100 clients" : "",
+            open ? "; 10@500/s means 10 connections and 500 requests per second" : "",
             ratios())
         .reduce("", String::concat);
   }
@@ -106,10 +106,9 @@ final class ComparisonTable {
       return "";
     }
     boolean pairs = differences().anyMatch(of -> of.has(RatioEstimate.Design.PAIRED));
-    return "; 0.50x: ratio over runs"
-        + (pairs ? ", in pairs as they took turns" : "")
-        + ", not of the two figures above it; its 95% confidence interval below; ~: no significant difference"
-        + ", in view of how many ratios there are (Benjamini-Hochberg)";
+    return "; 0.50x: ratio estimated from the individual runs"
+        + (pairs ? " (alternating runs are paired)" : "")
+        + " rather than from the two values above it, with its 95% confidence interval below; ~: no significant difference after correcting for multiple comparisons (Benjamini-Hochberg)";
   }
 
   private List<Column> columns() {
@@ -186,31 +185,31 @@ final class ComparisonTable {
     List<String> notes = new ArrayList<>();
     if (differences().anyMatch(of -> of.shown() == Difference.Shown.TOO_FEW_RUNS)) {
       notes.add(
-          "? too few runs: the difference may be chance. It takes "
+          "? too few runs: the difference may be noise. Use at least "
               + RatioEstimate.LEAST_UNPAIRED
-              + " runs a side to tell, and more to tell much.");
+              + " runs per side, more for precision.");
     }
     if (differences().anyMatch(of -> of.has(RatioEstimate.Design.WITHIN_RUN))) {
       notes.add(
-          "within-run only: by the iterations of one run each. What would differ from run to");
-      notes.add("run is not in the interval; measure at least 4 runs.");
+          "within-run only: based on the iterations of one run per side. The interval does not");
+      notes.add("include run-to-run variation; measure at least 4 runs.");
     }
     if (any(ComparisonTable::hasOneRun)) {
       notes.add("\u00b1 needs at least 2 runs.");
     }
     if (any(ComparisonTable::lacksQuantile)) {
       notes.add(
-          "A quantile is blank if fewer than "
+          "A percentile is blank if fewer than "
               + Metrics.LEAST_BEYOND_QUANTILE
-              + " successes lie beyond it.");
+              + " successful requests were slower.");
     }
     if (any(ComparisonTable::breaksLittlesLaw)) {
-      notes.add("! throughput \u00d7 mean latency is more than 2% off the clients (Little's law):");
-      notes.add("  the two figures do not speak of the same requests.");
+      notes.add("! throughput \u00d7 mean latency differs from the client count by more than 2% (Little's law):");
+      notes.add("  the two values were not measured on the same requests.");
     }
     if (any(ComparisonTable::withinRounding)) {
       notes.add(
-          "More than 2% without !: within what the rounding of the imported figures leaves open.");
+          "A deviation above 2% without ! can be explained by rounding in the imported values.");
     }
     return notes;
   }

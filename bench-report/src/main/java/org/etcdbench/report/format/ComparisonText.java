@@ -44,7 +44,7 @@ public final class ComparisonText {
     writeAlone(comparison, out);
     List<String> names = ResultNames.of(results);
     for (int i = 0; i < names.size(); i++) {
-      out.append("\nOf " + names.get(i) + ":\n");
+      out.append("\nFindings for " + names.get(i) + ":\n");
       new FindingsText(results.get(i)).write(out);
     }
   }
@@ -71,7 +71,7 @@ public final class ComparisonText {
   private static void writeAlone(Comparison comparison, Appendable out) throws IOException {
     List<Comparison.Group> alone = comparison.alone();
     if (!alone.isEmpty()) {
-      out.append("\nNot compared, as only one result has it:\n");
+      out.append("\nNot compared (present in only one result):\n");
     }
     for (Comparison.Group group : alone) {
       String value = comparison.key().label() + " " + group.rows().get(0).value();
@@ -84,9 +84,9 @@ public final class ComparisonText {
     String reason =
         switch (result.status()) {
           case COMPLETE -> "";
-          case PARTIAL -> "it was still running, or was killed";
-          case INTERRUPTED -> "the user stopped it";
-          case FAILED -> "a failure ended it";
+          case PARTIAL -> "the benchmark was still running or was killed";
+          case INTERRUPTED -> "the benchmark was interrupted";
+          case FAILED -> "the benchmark failed";
         };
     if (reason.isEmpty()) {
       return Optional.empty();
@@ -98,7 +98,7 @@ public final class ComparisonText {
         Decimals.count(runs, "run")
             + " of "
             + Decimals.count(measured.size(), "scenario")
-            + " measured, more was asked for: "
+            + " measured, fewer than requested: "
             + reason
             + ".");
   }

@@ -20,7 +20,7 @@ import org.etcdbench.report.stats.EffectSize;
 /** The decision on a result in words and digits, the same in all forms. */
 final class GateCells {
   static final List<String> HEADERS =
-      List.of("test", "figure", "baseline", "now", "ratio", "95% CI", "pairs", "p", "verdict");
+      List.of("test", "metric", "baseline", "now", "ratio", "95% CI", "pairwise", "p", "verdict");
 
   private static final double PERCENT = 100;
   private static final double LEAST_P = 0.001;
@@ -29,39 +29,44 @@ final class GateCells {
 
   /** The decision, in one line: what was found, what was compared with what, and how sure it is. */
   static String headline(GateReport report) {
-    String all = Decimals.count(report.figures().size(), "figure");
-    String compared = ": " + report.result() + " against " + GateSureness.baseline(report);
-    return switch (report.verdict()) {
-      case REGRESSION -> failed(report, all) + compared + GateSureness.ofFound(report);
-      case INCONCLUSIVE ->
-          "INCONCLUSIVE: " + unknown(report, all) + compared + GateSureness.ofUnseen(report);
-      case PASS, IMPROVEMENT ->
-          "PASS: none of " + all + " is worse" + compared + GateSureness.ofUnseen(report);
-    };
+    return String.join(" ", sentences(report));
+  }
+
+  /** The verdict, what was compared, and how small a regression could have been detected. */
+  static List<String> sentences(GateReport report) {
+    String all = Decimals.count(report.figures().size(), "metric");
+    String verdict =
+        switch (report.verdict()) {
+          case REGRESSION -> failed(report, all);
+          case INCONCLUSIVE -> "INCONCLUSIVE: " + unknown(report, all);
+          case PASS, IMPROVEMENT -> "PASS: no regression in " + all;
+        };
+    String compared = "Compared " + report.result() + " with " + GateSureness.baseline(report) + ".";
+    String unseen = report.verdict() == GateVerdict.REGRESSION ? "" : GateSureness.ofUnseen(report);
+    return unseen.isEmpty() ? List.of(verdict + ".", compared) : List.of(verdict + ".", compared, unseen);
   }
 
   /** More errors than may be are no regression: there may have been even more before. */
   private static String failed(GateReport report, String all) {
     long worse = report.count(GateVerdict.REGRESSION);
-    String slower = worse + " of " + all + " worse";
+    String slower = worse + " of " + all + " got worse" + GateSureness.ofFound(report);
     int rows = (int) report.rows(GateVerdict.REGRESSION);
     String errors =
-        Decimals.count(rows, "test") + " with more than " + mayFail(report) + " of errors";
+        Decimals.count(rows, "test") + " had more than " + mayFail(report) + " errors";
     if (worse == 0) {
-      return "TOO MANY ERRORS: " + errors + ", " + slower;
+      return "TOO MANY ERRORS: " + errors + "; " + slower;
     }
-    return "REGRESSION: " + (rows == 0 ? "" : errors + ", ") + slower;
+    return "REGRESSION: " + slower + (rows == 0 ? "" : "; " + errors);
   }
 
   private static String unknown(GateReport report, String all) {
     List<String> parts = new ArrayList<>();
     int rows = (int) report.rows(GateVerdict.INCONCLUSIVE);
     if (rows > 0) {
-      parts.add("the errors of " + Decimals.count(rows, "test") + " not known");
+      parts.add("the error rate of " + Decimals.count(rows, "test") + " is unknown");
     }
     long figures = report.count(GateVerdict.INCONCLUSIVE);
-    parts.add(figures + " of " + all + " may be worse than is tolerated, and may be not");
-    return String.join(", ", parts);
+    parts.add(figures + " of " + all + " may be worse than the tolerance allows"); return String.join("; ", parts);
   }
 
   /** What must be known besides, a sentence each. */
@@ -70,13 +75,13 @@ final class GateCells {
     runsNote(report).ifPresent(notes::add);
     GateSureness.note(report).ifPresent(notes::add);
     notes.add(
-        "A figure is worse if its p, adjusted for "
-            + Decimals.count(report.figures().size(), "figure")
+        "A metric is a regression if its p-value, adjusted for "
+            + Decimals.count(report.figures().size(), "metric")
             + ", is at most "
             + percent(GateSureness.alpha(report))
-            + " and it is beyond its tolerance ("
+            + " and the change exceeds its tolerance ("
             + tolerances(report)
-            + "); at most "
+            + "). At most "
             + mayFail(report)
             + " of requests may fail. "
             + GateSureness.pairs(report));
@@ -88,7 +93,7 @@ final class GateCells {
     List<String> notes = new ArrayList<>();
     report.advice().ifPresent(advice -> notes.add(RowWords.capitalized(advice) + "."));
     if (!report.notGated().isEmpty()) {
-      notes.add("Not in the baseline, so not gated: " + String.join(", ", report.notGated()) + ".");
+      notes.add("Not checked (missing from the baseline): " + String.join(", ", report.notGated()) + ".");
     }
     return notes;
   }
@@ -100,23 +105,19 @@ final class GateCells {
     List<String> parts = new ArrayList<>();
     if (advice.stream().anyMatch(RunsAdvice::tooMany)) {
       parts.add(
-          "it would take more than "
-              + RunsAdvice.MOST
-              + " runs a side, so make runs longer, or the machine quieter");
+          "Where more than " + RunsAdvice.MOST + " runs per side would be needed, use longer runs or a quieter machine.");
     }
     if (advice.stream().anyMatch(of -> !of.leastOnly() && !of.tooMany())) {
       parts.add(
-          "with so many runs a side a difference as large as the tolerance would be significant"
-              + " in 4 of 5 cases");
+          "The number of runs needed is per side, and gives an 80% chance of detecting a difference as large as the tolerance.");
     }
     if (advice.stream().anyMatch(RunsAdvice::leastOnly)) {
       parts.add(
-          "how much runs differ is not known, and with fewer than \"at least\" so many a side"
-              + " nothing can be significant");
+          "\"At least\" means that run-to-run variation is unknown, and that no difference can be significant with fewer runs per side.");
     }
     return parts.isEmpty()
         ? Optional.empty()
-        : Optional.of("In brackets: " + String.join("; ", parts) + ".");
+        : Optional.of(String.join(" ", parts));
   }
 
   private static String mayFail(GateReport report) {
@@ -134,7 +135,7 @@ final class GateCells {
     return metric.name()
         + " "
         + percent(tolerances.of(metric))
-        + (metric.better() == Metric.Better.HIGHER ? ", so below " : ", so above ")
+        + (metric.better() == Metric.Better.HIGHER ? ": ratio below " : ": ratio above ")
         + ratios.limit(tolerances.ratioLimit(metric));
   }
 
@@ -170,7 +171,7 @@ final class GateCells {
   private static String verdict(GatedErrors errors) {
     return switch (errors.verdict()) {
       case PASS, IMPROVEMENT -> errors.verdict().label();
-      case INCONCLUSIVE -> errors.verdict().label() + ": not known";
+      case INCONCLUSIVE -> errors.verdict().label() + ": error rate unknown";
       case REGRESSION -> "TOO MANY: more than " + percent(errors.limit());
     };
   }
@@ -186,9 +187,9 @@ final class GateCells {
 
   private static String words(RunsAdvice needed) {
     if (needed.tooMany()) {
-      return "longer or quieter runs";
+      return "needs longer runs or less noise";
     }
-    return (needed.leastOnly() ? "at least " : "") + needed.perSide() + " runs";
+    return "needs " + (needed.leastOnly() ? "at least " : "") + needed.perSide() + " runs";
   }
 
   private static String value(Metric metric, double value) {

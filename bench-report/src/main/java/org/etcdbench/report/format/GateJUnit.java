@@ -26,7 +26,7 @@ public final class GateJUnit {
   private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
   private static final String DECIDED = "the result can be compared with the baseline";
 
-  private GateJUnit() {}
+  /** Names of the cells after test and metric. Tools read them, so they outlast headings. */ private static final List<String> PROPERTIES = List.of("baseline", "now", "ratio", "95% CI", "pairs", "p", "verdict"); private GateJUnit() {}
 
   /**
    * Writes it.
@@ -93,7 +93,7 @@ public final class GateJUnit {
     Map<String, String> figures = new LinkedHashMap<>();
     for (int i = 2; i < cells.size(); i++) {
       if (!cells.get(i).isEmpty()) {
-        figures.put(GateCells.HEADERS.get(i), cells.get(i));
+        figures.put(PROPERTIES.get(i - 2), cells.get(i));
       }
     }
     String name = row.lasting() + " " + cells.get(1);
@@ -124,11 +124,10 @@ public final class GateJUnit {
   /** Here no note stands below that says what the number in brackets means. */
   private static String advice(RunsAdvice needed) {
     if (needed.tooMany()) {
-      return "; it would take more than " + RunsAdvice.MOST + " runs a side";
+      return "; more than " + RunsAdvice.MOST + " runs per side would be needed";
     }
     return needed.leastOnly()
-        ? "; how much runs differ is not known"
-        : "; with so many runs a side a difference as large as the tolerance would be told from"
-            + " chance in 4 of 5 cases";
+        ? "; run-to-run variation is unknown"
+        : "; that many runs per side give an 80% chance of detecting a difference as large as the tolerance";
   }
 }

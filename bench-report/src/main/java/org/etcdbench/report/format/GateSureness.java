@@ -25,7 +25,7 @@ final class GateSureness {
   static String ofFound(GateReport report) {
     return report.count(GateVerdict.REGRESSION) == 0
         ? ""
-        : ofResults(report) ? "; 99% sure" : "; 95% sure";
+        : ofResults(report) ? " (99% confidence)" : " (95% confidence)";
   }
 
   /** The risk that anything is found that is none, in either direction. */
@@ -44,17 +44,17 @@ final class GateSureness {
             .mapToDouble(change -> change)
             .summaryStatistics();
     if (visible.getCount() < report.figures().size() || visible.getCount() == 0) {
-      return report.advice().isPresent() ? "; no loss would show" : "";
+      return report.advice().isPresent() ? "There is too little data to detect a regression." : "";
     }
     String least = percent(visible.getMin());
     String most = percent(visible.getMax());
-    return "; a loss of " + (least.equals(most) ? most : least + " to " + most) + " would show";
+    return "The smallest detectable regression is " + (least.equals(most) ? most : least + " to " + most) + ".";
   }
 
   /** What a figure that is inconclusive would have shown; empty where it is not known. */
   static String brackets(GatedFigure figure) {
     return figure.verdict() == GateVerdict.INCONCLUSIVE
-        ? figure.visible().map(change -> " (" + percent(change) + " would show)").orElse("")
+        ? figure.visible().map(change -> " (can detect " + percent(change) + ")").orElse("")
         : "";
   }
 
@@ -62,18 +62,15 @@ final class GateSureness {
   static Optional<String> note(GateReport report) {
     return report.figures().stream().anyMatch(figure -> figure.visible().isPresent())
         ? Optional.of(
-            "What would show: a loss that is told from chance in 4 of 5 cases, as a factor: 7% is"
-                + " 1.07 times the latency, or the throughput / 1.07.")
+            "A regression counts as detectable if the gate has an 80% chance of finding it. Sizes are factors: 7% means latency x 1.07 or throughput / 1.07.")
         : Optional.empty();
   }
 
   /** What the column of pairs has. */
   static String pairs(GateReport report) {
     return ofResults(report)
-        ? "Each result counts as one draw, however many runs it has. Pairs: the share of the earlier"
-            + " results than which this one's figure is larger, or smaller."
-        : "Pairs: of all pairs of a run before and a run now, the share in which the latter's figure"
-            + " is larger, or smaller.";
+        ? "Each result counts as one sample, regardless of its number of runs. The pairwise column compares this result with each earlier result and shows how often its value is larger or smaller."
+        : "The pairwise column compares each new run with each baseline run and shows how often the new value is larger or smaller.";
   }
 
   /** Whether results were the draws, not the runs within them. */

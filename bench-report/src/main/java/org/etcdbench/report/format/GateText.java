@@ -3,13 +3,10 @@ package org.etcdbench.report.format;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.gate.GateReport;
-import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
-import org.etcdbench.report.gate.GatedFigure;
 
 /** The decision on a result for a terminal: the verdict in the first line, then each figure. */
 public final class GateText {
@@ -23,8 +20,7 @@ public final class GateText {
    * @throws IOException if {@code out} does
    */
   public static void write(GateReport report, Appendable out) throws IOException {
-    out.append(GateCells.headline(report)).append("\n\n");
-    grid(report, verdict -> true).write(out);
+    writeBrief(GateCells.sentences(report), out); out.append('\n'); grid(report).write(out);
     out.append('\n');
     writeNotes(GateCells.notes(report), out);
   }
@@ -35,21 +31,19 @@ public final class GateText {
    * @throws IOException if {@code out} does
    */
   public static void writeSummary(GateReport report, Appendable out) throws IOException {
-    out.append(GateCells.headline(report)).append('\n');
-    Predicate<GateVerdict> wrong =
-        verdict -> verdict == GateVerdict.REGRESSION || verdict == GateVerdict.INCONCLUSIVE;
-    boolean any =
-        report.figures().stream().map(GatedFigure::verdict).anyMatch(wrong)
-            || report.errors().stream().map(GatedErrors::verdict).anyMatch(wrong);
-    if (any) {
-      out.append('\n');
-      grid(report, wrong).write(out);
-    }
+    writeBrief(GateCells.sentences(report), out);
+    GateProblems.write(report, out);
     List<String> notes = GateCells.toDo(report);
     if (!notes.isEmpty()) {
       out.append('\n');
     }
-    writeNotes(notes, out);
+    writeBrief(notes, out);
+  }
+
+  private static void writeBrief(List<String> paragraphs, Appendable out) throws IOException {
+    for (String paragraph : paragraphs) {
+      Wrap.write("", 0, paragraph, GateProblems.WIDTH, out);
+    }
   }
 
   private static void writeNotes(List<String> notes, Appendable out) throws IOException {
@@ -58,8 +52,8 @@ public final class GateText {
     }
   }
 
-  /** The label of each row stands above its figures of these verdicts, if there are any. */
-  private static TextGrid grid(GateReport report, Predicate<GateVerdict> shown) {
+  /** Every metric of every test, under the label of the test. */
+  private static TextGrid grid(GateReport report) {
     List<String> headers = GateCells.HEADERS.subList(1, GateCells.HEADERS.size());
     TextGrid grid = new TextGrid(headers.size());
     GateRatios ratios = GateRatios.of(report);
@@ -68,15 +62,10 @@ public final class GateText {
       List<List<String>> lines = new ArrayList<>();
       report.figures().stream()
           .filter(figure -> figure.candidate().row().equals(errors.row()))
-          .filter(figure -> shown.test(figure.verdict()))
           .map(figure -> GateCells.cells(figure, ratios))
           .forEach(lines::add);
-      if (shown.test(errors.verdict())) {
-        lines.add(GateCells.cells(errors));
-      }
-      if (!lines.isEmpty()) {
-        Wrap.at(errors.row().label(), Wrap.PROSE_WIDTH).forEach(grid::addText);
-      }
+      lines.add(GateCells.cells(errors));
+      Wrap.at(errors.row().label(), Wrap.PROSE_WIDTH).forEach(grid::addText);
       lines.forEach(cells -> grid.addCells(indented(cells.subList(1, cells.size()))));
     }
     return grid;

@@ -43,7 +43,7 @@ final class GeneratorTable {
 
   private void write(Appendable out) throws IOException {
     if (any(GeneratorTable::recordsGenerator) || showsTimes()) {
-      out.append("\nThe generator, by " + comparison.key().label() + "\n");
+      out.append("\nLoad generator, by " + comparison.key().label() + "\n");
       Wrap.writeProse(legend(), out);
       out.append('\n');
       List<Column> columns = columns().stream().map(Column::of).toList();
@@ -62,7 +62,7 @@ final class GeneratorTable {
 
   private String legend() {
     return columns().stream().map(RowColumn::legend).collect(Collectors.joining("; "))
-        + (showsTimes() ? "; response time is both, service and late" : "");
+        + (showsTimes() ? "; response time is service time plus send delay" : "");
   }
 
   private List<RowColumn> columns() {
@@ -101,14 +101,14 @@ final class GeneratorTable {
   private void writeAgreement(Appendable out) throws IOException {
     List<Row> closed = rows.stream().filter(row -> !row.open() && recordsTimes(row)).toList();
     long apart = closed.stream().filter(row -> !agrees(row)).count();
-    String where = any(Row::open) ? " of the closed loads" : "";
+    String where = any(Row::open) ? " of closed-loop tests" : "";
     if (apart > 0) {
       out.append("\nResponse time" + where + " is more than " + AGREEMENT_PCT);
       out.append("% above service time in " + apart + " of " + closed.size() + " tests:\n");
-      out.append("there the generator sent requests noticeably later than they were due.\n");
+      out.append("in those tests, the generator sent requests noticeably later than scheduled.\n");
     } else if (!closed.isEmpty()) {
       out.append("\nResponse and service time" + where + " agree within ");
-      out.append(AGREEMENT_PCT + "%, in the mean and at p99.\n");
+      out.append(AGREEMENT_PCT + "% (mean and p99).\n");
     }
   }
 

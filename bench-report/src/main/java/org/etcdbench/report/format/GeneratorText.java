@@ -75,9 +75,9 @@ final class GeneratorText {
                         + Decimals.format(pct, 2)
                         + "% of a run (garbage collection: "
                         + Decimals.format(most(all, GeneratorPauses::gcPct).orElse(0), 2)
-                        + "%), at the longest for "
+                        + "%). The longest pause was "
                         + ms(most(all, GeneratorPauses::longestNs).orElse(0))
-                        + "; p99.9 of its delays: "
+                        + ", and the p99.9 pause was "
                         + ms(most(all, pauses -> pauses.hiccups().p999Ns()).orElse(0))
                         + "."));
   }
@@ -122,9 +122,9 @@ final class GeneratorText {
   private static String apart(ServerCount count) {
     return "members counted "
         + count.server()
-        + " requests where the generator counted "
+        + " requests but the generator counted "
         + count.client()
-        + ": others used the cluster, or some were lost or sent twice.";
+        + ": other clients used the cluster, or requests were lost or sent twice.";
   }
 
   private static double offPct(ServerCount count) {

@@ -56,10 +56,10 @@ final class MarkdownFormat implements ReportFormat {
     }
     writeCauses(new CauseTable(comparison), comparison, out);
     writeFindings(new FindingsText(result), out);
-    out.append('\n').append(Markdown.details("Circumstances", circumstances(result)));
+    out.append('\n').append(Markdown.details("Environment", circumstances(result)));
     String more = more(result, comparison);
     if (!more.isEmpty()) {
-      String summary = "More: the generator, phases, clusters and what members logged";
+      String summary = "Details: load generator, phases, cluster state and member logs";
       out.append('\n').append(Markdown.details(summary, Markdown.preformatted(more)));
     }
   }
@@ -73,7 +73,7 @@ final class MarkdownFormat implements ReportFormat {
     out.append("**" + standing.badge() + ".** " + Markdown.escape(text) + "\n");
     if (!standing.command().isEmpty()) {
       boolean preliminary = standing.badge() == Standing.Badge.PRELIMINARY;
-      out.append(preliminary ? "\nFor a decision:\n\n" : "\nTo repeat it:\n\n")
+      out.append(preliminary ? "\nFor a reliable result, run:\n\n" : "\nTo repeat it:\n\n")
           .append(Markdown.preformatted(standing.command() + "\n"));
     }
     if (!summary.objectives().isEmpty()) {

@@ -49,7 +49,7 @@ final class MemberLogText {
       }
     }
     if (!lines.isEmpty()) {
-      out.append("Members' logs while it was measured\n\n");
+      out.append("Member logs during measurement\n\n");
       out.append(String.join("\n", lines)).append("\n\n");
     }
   }

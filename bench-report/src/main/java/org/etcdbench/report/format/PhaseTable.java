@@ -34,10 +34,10 @@ final class PhaseTable {
     if (rows.isEmpty()) {
       return;
     }
-    out.append("By phase, over all runs\n");
-    out.append("backlog: the most requests that were due and not sent at a time; waited: requests");
-    out.append(" that found\nall slots taken; a quantile is blank if fewer than ");
-    out.append(Metrics.LEAST_BEYOND_QUANTILE + " successes lie beyond it\n");
+    out.append("By phase, all runs combined\n");
+    out.append("backlog: peak number of overdue requests not yet sent; waited: requests delayed by");
+    out.append(" the in-flight\nlimit; a percentile is blank if fewer than ");
+    out.append(Metrics.LEAST_BEYOND_QUANTILE + " successful requests were slower\n");
     for (ScenarioResult row : rows) {
       out.append('\n').append(labels.of(row)).append('\n');
       grid(PhaseLine.of(row)).write(out);

@@ -114,10 +114,10 @@ final class Preamble {
     String reached =
         delay.reachedMs() == null
             ? ""
-            : String.format(Locale.ROOT, " (reached: %.3gms)", delay.reachedMs());
+            : String.format(Locale.ROOT, " (measured: %.3gms)", delay.reachedMs());
     return String.format(
         Locale.ROOT,
-        "%s there and back%s, by a relay that took %.0f%% of a CPU",
+        "%s round trip%s, added by a relay that used %.0f%% of a CPU",
         delay.asked(),
         reached,
         delay.relayCpuPct());

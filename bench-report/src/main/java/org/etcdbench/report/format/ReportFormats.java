@@ -45,7 +45,7 @@ public final class ReportFormats {
     if (formats.size() > 1) {
       throw new IllegalArgumentException(
           name
-              + " is several files, so give a directory for them, or name one: "
+              + " writes several files; specify a directory, or choose one of: "
               + String.join(", ", formats.stream().map(ReportFormat::name).toList()));
     }
     return formats.get(0);
@@ -67,6 +67,6 @@ public final class ReportFormats {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "no format '" + name + "'; there are: " + String.join(", ", names())));
+                    "unknown format '" + name + "'; available formats: " + String.join(", ", names())));
   }
 }

@@ -48,7 +48,7 @@ final class TrendChangesText {
           events(entries).forEach(event -> grid.addText("  " + event));
         });
     if (!changes.isEmpty()) {
-      out.append("\nChanges, latest first; confirmed by 3 results before and 3 after\n");
+      out.append("\nChanges, newest first (confirmation needs 3 results before the change and 3 after)\n");
       grid.write(out);
     }
   }
@@ -70,7 +70,7 @@ final class TrendChangesText {
       return "confirmed: " + change.pointsBefore() + " before, " + change.pointsAfter() + " after";
     }
     return change.waits()
-        ? "unconfirmed, wait: only " + change.pointsAfter() + " after"
+        ? "not yet confirmed: only " + change.pointsAfter() + " after"
         : "unconfirmed: only " + change.pointsBefore() + " before";
   }
 
@@ -83,8 +83,8 @@ final class TrendChangesText {
         String results = Math.abs(distance) == 1 ? " result " : " results ";
         String where =
             distance == 0
-                ? "with it: "
-                : Math.abs(distance) + results + (distance < 0 ? "before: " : "after: ");
+                ? "at the same time: "
+                : Math.abs(distance) + results + (distance < 0 ? "earlier: " : "later: ");
         texts.add(where + event.text());
       }
     }
@@ -97,7 +97,7 @@ final class TrendChangesText {
       return;
     }
     out.append(
-        "\nSpikes: single results far from those around them; no changes, and in no level\n");
+        "\nSpikes (single outliers, not counted as changes and excluded from the means)\n");
     TextGrid grid = new TextGrid(5);
     for (TrendLine<TrendSpike> spike : spikes.subList(0, Math.min(MOST_SPIKES, spikes.size()))) {
       grid.addCells(spikeCells(spike));
@@ -114,6 +114,6 @@ final class TrendChangesText {
         entry.series().metric().name(),
         TrendValue.of(entry.series().metric(), entry.before(), entry.after()),
         entry.change(),
-        entry.finding().last() ? "the latest: may become a change, wait" : "");
+        entry.finding().last() ? "latest result: may be the start of a change" : "");
   }
 }

@@ -57,8 +57,7 @@ public final class TrendText {
    */
   public void writeSummary(Appendable out) throws IOException {
     new TrendSummaryText(TrendAnswer.of(trend)).write(out);
-    out.append('\n');
-    Wrap.writeProse(basis(), out);
+    out.append('\n'); Wrap.write("", 0, basis(), TrendSummaryText.WIDTH, out);
   }
 
   /** What became of it, in one sentence. */
@@ -76,17 +75,15 @@ public final class TrendText {
       parts.add("better in " + some(better));
     }
     if (!notRecovered.isEmpty()) {
-      parts.add("but not as good as once in " + some(notRecovered));
+      parts.add("but still worse than the earlier best in " + some(notRecovered));
     }
     String confirmed =
         parts.isEmpty()
             ? none(all)
-            : "Of "
-                + count(all, "series", "series")
-                + ", since the latest confirmed change of each: "
+            : "Latest confirmed changes across " + count(all, "series", "series") + ": "
                 + String.join(", ", parts);
     return confirmed
-        + (waiting.isEmpty() ? "." : "; wait for more results in " + some(waiting) + ".");
+        + (waiting.isEmpty() ? "." : "; more results are needed for " + some(waiting) + ".");
   }
 
   /** What is listed below must not be denied here, though it does not count. */
@@ -98,11 +95,9 @@ public final class TrendText {
     String counted = count(all, "series", "series");
     return gone.isEmpty()
         ? "No confirmed change in " + counted
-        : "Of "
-            + counted
-            + " still measured none has a confirmed change; of those no longer measured "
+        : "No confirmed change in " + counted + " still measured; among those no longer measured, "
             + some(gone)
-            + (gone.size() == 1 ? " has, and does not count" : " have, and do not count");
+            + (gone.size() == 1 ? " changed but is ignored" : " changed but are ignored");
   }
 
   /** How many, and of which rows. */
@@ -130,24 +125,24 @@ public final class TrendText {
     if (!days.isEmpty()) {
       text.append(", ").append(days.get(0)).append(" to ").append(days.get(days.size() - 1));
     }
-    text.append(" (UTC). A change has p < ").append(trend.settings().pValue());
-    text.append(" and is larger than ").append(trend.settings().minChangePct()).append("%.");
+    text.append(" (UTC). Changes are reported if p < ").append(trend.settings().pValue());
+    text.append(" and they exceed ").append(trend.settings().minChangePct()).append("%.");
     if (invalid > 0) {
-      text.append(" Left out: ")
+      text.append(" Excluded: ")
           .append(count(invalid, "point", "points"))
-          .append(" of invalid tests.");
+          .append(" from invalid tests.");
     }
     if (unsupported > 0) {
-      text.append(" Left out: ").append(count(unsupported, "point", "points"));
-      text.append(" that rest on too few requests.");
+      text.append(" Excluded: ").append(count(unsupported, "point", "points"));
+      text.append(" based on too few requests.");
     }
     if (gone > 0) {
       text.append(" Not counted: ").append(count(gone, "series", "series"));
-      text.append(" of tests that the newest result of their profile and machine no longer has.");
+      text.append(" missing from the newest result for the same profile and machine.");
     }
     if (few > 0) {
       text.append(' ').append(count((int) few, "series has", "series have"));
-      text.append(" fewer than ").append(FEW_POINTS).append(" points, which say little.");
+      text.append(" fewer than ").append(FEW_POINTS).append(" points, too few for a reliable trend.");
     }
     return text.toString();
   }
@@ -159,7 +154,7 @@ public final class TrendText {
       out.append('\n');
       Wrap.writeProse(bed.getKey().label(), out);
       TextGrid grid = new TextGrid(6);
-      grid.addCells(List.of("", "", "points", "level", "noise", "the last " + BARS));
+      grid.addCells(List.of("", "", "points", "current mean", "noise", "last " + BARS + " results"));
       String row = "";
       for (TrendSeries series : bed.getValue()) {
         boolean repeated = series.row().equals(row);
@@ -172,7 +167,7 @@ public final class TrendText {
 
   private static List<String> cells(TrendSeries series, boolean repeated) {
     double[] values = series.points().stream().mapToDouble(point -> point.value()).toArray();
-    String name = series.current() ? series.row() : series.row() + " (no longer)";
+    String name = series.current() ? series.row() : series.row() + " (no longer measured)";
     return List.of(
         repeated ? "" : name,
         series.metric().name(),

@@ -1,12 +1,9 @@
 /**
- * Writes a result for people and for other tools: a {@link
- * org.etcdbench.report.format.ReportFormat} each, found by name in {@link
- * org.etcdbench.report.format.ReportFormats}.
+ * Writes a result for people and for other tools. Each format is a {@link org.etcdbench.report.format.ReportFormat}, looked up by name in {@link org.etcdbench.report.format.ReportFormats}.
  *
- * <p>Text is the same in every locale, its lines end in {@code \n}. Must not know where the text
- * goes, and must not compute statistics of its own.
+ * <p>Output is the same in every locale, and lines end in {@code \n}. Must not know where the output goes, and must not compute statistics.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.format;

@@ -37,6 +37,6 @@ record Decision(GateVerdict verdict, String reason) {
     }
     boolean worse = noChance && badness > 1;
     return new Decision(
-        GateVerdict.INCONCLUSIVE, worse ? "worse, perhaps beyond the tolerance" : "may be worse");
+        GateVerdict.INCONCLUSIVE, worse ? "worse, may exceed the tolerance" : "may be worse");
   }
 }

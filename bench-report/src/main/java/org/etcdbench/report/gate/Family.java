@@ -89,14 +89,13 @@ public final class Family {
     int base = worst.baseRuns();
     int runs = worst.runs();
     int needed = RunsNeeded.leastFor(GateRules.ALPHA / groups());
-    String have = base == runs ? count(base, "run") + " a side" : base + " and " + runs + " runs";
+    String have = base == runs ? count(base, "run") + " per side" : base + " and " + runs + " runs";
     return "with "
         + have
         + " and "
-        + count(candidates.size(), "figure")
-        + " no difference, however large, can be significant: measure at least "
+        + count(candidates.size(), "metric") + ", no difference can be statistically significant: measure at least "
         + needed
-        + " runs a side"
+        + " runs per side"
         + lacking(base, runs, needed);
   }
 

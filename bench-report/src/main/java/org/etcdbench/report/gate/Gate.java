@@ -56,7 +56,7 @@ public final class Gate {
     for (Comparison.Group group : comparison.groups()) {
       List<Comparison.Row> own = of(group, 1);
       if (own.isEmpty()) {
-        reasons.add(group.label() + ": is in the baseline, and was not measured");
+        reasons.add(group.label() + ": in the baseline but not in this result");
       }
       own.forEach(row -> reasons.addAll(lacks(group.label(), row.result())));
     }
@@ -78,7 +78,7 @@ public final class Gate {
           .forEach(
               row ->
                   lacks(group.label(), row.result())
-                      .forEach(lack -> reasons.add("the baseline's " + lack)));
+                      .forEach(lack -> reasons.add("baseline test " + lack)));
     }
     if (shared.groups().isEmpty()) {
       reasons.add("the baseline " + baseline.id() + " has none of these tests");
@@ -119,7 +119,7 @@ public final class Gate {
           metric.supportedOverRuns(row).stream()
               .allMatch(score -> score > 0 && Double.isFinite(score));
       if (!known) {
-        lacks.add(label + ": a run has no " + metric.name() + ", or too few requests for it");
+        lacks.add(label + ": a run has no " + metric.name() + ", or too few requests to compute it");
       }
     }
     return lacks;

@@ -36,11 +36,11 @@ public record GateRules(List<Metric> metrics, Tolerances tolerances, double maxE
       boolean ratio = metric.unit() != Metric.Unit.COUNT && metric.unit() != Metric.Unit.PERCENT;
       if (metric.better() == Metric.Better.NEITHER || !ratio) {
         throw new IllegalArgumentException(
-            metric.name() + " cannot be gated by its ratio; errors have a limit of their own");
+            metric.name() + " cannot be gated as a ratio; errors have a separate limit (--max-error-rate)");
       }
     }
     if (metrics.stream().distinct().count() < metrics.size()) {
-      throw new IllegalArgumentException("a metric is named twice");
+      throw new IllegalArgumentException("a metric is listed twice");
     }
     tolerances.requireGated(metrics);
     if (!(maxErrorRate >= 0 && maxErrorRate <= 1)) {

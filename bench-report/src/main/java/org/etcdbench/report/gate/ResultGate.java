@@ -70,11 +70,9 @@ public final class ResultGate {
         ? List.of(
             "the baseline "
                 + baseline.newest().id()
-                + " is of the profile "
+                + " used profile "
                 + before
-                + ", and "
-                + result.id()
-                + " of "
+                + ", but " + result.id() + " used "
                 + result.profile().name())
         : List.of();
   }
@@ -195,7 +193,7 @@ public final class ResultGate {
     for (int i = 0; i < figures.size(); i++) {
       Candidate candidate = candidate(figures.get(i), predictions.get(i));
       double p = together.adjustedP(i);
-      Decision decision = Decision.on(candidate, p, "another start may differ as much");
+      Decision decision = Decision.on(candidate, p, "within the variation between restarts");
       OptionalDouble visible = together.visible(i);
       judged.add(
           new GatedFigure(
@@ -292,13 +290,10 @@ public final class ResultGate {
   }
 
   private static String hint(StartSpread.Unknown spread) {
-    return "how much one start differs from another is told by at least "
+    return "estimating the variation between restarts needs at least "
         + StartSpread.LEAST_RESULTS
-        + " earlier results of the same circumstances since a figure last changed, and there "
+        + " earlier results from the same environment since the metric last changed, but there "
         + (spread.results() == 1 ? "is 1" : "are " + spread.results())
-        + ": "
-        + spread.missing()
-        + (spread.missing() == 1 ? " night is" : " nights are")
-        + " missing. Until then, or to use a spread that you know, give --start-spread";
+        + ". Collect " + spread.missing() + " more, or specify the variation with --start-spread";
   }
 }

@@ -37,7 +37,7 @@ record Shares(OptionalDouble usual, Map<String, Double> byMetric) {
       Matcher matcher = FORM.matcher(text.strip());
       if (!matcher.matches()) {
         throw new IllegalArgumentException(
-            "must be a share such as 5%, or one for a metric such as latency.p99=10%, got: '"
+            "must be a percentage such as 5%, or a metric and percentage such as latency.p99=10%, got: '"
                 + text
                 + "'");
       }
@@ -52,7 +52,7 @@ record Shares(OptionalDouble usual, Map<String, Double> byMetric) {
       }
       if (twice) {
         throw new IllegalArgumentException(
-            "two " + noun + " for the same, the second: '" + text + "'");
+            "two " + noun + " are set for the same metric; the second is '" + text + "'");
       }
     }
     return new Shares(usual, byMetric);

@@ -59,7 +59,7 @@ public record Tolerances(double usual, Map<String, Double> byMetric) {
             name -> {
               throw new IllegalArgumentException(
                   name
-                      + " is not gated, so it needs no tolerance; gated: "
+                      + " has a tolerance but is not checked by the gate; checked metrics: "
                       + String.join(", ", gated));
             });
     return this;

@@ -1,9 +1,9 @@
 /**
- * Decides whether a result is worse than another, beyond chance and beyond what is tolerated.
+ * Decides whether a result is worse than its baseline by a statistically significant amount that exceeds the tolerance.
  *
- * <p>Must not know how the decision is printed, or which exit code it becomes.
+ * <p>Must not know how the decision is printed or which exit code it maps to.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.gate;

@@ -65,8 +65,7 @@ final class Again {
     Arrays.stream(result.profile().name().split(", ", -1)).map(Again::file).forEach(command::add);
     addOverrides();
     remarks.add(
-        "Files are named as they were when they were read, from the directory of that time."
-            + " Whether --from and --name were given, the result does not know.");
+        "File paths are relative to the directory of the original import. The result does not record --from or --name, so add them if you used them.");
   }
 
   private void run() {
@@ -77,8 +76,7 @@ final class Again {
       remarks.add(
           "Save the profile below as "
               + profileFile(profile)
-              + " first. Where it is one of those that come with etcd-bench, and is the same"
-              + " there, its name alone will do.");
+              + " first. For an unchanged built-in profile, you can use its name instead.");
     }
     if (cluster.startsWith("existing")) {
       existing();
@@ -102,9 +100,7 @@ final class Again {
     // it has the size that it has: run itself notes it, and refuses to be told
     overrides.removeIf(override -> override.startsWith("members="));
     remarks.add(
-        "What it took to get in is not kept: add --cacert, --cert, --key, --user and"
-            + " --password-file as needed, and --keep, --hash-up-to and what begins with --allow-"
-            + " if they were given.");
+        "Credentials are not saved: add --cacert, --cert, --key, --user and --password-file as needed. Also add --keep, --hash-up-to and any --allow-* options that the original run used.");
   }
 
   private void containers() {
@@ -130,7 +126,7 @@ final class Again {
     if (origin.startsWith("named by ")) {
       String name = origin.substring("named by ".length());
       remarks.add(
-          "The etcd binary was " + origin + "; its path is not kept, so give " + name + ".");
+          "The etcd binary was " + origin + ". Its path is not saved, so set " + name + " again.");
     } else if (VERSION.matcher(version).matches()) {
       add("--etcd-version", version);
     }

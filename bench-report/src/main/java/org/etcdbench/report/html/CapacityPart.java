@@ -43,12 +43,12 @@ final class CapacityPart {
     List<Block> blocks = new ArrayList<>();
     if (!drawings.isEmpty()) {
       blocks.add(new Block.Plots(drawings));
-      blocks.add(new Block.Grid(new Table("Trials, in their order", "", heads, bodies)));
+      blocks.add(new Block.Grid(new Table("Trials in the order they ran", "", heads, bodies)));
     }
     return new Section(
         "capacity",
         "Response time by rate",
-        "Each mark is a trial at one rate. Where a cluster fell behind, its mark stands at the top.",
+        "Each point is a trial at one request rate. Trials in which the cluster could not keep up are drawn at the top.",
         true,
         blocks);
   }

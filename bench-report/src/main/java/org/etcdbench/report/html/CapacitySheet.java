@@ -78,12 +78,12 @@ final class CapacitySheet {
 
   private static String reason(Standing standing) {
     return switch (standing) {
-      case RESULT -> "What holds was held for minutes.";
-      case PRELIMINARY -> "What holds was held for seconds only.";
-      case UNDECIDED -> "Too few stalls were seen to say where the capacity lies.";
-      case NONE -> "A target was missed at every rate that was tried.";
-      case GENERATOR -> "The load generator could not send more: the cluster holds at least this.";
-      case PARTIAL -> "The search was stopped before it knew the answer.";
+      case RESULT -> "The rate was sustained for minutes.";
+      case PRELIMINARY -> "The rate was sustained for only seconds.";
+      case UNDECIDED -> "Too few stalls were observed to determine the capacity.";
+      case NONE -> "A target was missed at every rate tested.";
+      case GENERATOR -> "The load generator reached its limit, so the cluster's capacity is at least this rate.";
+      case PARTIAL -> "The search was stopped before it finished.";
     };
   }
 
@@ -123,7 +123,7 @@ final class CapacitySheet {
                     ofTest.stream()
                         .map(answer -> line(answer, sizes.indexOf(answer.members()), greatest))
                         .toList())));
-    return new Picture("", "members", "requests/s that hold", "fails at", false, tests);
+    return new Picture("", "members", "sustained requests/s", "fails at", false, tests);
   }
 
   private static Line line(CapacityAnswer answer, int series, double greatest) {

@@ -28,12 +28,12 @@ final class CausePart {
         new Block.Grid(
             new RowTable(reading)
                 .figures(BottleneckColumns.ALL)
-                .table("Supporting metrics", "Medians over runs.")));
+                .table("Supporting metrics", "Each value is the median of all runs.")));
     return Optional.of(
         new Section(
             "cause",
             "Bottleneck",
-            "Where the mean latency went, and how busy members and machine were.",
+            "Breakdown of mean latency, and resource usage of the members and the host.",
             blocks));
   }
 

@@ -14,7 +14,7 @@ final class CheckPart {
     List<Block> blocks = new ArrayList<>();
     blocks.add(findings(remarks.findings()));
     Table generator =
-        new RowTable(reading).figures(GeneratorColumns.all()).table("The load generator", "");
+        new RowTable(reading).figures(GeneratorColumns.all()).table("Load generator", "");
     if (!generator.bodies().isEmpty()) {
       blocks.add(new Block.Grid(generator));
     }
@@ -26,12 +26,12 @@ final class CheckPart {
     addItems(blocks, remarks.clusters());
     if (!remarks.logs().isEmpty()) {
       List<Block> lines = List.of(new Block.Items(remarks.logs()));
-      blocks.add(new Block.Folded("Members' log lines during the runs", lines));
+      blocks.add(new Block.Folded("Member logs during the runs", lines));
     }
     return new Section(
         "checks",
         "Checks",
-        "Findings, the load generator's own figures, and clusters before and after.",
+        "Findings, load generator metrics, and cluster state before and after the runs.",
         blocks);
   }
 

@@ -25,27 +25,27 @@ final class ClusterTable {
 
   static Table of(Reading reading) {
     return new RowTable(reading)
-        .texts(Head.figures("database before"), bytes(RunResult::before, MemberStatus::dbSizeBytes))
-        .texts(Head.figures("after"), bytes(RunResult::after, MemberStatus::dbSizeBytes))
+        .texts(Head.figures("size before"), bytes(RunResult::before, MemberStatus::dbSizeBytes))
+        .texts(Head.figures("size after"), bytes(RunResult::after, MemberStatus::dbSizeBytes))
         .texts(Head.figures("in use"), bytes(RunResult::after, MemberStatus::dbSizeInUseBytes))
         .texts(
-            Head.figures("free", "what a defragmentation would give back"),
+            Head.figures("reclaimable", "space that defragmentation would free"),
             bytes(RunResult::after, MemberStatus::freeBytes))
         .texts(
-            Head.figures("revisions", "made in a run"),
+            Head.figures("new revisions", "revisions created in one run"),
             row ->
                 most(
                     changes(row)
                         .flatMap(change -> Optional.ofNullable(change.revisions()).stream())))
         .texts(
-            Head.figures("lag", "entries that a member had not applied in the end"),
+            Head.figures("apply lag", "entries that a member had not applied when the run ended"),
             row ->
                 most(
                     changes(row)
                         .flatMap(change -> change.members().stream())
                         .map(MemberChange::lag)))
-        .cells(Head.text("data of members"), ClusterTable::data)
-        .table("Members' databases", "The largest member of all runs.");
+        .cells(Head.text("member hashes"), ClusterTable::data)
+        .table("Member databases", "Each value is the maximum across members and runs.");
   }
 
   private static Stream<ClusterChange> changes(Row row) {

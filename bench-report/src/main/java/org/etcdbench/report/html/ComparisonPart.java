@@ -38,14 +38,14 @@ final class ComparisonPart {
     }
     return compared
         ? new Section(
-            "comparison", "Comparison", "All figures, and how sure each change is.", blocks)
-        : new Section("comparison", "All figures", "", blocks);
+            "comparison", "Comparison", "All metrics, with a confidence interval for each change.", blocks)
+        : new Section("comparison", "All metrics", "", blocks);
   }
 
   private static Table table(Reading reading, boolean compared) {
     RowTable table = new RowTable(reading);
     table.texts(
-        Head.figures(FigureColumn.OFFERED.heading(), "requests per second that were due"),
+        Head.figures(FigureColumn.OFFERED.heading(), "scheduled requests per second"),
         row -> FigureColumn.OFFERED.cell(row.measured()));
     table.compared(
         Head.figures(FigureColumn.QPS.heading()),
@@ -53,7 +53,7 @@ final class ComparisonPart {
         // at a rate it is what was asked for
         pair -> pair.base().open() ? Cell.EMPTY : change(pair, Metrics.QPS));
     table.texts(
-        Head.figures("\u00b1", "half the 95% confidence interval of the requests/s"),
+        Head.figures("\u00b1", "margin of error of requests/s, at 95% confidence"),
         row -> Decimals.percent(row.qpsErrorPct(), 1));
     FigureColumn.ALL.stream().filter(FigureColumn::isLatency).forEach(c -> latency(table, c));
     table.texts(
@@ -61,7 +61,7 @@ final class ComparisonPart {
         row -> row.hasData() ? Decimals.format(row.measured().errors(), 0) : "");
     table.texts(Head.figures("runs"), row -> "" + row.result().runCount());
     table.texts(Head.text("bottleneck"), ComparisonPart::bottleneck);
-    table.cells(Head.text("not valid"), ComparisonPart::problem);
+    table.cells(Head.text("validity"), ComparisonPart::problem);
     return table.table("All tests", compared ? basis() : "");
   }
 
@@ -93,9 +93,7 @@ final class ComparisonPart {
   }
 
   private static String basis() {
-    return "A change is the typical ratio of runs (Hodges\u2013Lehmann), with its 95% confidence"
-        + " interval below, so it may differ a little from that of the two figures. unclear: not"
-        + " significant, yet it may be more than "
+    return "Each change is estimated from the individual runs (Hodges\u2013Lehmann), so it can differ slightly from the ratio of the two values shown. Its 95% confidence interval is below it. A change marked unclear is not statistically significant, but could exceed "
         + TOLERANCE_PCT
         + "%.";
   }
@@ -106,12 +104,12 @@ final class ComparisonPart {
     for (Reading.Group group : reading.groups()) {
       for (Pair pair : group.pairs()) {
         String step =
-            " with its 95% confidence interval, "
+            " (95% confidence interval), "
                 + Words.step(reading.key(), pair.base().value(), pair.other().value());
         if (!pair.base().open()) {
-          add(charts, "Change of requests per second" + step, group, pair, Pair::throughput);
+          add(charts, "Change in requests per second" + step, group, pair, Pair::throughput);
         }
-        add(charts, "Change of the p99 latency" + step, group, pair, Pair::tail);
+        add(charts, "Change in p99 latency" + step, group, pair, Pair::tail);
       }
     }
     List<Figure> drawings = new ArrayList<>();

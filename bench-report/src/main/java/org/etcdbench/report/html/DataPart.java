@@ -36,7 +36,7 @@ final class DataPart {
     try {
       return JSON.writeValueAsString(root).replace("<", "\\u003c");
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree of numbers and texts can be written", e);
+      throw new IllegalStateException("cannot write the report data as JSON", e);
     }
   }
 

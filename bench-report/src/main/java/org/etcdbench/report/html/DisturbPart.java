@@ -45,11 +45,11 @@ final class DisturbPart {
     List<Block> blocks = new ArrayList<>();
     blocks.add(
         new Block.Grid(
-            Table.plain("What clients noticed", DisturbCells.LEGEND + ".", heads, lines)));
+            Table.plain("Client impact", DisturbCells.LEGEND + ".", heads, lines)));
     List<String> seen = DisturbCells.seen(answer);
     if (!seen.isEmpty()) {
-      blocks.add(new Block.Group("What members did meanwhile", List.of(new Block.Items(seen))));
+      blocks.add(new Block.Group("Member events", List.of(new Block.Items(seen))));
     }
-    return new Section("steps", "Step by step", "", true, blocks);
+    return new Section("steps", "Impact of each event", "", true, blocks);
   }
 }

@@ -17,12 +17,12 @@ final class EnvironmentPart {
 
   private static final List<Fact> FILES =
       List.of(
-          new Fact(RUN_JSON, "everything: scenarios, runs, latencies, observations, verdicts"),
-          new Fact("results.csv", "a line per row, for spreadsheets"),
-          new Fact("jmh.json", "the same as JMH 1.37 writes it, for tools that read that"),
-          new Fact(LATENCY_LOG, "latencies of every second, HdrHistogram's log"),
-          new Fact(SERIES, "what load, generator and members did in every second"),
-          new Fact("report.md", "the answer, the comparison and the findings as Markdown"),
+          new Fact(RUN_JSON, "the full result: scenarios, runs, latencies, observations, verdicts"),
+          new Fact("results.csv", "one row per test, for spreadsheets"),
+          new Fact("jmh.json", "the result in JMH 1.37 format, for JMH tools"),
+          new Fact(LATENCY_LOG, "per-second latencies in HdrHistogram log format"),
+          new Fact(SERIES, "per-second metrics for the load, the generator and the members"),
+          new Fact("report.md", "the summary, comparison and findings in Markdown"),
           new Fact(PAGE, "this page"));
 
   private final Reading reading;
@@ -51,7 +51,7 @@ final class EnvironmentPart {
     return new Section(
         "environment",
         "Environment",
-        "Machine and versions, the command to run it again, and the files of this result.",
+        "Machine, versions, result files, and the command to reproduce this result.",
         blocks);
   }
 
@@ -74,27 +74,27 @@ final class EnvironmentPart {
     if (!profile.overrides().isEmpty()) {
       text.add(
           new Block.Prose(
-              (imported ? "The command line said besides: " : "The command line changed: ")
+              (imported ? "Set on the command line: " : "Command-line overrides: ")
                   + String.join(", ", profile.overrides())
                   + "."));
     }
     String name = imported ? profile.name() : Again.profileFile(profile);
     text.add(new Block.Verbatim(name, profile.text()));
-    String title = imported ? "What was read" : "The profile as it was run";
+    String title = imported ? "Imported data" : "Profile used for this run";
     return Optional.of(new Block.Folded(title, text));
   }
 
   private Block files() {
     if (reading.beside().isEmpty()) {
       return new Block.Group(
-          "Files of this result",
+          "Result files",
           List.of(
-              new Block.Prose("In the directory of the result " + reading.result().id() + ":"),
+              new Block.Prose("These files are in the directory of result " + reading.result().id() + ":"),
               new Block.Facts(FILES.stream().filter(this::belongs).toList())));
     }
     Stream<Fact> there = FILES.stream().filter(file -> reading.beside().contains(file.name()));
     return new Block.Group(
-        "Files beside this page",
+        "Files in this directory",
         List.of(
             new Block.Facts(
                 there.map(file -> new Fact(file.name(), file.value(), file.name())).toList())));

@@ -31,8 +31,8 @@ final class HeatPart {
       }
       drawings.add(plot("p99 latency", area, Pair::tail, false, drawings.size()));
     }
-    String intro = "Changes over " + name(sweep.across()) + " and " + name(sweep.down()) + ".";
-    return new Section("sweep", "Over the sweep", intro, List.of(new Block.Plots(drawings)));
+    String intro = "How performance changes with " + name(sweep.across()) + " and " + name(sweep.down()) + ".";
+    return new Section("sweep", "Parameter sweep", intro, List.of(new Block.Plots(drawings)));
   }
 
   private static String name(ScenarioKey key) {

@@ -61,7 +61,7 @@ final class PercentilePart {
     return new Section(
         "latency",
         "Latency by percentile",
-        "Response time of all successful requests. Logarithmic axis; lines stop where fewer than "
+        "Response time of all successful requests, on a logarithmic axis. Each line ends where fewer than "
             + Metrics.LEAST_BEYOND_QUANTILE
             + " requests were slower.",
         List.of(
@@ -86,7 +86,7 @@ final class PercentilePart {
     List<Table.Head> heads = new ArrayList<>(List.of(Table.Head.text(reading.keyName())));
     for (double percentile : TABLED) {
       String name = "p" + Decimals.format(percentile, 3).replaceFirst("\\.?0+$", "");
-      heads.add(Table.Head.figures((percentile == 0 ? "fastest" : name) + " (ms)"));
+      heads.add(Table.Head.figures((percentile == 0 ? "min" : name) + " (ms)"));
     }
     return new Table("Response time by percentile", "", heads, bodies);
   }

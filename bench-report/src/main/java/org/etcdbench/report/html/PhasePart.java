@@ -26,9 +26,9 @@ final class PhasePart {
     }
     List<Table.Head> heads = new ArrayList<>(List.of(Table.Head.text("phase")));
     FigureColumn.ALL.forEach(column -> heads.add(Table.Head.figures(column.heading())));
-    heads.add(Table.Head.figures("backlog", "most requests that were due and not sent"));
+    heads.add(Table.Head.figures("backlog", "peak number of overdue requests not yet sent"));
     heads.add(Table.Head.figures("errors"));
-    Table table = new Table("Each phase, over all runs", "", heads, bodies);
+    Table table = new Table("Results by phase, all runs combined", "", heads, bodies);
     return bodies.isEmpty()
         ? Optional.empty()
         : Optional.of(new Section("phases", "By phase", "", List.of(new Block.Grid(table))));

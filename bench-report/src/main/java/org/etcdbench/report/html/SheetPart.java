@@ -69,7 +69,7 @@ final class SheetPart {
         summary.answer(),
         summary.objectives().stream().flatMap(this::goals).toList(),
         pictures(shown),
-        left > 0 ? Decimals.count(left, "more test") + " under Comparison." : "",
+        left > 0 ? Decimals.count(left, "more test") + " in the Comparison section." : "",
         facts());
   }
 
@@ -287,7 +287,7 @@ final class SheetPart {
     if (summary.standing().badge() == Standing.Badge.RESULT && onTestMembers()) {
       facts.add(
           new Sheet.Fact(
-              "Next", "Measure the rates that your own machines sustain:", OWN_MACHINES));
+              "Next", "Measure the request rates that your own cluster can sustain:", OWN_MACHINES));
     }
     return facts.stream().filter(fact -> !fact.text().isBlank()).toList();
   }

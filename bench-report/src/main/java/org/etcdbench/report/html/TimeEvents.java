@@ -166,7 +166,7 @@ final class TimeEvents {
     for (SeriesPoint point : part.points()) {
       double perSec = point.value(SeriesColumn.SLOW_APPLIES_PER_SEC).orElse(0.0);
       if (perSec > 0) {
-        String text = Decimals.format(perSec, 1) + " per second at " + member(point.source());
+        String text = Decimals.format(perSec, 1) + " per second on " + member(point.source());
         add(part, point.at(), Marker.DOWN, "slow applies", text, perSec);
       }
     }

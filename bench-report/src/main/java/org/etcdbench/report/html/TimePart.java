@@ -84,14 +84,14 @@ final class TimePart {
       Map<String, TimeEvents.Found> events,
       int left) {
     if (drawings.isEmpty()) {
-      String none = "No time series was kept with this result (timeseries.csv).";
+      String none = "This result has no time series (timeseries.csv).";
       return new Section("time", "Over time", "", List.of(new Block.Prose(none)));
     }
     List<Block> blocks = new ArrayList<>();
     blocks.add(new Block.Plots(drawings));
     if (left > 0) {
       String more = Decimals.count(left, "more test");
-      blocks.add(new Block.Prose("The seconds of " + more + " are in timeseries.csv."));
+      blocks.add(new Block.Prose("See timeseries.csv for the per-second data of " + more + "."));
     }
     List<Block> tables = new ArrayList<>(List.of(new Block.Grid(TimeTables.runs(timelines))));
     if (detailed) {
@@ -99,8 +99,7 @@ final class TimePart {
     }
     blocks.add(new Block.Folded("As tables", tables));
     String intro =
-        "The measured seconds of all runs, one run after the other, with leader changes, slow"
-            + " applies, members' log lines and pauses of the load generator.";
+        "Per-second metrics for each run in sequence. Markers show leader changes, slow applies, member log events and load generator pauses.";
     return new Section("time", "Over time", intro, blocks);
   }
 
@@ -125,8 +124,8 @@ final class TimePart {
             List.of()));
     if (detailed) {
       add(panels, "CPU (100% is one core)", Unit.PERCENT, false, cpu(lines));
-      add(panels, "Leader's disk, mean time", Unit.MS, true, disk(lines));
-      add(panels, "Leader's database file", Unit.MIB, false, Stream.of(database(lines)));
+      add(panels, "Leader disk latency (mean)", Unit.MS, true, disk(lines));
+      add(panels, "Leader database size", Unit.MIB, false, Stream.of(database(lines)));
     }
     return new TimeChart(name, panels, timeline.sections(), found.events(), lines.pointSec());
   }
@@ -169,13 +168,13 @@ final class TimePart {
   private static Stream<Line> cpu(TimeLines lines) {
     return Stream.of(
         lines.member("leader", true, SeriesColumn.CPU_PCT),
-        lines.member("a follower", false, SeriesColumn.CPU_PCT),
+        lines.member("follower", false, SeriesColumn.CPU_PCT),
         lines.of("generator", SeriesPoint.GENERATOR, SeriesColumn.CPU_PCT, Summary.MEAN));
   }
 
   private static Stream<Line> disk(TimeLines lines) {
     return Stream.of(
-        lines.member("log sync", true, SeriesColumn.WAL_SYNC_MEAN_MS),
+        lines.member("WAL sync", true, SeriesColumn.WAL_SYNC_MEAN_MS),
         lines.member("commit", true, SeriesColumn.BACKEND_COMMIT_MEAN_MS));
   }
 

@@ -25,13 +25,13 @@ final class TimeTables {
     heads.add(Head.text("run"));
     heads.add(Head.figures("seconds"));
     for (String what : List.of("requests/s", "p50 (ms)", "p99 (ms)")) {
-      heads.add(Head.figures(what + " least"));
+      heads.add(Head.figures(what + " min"));
       heads.add(Head.figures("median"));
-      heads.add(Head.figures("greatest"));
+      heads.add(Head.figures("max"));
     }
     List<Table.Body> bodies = new ArrayList<>();
     rows.forEach((name, timeline) -> bodies.add(new Table.Body(name, lines(timeline))));
-    return new Table("Each run's seconds", "", heads, bodies);
+    return new Table("Per-second statistics by run", "", heads, bodies);
   }
 
   private static List<Table.Line> lines(Timeline timeline) {
@@ -87,8 +87,8 @@ final class TimeTables {
           left(found).ifPresent(text -> left.add(name + ": " + text));
         });
     List<Head> heads =
-        List.of(Head.text("event"), Head.figures("at (s)"), Head.figures("run"), Head.text("what"));
-    String note = left.isEmpty() ? "" : "Not drawn: " + String.join("; ", left) + ".";
+        List.of(Head.text("event"), Head.figures("time (s)"), Head.figures("run"), Head.text("details"));
+    String note = left.isEmpty() ? "" : "Not shown: " + String.join("; ", left) + ".";
     return bodies.isEmpty()
         ? Optional.empty()
         : Optional.of(new Table("Events during the runs", note, heads, bodies));

@@ -15,14 +15,14 @@ import org.etcdbench.report.trend.TrendSpike;
 final class TrendChanges {
   private static final List<Table.Head> HEADS =
       List.of(
-          Table.Head.text("at result"),
+          Table.Head.text("result"),
           Table.Head.text("test"),
           Table.Head.text("metric"),
           Table.Head.figures("before"),
           Table.Head.figures("after"),
           Table.Head.figures("change"),
-          Table.Head.text("it is"),
-          Table.Head.text("with it"));
+          Table.Head.text("status"),
+          Table.Head.text("environment changes"));
 
   private TrendChanges() {}
 
@@ -32,12 +32,12 @@ final class TrendChanges {
     List<Table.Line> spikes =
         TrendLine.spikes(trend).stream().map(line -> spike(answer, line)).toList();
     List<Block> blocks = new ArrayList<>();
-    add(blocks, "Changes", "Confirmed by 3 results before and 3 after.", changes);
-    add(blocks, "Spikes", "Single results far from those around them; no changes.", spikes);
+    add(blocks, "Changes", "A change is confirmed once it has 3 results before it and 3 after it.", changes);
+    add(blocks, "Spikes", "Single outlier results. They do not count as changes.", spikes);
     if (blocks.isEmpty()) {
-      blocks.add(new Block.Prose("There is none."));
+      blocks.add(new Block.Prose("No changes were detected."));
     }
-    return new Section("changes", "Changes", "Each with the result at which it came.", blocks);
+    return new Section("changes", "Changes", "Detected changes, and the result in which each first appeared.", blocks);
   }
 
   private static void add(List<Block> blocks, String caption, String note, List<Table.Line> lines) {
@@ -58,7 +58,7 @@ final class TrendChanges {
   }
 
   private static Table.Line spike(TrendAnswer answer, TrendLine<TrendSpike> line) {
-    String state = line.finding().last() ? "the latest: wait" : "alone";
+    String state = line.finding().last() ? "latest result, needs more data" : "isolated";
     return layOut(answer, line, Tone.NEUTRAL, state, "");
   }
 

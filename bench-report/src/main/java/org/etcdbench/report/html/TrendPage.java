@@ -75,9 +75,8 @@ public final class TrendPage {
                   new Block.Folded("As tables", tables))));
     }
     String intro =
-        "A dot is a result; a step is the geometric mean between changes; a ring is a result that"
-            + " stands alone.";
-    return new Section("series", "Test by test", intro, groups);
+        "Each dot is a result. Horizontal lines show the geometric mean between changes. Circled dots are outliers.";
+    return new Section("series", "History by test", intro, groups);
   }
 
   private static Table points(TrendSeries series) {
@@ -87,7 +86,7 @@ public final class TrendPage {
       lines.add(Table.Line.of(point.resultId(), TrendDrawing.text(series.metric(), point.value())));
     }
     String note =
-        all.size() > MOST_POINTS ? "The latest " + MOST_POINTS + " of " + all.size() + "." : "";
+        all.size() > MOST_POINTS ? "Showing the latest " + MOST_POINTS + " of " + all.size() + " results." : "";
     return Table.plain(
         series.metric().name(),
         note,

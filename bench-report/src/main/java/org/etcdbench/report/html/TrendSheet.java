@@ -42,8 +42,8 @@ final class TrendSheet {
         remarks.sentence(),
         answer.remarks().stream().skip(1).limit(MOST_REMARKS).map(TrendSheet::goal).toList(),
         pictures(shown),
-        left > 0 ? Decimals.count(left, "more test") + " under Test by test." : "",
-        List.of(new Sheet.Fact("Basis", remarks.basis(), "")));
+        left > 0 ? Decimals.count(left, "more test") + " in the History by test section." : "",
+        List.of(new Sheet.Fact("Based on", remarks.basis(), "")));
   }
 
   private static Goal goal(Remark remark) {

@@ -24,7 +24,7 @@ final class Words {
       case KEY_SET -> value;
       case WATCHERS -> value + (value.equals("1") ? " watcher" : " watchers");
       case WATCHER -> value + " watcher";
-      case TTL -> "leases of " + value + " s";
+      case TTL -> "lease TTL " + value + " s";
       default -> key.label().replace('_', ' ') + " " + value;
     };
   }

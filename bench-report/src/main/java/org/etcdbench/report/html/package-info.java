@@ -1,11 +1,9 @@
 /**
- * One self-contained page about one result: what the templates in {@code src/main/jte} show, as
- * plain records, and how they are made. The page has no logic, no network, and says all of it
- * without scripts and styles.
+ * Builds a self-contained HTML report for one result, as plain records that the templates in {@code src/main/jte} render. The page has no logic, makes no network requests, and shows all of its content without scripts or styles.
  *
- * <p>Must not know how charts are drawn, how statistics are computed, or any other format.
+ * <p>Must not draw charts, compute statistics, or depend on other formats.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.html;

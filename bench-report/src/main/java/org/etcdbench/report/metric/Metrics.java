@@ -107,9 +107,9 @@ public final class Metrics {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "no metric '"
+                    "unknown metric '"
                         + name
-                        + "'; there are: "
+                        + "'; available metrics: "
                         + ALL.stream().map(Metric::name).collect(Collectors.joining(", "))));
   }
 

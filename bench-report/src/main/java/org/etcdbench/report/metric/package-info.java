@@ -1,10 +1,9 @@
 /**
- * What can be read off a measurement: one object per metric, with its name, unit, direction and
- * extractor, that every table, file and comparison shares.
+ * Defines the metrics of a measurement. Each metric is one object with a name, unit, direction and extractor, shared by all tables, files and comparisons.
  *
  * <p>Must not know how a metric is printed or compared.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.metric;

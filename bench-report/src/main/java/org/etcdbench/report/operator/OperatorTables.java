@@ -129,7 +129,7 @@ public final class OperatorTables {
       case UNKNOWN ->
           hashes.members().stream().allMatch(member -> member.hash() != null)
               ? "unknown: members compacted up to different revisions; try again"
-              : "unknown: not every member gave a hash";
+              : "unknown: some members did not return a hash";
     };
   }
 
@@ -143,7 +143,7 @@ public final class OperatorTables {
                 Field.<ActiveAlarm>of("ALARM", "alarm", ActiveAlarm::kind),
                 Field.<ActiveAlarm>of("STATE", "state", alarm -> state)),
             alarms)
-        .withFacts(Map.of(), alarms.isEmpty() ? "no alarm is active" : "");
+        .withFacts(Map.of(), alarms.isEmpty() ? "no active alarms" : "");
   }
 
   /** What a defragmentation did. */
@@ -170,7 +170,7 @@ public final class OperatorTables {
     if (report.trouble().isEmpty()) {
       return "";
     }
-    return (report.allDone() ? "all done, but now " : "stopped: ") + report.trouble();
+    return (report.allDone() ? "all members were defragmented, but now " : "stopped: ") + report.trouble();
   }
 
   private static String label(Enum<?> constant) {

@@ -20,7 +20,7 @@ public record PreflightReport(List<Check> checks) {
   private static final List<Field<Check>> FIELDS =
       List.of(
           Field.<Check>of("CHECK", "check", check -> check.topic().label()),
-          Field.<Check>of("OF", "of", Check::subject),
+          Field.<Check>of("SUBJECT", "of", Check::subject),
           Field.<Check, Verdict>of("VERDICT", "verdict", Check::verdict, verdict -> verdict.name()),
           Field.<Check>of("FOUND", "found", Check::found),
           Field.<Check>of("LIMIT", "limit", Check::limit),

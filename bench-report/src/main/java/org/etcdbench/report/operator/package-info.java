@@ -1,9 +1,9 @@
 /**
- * The operator's tables: what members answered, as etcdctl's tables and lines, and as JSON.
+ * Formats member responses for the operator commands, as etcdctl-style tables, plain lines or JSON.
  *
- * <p>Must not know how members are asked, nor the results of runs.
+ * <p>Must not know how members are queried, and must not depend on benchmark results.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.operator;

@@ -17,7 +17,7 @@ public final class EffectSize {
   public static String words(double superiority) {
     int percent = percentLarger(superiority);
     if (percent == EVEN) {
-      return "as often larger as smaller";
+      return "larger and smaller equally often";
     }
     return percent > EVEN
         ? String.format(Locale.ROOT, "larger in %d%% of pairs", percent)

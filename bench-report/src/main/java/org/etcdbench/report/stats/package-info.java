@@ -1,10 +1,9 @@
 /**
- * Statistics over a handful of scores: JMH's mean, error and percentiles, bit for bit, the
- * t-interval over runs, and exact rank statistics that tell whether two groups of runs differ.
+ * Statistics for small samples: JMH's mean, error and percentiles (bit for bit), the t-interval across runs, and exact rank tests for a difference between two groups of runs.
  *
- * <p>Must not know what the scores measure, or how they are printed.
+ * <p>Must not know what the scores measure or how they are printed.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.stats;

@@ -151,16 +151,16 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     List<Part> parts = entry.getValue();
     Set<TrendRow> changed =
         parts.stream().map(Part::row).collect(Collectors.toCollection(LinkedHashSet::new));
-    String since = "Since " + DAY.format(step.startedAt()) + " ";
+    String since = "Since " + DAY.format(step.startedAt()) + ", ";
     String how = step.meaning() == Meaning.WORSE ? "worse" : "better";
     String what = since + who(changed, all);
     String by = ": " + by(parts) + ".";
     if (step.badge() == Badge.WAIT) {
       int missing = parts.stream().mapToInt(Part::missing).max().orElse(1);
       String more = Decimals.count(missing, "more result");
-      return what + " may be " + how + by + " " + more + " will tell.";
+      return what + " may be " + how + by + " " + more + " needed to confirm.";
     }
-    String still = step.badge() == Badge.NOT_RECOVERED ? ", but not as good as once" : "";
+    String still = step.badge() == Badge.NOT_RECOVERED ? ", but not back to their earlier best" : "";
     return what + " are " + how + still + by + events(parts, step);
   }
 

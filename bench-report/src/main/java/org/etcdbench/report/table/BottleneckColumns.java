@@ -22,28 +22,28 @@ import org.etcdbench.core.result.Indicator;
 public final class BottleneckColumns {
   private static final double KIB = 1024;
   private static final String QUORUM =
-      "mean WAL sync and round trip of the follower that completes the quorum";
+      "mean WAL sync time plus round trip of the follower that completes the quorum";
 
   /** In the order in which a request meets them. */
   public static final List<RowColumn> ALL =
       List.of(
           column(
-              "machine", "%", 1, BottleneckColumns::machinePct, "CPUs of the generator's machine"),
-          column("leader", "%", 0, of(LEADER_CPU_PCT), "CPU of the leader (one core: 100)"),
-          further("follower", "%", 0, of(FOLLOWER_CPU_PCT), "CPU of the busiest"),
-          further("generator", "%", 0, of(GENERATOR_CPU_PCT), "CPU of the load generator"),
-          column("fsync", "ms", 2, ofWrites(FSYNC_MEAN_MS), "mean WAL sync of the leader"),
-          column("fsync p99", "ms", 1, ofWrites(FSYNC_P99_MS), "its p99"),
-          further("syncing", "%", 0, ofWrites(FSYNC_BUSY_PCT), "share of the time"),
-          column("batch", "", 1, ofWrites(PROPOSALS_PER_FSYNC), "proposals in a sync"),
+              "host CPU", "%", 1, BottleneckColumns::machinePct, "usage of all CPUs on the generator's host"),
+          column("leader CPU", "%", 0, of(LEADER_CPU_PCT), "usage by the leader (100 is one core)"),
+          further("follower CPU", "%", 0, of(FOLLOWER_CPU_PCT), "usage by the busiest follower"),
+          further("generator CPU", "%", 0, of(GENERATOR_CPU_PCT), "usage by the load generator"),
+          column("fsync", "ms", 2, ofWrites(FSYNC_MEAN_MS), "mean WAL sync time on the leader"),
+          column("fsync p99", "ms", 1, ofWrites(FSYNC_P99_MS), "p99 WAL sync time on the leader"),
+          further("fsync busy", "%", 0, ofWrites(FSYNC_BUSY_PCT), "share of time spent syncing the WAL"),
+          column("batch", "", 1, ofWrites(PROPOSALS_PER_FSYNC), "proposals per WAL sync"),
           column("quorum", "ms", 2, BottleneckColumns::quorumMs, QUORUM),
-          further("round trip", "ms", 2, ofWrites(QUORUM_ROUND_TRIP_MS), "to that follower"),
+          further("round trip", "ms", 2, ofWrites(QUORUM_ROUND_TRIP_MS), "network round trip to the follower that completes the quorum"),
           column("apply", "ms", 3, ofWrites(APPLY_MEAN_MS), "mean time to apply an entry"),
-          further("applying", "%", 0, ofWrites(APPLY_BUSY_PCT), "the busiest member"),
-          further("unapplied", "", 0, ofWrites(PROPOSALS_UNAPPLIED), "most entries that waited"),
-          column("commit p99", "ms", 1, ofWrites(COMMIT_P99_MS), "the slowest member's database"),
-          further("to peers", "KiB/s", 0, BottleneckColumns::peerKib, "sent by the leader"),
-          further("slow applies", "", 0, of(SLOW_APPLIES), "as members themselves call them"));
+          further("apply busy", "%", 0, ofWrites(APPLY_BUSY_PCT), "share of time the busiest member spent applying entries"),
+          further("unapplied", "", 0, ofWrites(PROPOSALS_UNAPPLIED), "peak number of entries waiting to be applied"),
+          column("commit p99", "ms", 1, ofWrites(COMMIT_P99_MS), "backend commit time on the slowest member"),
+          further("peer traffic", "KiB/s", 0, BottleneckColumns::peerKib, "data sent by the leader"),
+          further("slow applies", "", 0, of(SLOW_APPLIES), "applies that etcd reported as slow"));
 
   private BottleneckColumns() {}
 

@@ -24,34 +24,34 @@ import org.etcdbench.report.metric.Metrics;
 public final class GeneratorColumns {
   private static final double PERCENT = 100;
   private static final String LITTLES_LAW =
-      "how far throughput \u00d7 mean latency is from the number of clients";
+      "deviation of throughput \u00d7 mean latency from the client count";
 
   /** What makes up the response time: the time from sending to the answer, and that before. */
   public static final List<RowColumn> TIMES =
       List.of(
-          of("service p99", "ms", 3, COMPARED, ms(SERVICE_P99), "from sending to the answer"),
-          of("late p99.9", "ms", 3, ALL, ms(START_DELAY_P999), "how late requests were sent"),
-          of("late max", "ms", 3, ALL, ms(START_DELAY_MAX), "the latest"));
+          of("service p99", "ms", 3, COMPARED, ms(SERVICE_P99), "time from send to response"),
+          of("delay p99.9", "ms", 3, ALL, ms(START_DELAY_P999), "time from scheduled to actual send"),
+          of("delay max", "ms", 3, ALL, ms(START_DELAY_MAX), "longest send delay"));
 
   /** Only an open load has requests that wait. */
   public static final RowColumn WAITED =
-      of("waited", "%", 1, ALL, GeneratorColumns::waitedPct, "requests that found all slots taken");
+      of("waited", "%", 1, ALL, GeneratorColumns::waitedPct, "requests delayed by the in-flight limit");
 
   /** What it did all the time. */
   public static final List<RowColumn> COST =
       List.of(
-          of("CPU", "\u00b5s", 1, COMPARED, GeneratorColumns::cpuUs, "of its process per request"),
-          of("busiest", "%", 0, ALL, GeneratorColumns::busiestPct, "CPU of its busiest thread"),
-          of("GC", "%", 2, PAGE, most(GeneratorPauses::gcPct), "garbage collection"),
-          of("paused", "%", 2, PAGE, most(GeneratorPauses::hiccupPct), "the most of a run"),
-          of("longest pause", "ms", 1, PAGE, most(GeneratorColumns::longestMs), "of all runs"),
+          of("CPU/req", "\u00b5s", 1, COMPARED, GeneratorColumns::cpuUs, "generator CPU time per request"),
+          of("top thread", "%", 0, ALL, GeneratorColumns::busiestPct, "CPU usage of the busiest thread"),
+          of("GC", "%", 2, PAGE, most(GeneratorPauses::gcPct), "time spent in garbage collection, in the worst run"),
+          of("paused", "%", 2, PAGE, most(GeneratorPauses::hiccupPct), "time the generator was paused, in the worst run"),
+          of("longest pause", "ms", 1, PAGE, most(GeneratorColumns::longestMs), "maximum across all runs"),
           of(
-              "counted",
+              "server count",
               "%",
               2,
               PAGE,
               GeneratorColumns::countedPct,
-              "by members, of what was sent"));
+              "requests counted by the members, as a share of those sent"));
 
   private GeneratorColumns() {}
 

@@ -1,10 +1,9 @@
 /**
- * What tables of a result are made of, once for all who write them: the rows of a comparison with
- * what was measured of them, and columns that say what they show and in which unit.
+ * Table content shared by all formats: the rows of a comparison with their measurements, and columns with their descriptions and units.
  *
- * <p>Must not know how a table is laid out, nor any format.
+ * <p>Must not depend on a table layout or an output format.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.table;

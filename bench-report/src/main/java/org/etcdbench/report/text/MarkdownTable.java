@@ -84,7 +84,7 @@ public final class MarkdownTable {
   public void add(Style style, List<String> cells) {
     if (cells.size() != columns.size()) {
       throw new IllegalArgumentException(
-          "cells must be " + columns.size() + ", got: " + cells.size());
+          "a row must have " + columns.size() + " cells, got: " + cells.size());
     }
     rows.add(new Row(style, List.copyOf(cells)));
   }

@@ -1,10 +1,9 @@
 /**
- * Writes documents in other tools' forms: XML that test reporters read, Markdown, and JSON.
+ * Writes documents in formats that other tools read: JUnit XML, Markdown and JSON.
  *
- * <p>Text is the same in every locale, its lines end in {@code \n}. Must not know results: what
- * stands in a document is its caller's business.
+ * <p>Output is the same in every locale, and lines end in {@code \n}. Must not depend on results: the caller supplies the content.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.text;

@@ -61,9 +61,9 @@ public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "no metric '"
+                    "unknown trend metric '"
                         + name
-                        + "' that a trend can be made of; there are: "
+                        + "'; available metrics: "
                         + ALL.stream().map(TrendMetric::name).collect(Collectors.joining(", "))));
   }
 

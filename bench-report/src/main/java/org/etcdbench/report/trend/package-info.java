@@ -1,10 +1,9 @@
 /**
- * Finds changes over many results: E-divisive with a t-test on the logarithms of scores, one series
- * for each row and metric, with what else changed beside it.
+ * Detects changes across many results, using E-divisive with a t-test on the logarithms of the scores. There is one series per test and metric, annotated with environment changes.
  *
- * <p>Must not know how a trend is printed, or where results are kept.
+ * <p>Must not know how a trend is printed or where results are stored.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that were already released remain available.
  */
 @NullMarked
 package org.etcdbench.report.trend;

@@ -1,5 +1,5 @@
 /**
- * Writes a result as JMH does: its JSON file and its text table.
+ * Writes a result in JMH's formats: the JSON file and the text table.
  *
  * <p>Must not depend on the other formats.
  *
