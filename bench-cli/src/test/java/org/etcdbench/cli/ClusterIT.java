@@ -109,7 +109,7 @@ class ClusterIT {
         .hasLineCount(7);
     assertThat(cluster("health").endsWith(ExitCode.OK).out()).hasLineCount(7);
     assertThat(cluster("hashkv").endsWith(ExitCode.OK).out()).contains("\nequal: all members");
-    assertThat(cluster("alarms").endsWith(ExitCode.OK).out()).isEqualTo("no alarm is active\n");
+    assertThat(cluster("alarms").endsWith(ExitCode.OK).out()).isEqualTo("no active alarms\n");
   }
 
   private void refusesASecondOne() throws Exception {

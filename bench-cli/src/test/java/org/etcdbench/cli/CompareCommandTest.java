@@ -21,7 +21,7 @@ class CompareCommandTest {
     CliRun run = compare(first, second).endsWith(ExitCode.OK);
 
     assertThat(run.out())
-        .contains("By result (base: 20260101T000000Z)")
+        .contains("By result (baseline: 20260101T000000Z)")
         .containsPattern("20260103T000000Z vs 20260101T000000Z +0\\.6\\dx");
     assertThat(run.err()).contains("WARNING started: 2026-01-01T00:00:00Z against 2026-01-03");
   }
@@ -34,7 +34,7 @@ class CompareCommandTest {
     assertThat(compare(old, fresh).endsWith(ExitCode.NOT_COMPARABLE).err())
         .contains("etcd_version: 3.5.21 against 3.6.4", "--ignore-fingerprint");
     assertThat(compare(old, fresh, "--by", "etcd_version").endsWith(ExitCode.OK).out())
-        .contains("By etcd_version (base: 3.5.21)")
+        .contains("By etcd_version (baseline: 3.5.21)")
         .containsPattern("3\\.6\\.4 vs 3\\.5\\.21 +0\\.6\\dx");
     assertThat(
             compare(old, fresh, "--by", "etcd_version", "--base", "3.6.4")
@@ -62,7 +62,7 @@ class CompareCommandTest {
 
     assertThat(compare(both, one).endsWith(ExitCode.OK).out())
         .containsSubsequence(
-            "Not compared, as only one result has it:",
+            "Not compared (present in only one result):",
             "  range linearizable all 100/100 (result 20260101T000000Z)");
   }
 
@@ -76,8 +76,7 @@ class CompareCommandTest {
     assertThat(run.err())
         .containsSubsequence(
             "not comparable: the results have no test in common",
-            "nearest are 'put leader 1/1 members=3' of 20260101T000000Z-quick and 'put leader 1/1"
-                + " members=5' of 20260102T000000Z-quick, which differ in",
+            "the closest tests are 'put leader 1/1 members=3' in 20260101T000000Z-quick and 'put leader 1/1 members=5' in 20260102T000000Z-quick, which differ in",
             "members: 3 against 5",
             "Compare by what differs (--by)");
   }
@@ -90,11 +89,11 @@ class CompareCommandTest {
         .contains("range linearizable all 100/100", "linearizable reads over all members at 100")
         .doesNotContain("put leader 1/1");
     assertThat(compare(result, "--rows", "delete").endsWith(ExitCode.USAGE).err())
-        .contains("--rows: no row matches 'delete'; there are: put leader 1/1, range");
+        .contains("--rows: no test matches 'delete'; available tests: put leader 1/1, range");
     assertThat(compare(result, "--base", "5").endsWith(ExitCode.USAGE).err())
-        .contains("--base: no row has members '5'; there are: 3, 7");
+        .contains("--base: no test has members '5'; available values: 3, 7");
     assertThat(compare(result, "--by", "colour").endsWith(ExitCode.USAGE).err())
-        .contains("--by: no key 'colour'; there are: members, ", "etcd_version", "and result");
+        .contains("--by: unknown key 'colour'; test keys: members, ", "etcd_version", "or result");
   }
 
   private Path keep(int day, BenchResult result) throws IOException {

@@ -29,7 +29,7 @@ class GateCommandTest {
 
     assertThat(run.out())
         .startsWith(
-            "PASS: none of 1 figure is worse: 20260102T000000Z-quick against 20260101T000000Z-quick;");
+            "PASS: no regression in 1 metric.\n" + "Compared 20260102T000000Z-quick with 20260101T000000Z-quick.\n");
   }
 
   @Test
@@ -39,8 +39,7 @@ class GateCommandTest {
 
     assertThat(run.out())
         .startsWith(
-            "REGRESSION: 2 of 2 figures worse: 20260102T000000Z-quick against"
-                + " 20260101T000000Z-quick; 99% sure\n")
+            "REGRESSION: 2 of 2 metrics got worse (99% confidence).\n" + "Compared 20260102T000000Z-quick with 20260101T000000Z-quick.\n")
         .contains("REGRESSION: worse");
   }
 
@@ -50,7 +49,7 @@ class GateCommandTest {
     Path after = keep(2, put(5, 1.66));
 
     assertThat(gate(before, after).endsWith(ExitCode.OK).out())
-        .startsWith("INCONCLUSIVE: 2 of 2 figures may be worse");
+        .startsWith("INCONCLUSIVE: 2 of 2 metrics may be worse");
     gate(before, after, "--fail-on-inconclusive").endsWith(ExitCode.INCONCLUSIVE);
   }
 
@@ -60,8 +59,8 @@ class GateCommandTest {
     CliRun run = bare(before, keep(2, put(5, 5))).endsWith(ExitCode.INCONCLUSIVE);
 
     assertThat(run.out())
-        .startsWith("INCONCLUSIVE: 2 of 2 figures may be worse")
-        .contains("0.32", "another start may differ as much", "4 nights are missing");
+        .startsWith("INCONCLUSIVE: 2 of 2 metrics may be worse")
+        .contains("0.32", "may be restart noise", "Collect 4 more");
   }
 
   @Test
@@ -82,7 +81,7 @@ class GateCommandTest {
     Path after = keep(2, named("nightly", other));
 
     assertThat(gate(before, after).endsWith(ExitCode.NOT_COMPARABLE).err())
-        .contains("is of the profile quick, and 20260102T000000Z-nightly of nightly");
+        .contains("used profile quick, but 20260102T000000Z-nightly used nightly");
   }
 
   private static BenchResult named(String profile, BenchResult result) {
@@ -156,7 +155,7 @@ class GateCommandTest {
     CliRun.runBare(pin.toArray(String[]::new)).endsWith(ExitCode.OK);
 
     assertThat(bare(Path.of("nightly"), keep(6, put(5, 2))).endsWith(ExitCode.REGRESSION).out())
-        .contains("against 5 results since 20260101T000000Z-quick");
+        .contains("with 5 results since 20260101T000000Z-quick");
   }
 
   @Test
@@ -169,7 +168,7 @@ class GateCommandTest {
     assertThat(Files.readString(results.resolve("baselines.json")))
         .contains("\"nightly\" : \"20260101T000000Z-quick\"");
     assertThat(gate(Path.of("nightly"), third).endsWith(ExitCode.REGRESSION).out())
-        .contains("against 20260101T000000Z-quick");
+        .contains("with 20260101T000000Z-quick");
   }
 
   @Test
@@ -224,12 +223,12 @@ class GateCommandTest {
     LatestLink.pointTo(after);
 
     assertThat(bare(results, after, "--last=5").endsWith(ExitCode.REGRESSION).out())
-        .contains("against 5 results since 20260102T000000Z-quick");
+        .contains("with 5 results since 20260102T000000Z-quick");
     assertThat(
             bare(results, results.resolve("latest"), "--last=5")
                 .endsWith(ExitCode.REGRESSION)
                 .out())
-        .contains("20260107T000000Z-quick against 5 results");
+        .contains("20260107T000000Z-quick with 5 results");
   }
 
   @Test
@@ -330,13 +329,13 @@ class GateCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--tolerance=5 | --tolerance: must be a share such as 5%",
-        "--tolerance=latency.p50=5% | --tolerance: latency.p50 is not gated, so it needs no",
+        "--tolerance=5 | --tolerance: must be a percentage such as 5%",
+        "--tolerance=latency.p50=5% | --tolerance: latency.p50 has a tolerance but is not checked",
         "--max-error-rate=2 | --max-error-rate: must be a share from 0% to 100%",
-        "--metrics=speed | --metrics: no metric 'speed'",
-        "--metrics=errors | --metrics: errors cannot be gated by its ratio",
-        "--rows=delete | --rows: no row matches 'delete'; there are: put leader 1/1",
-        "--start-spread=6 | --start-spread: must be a share such as 5%",
+        "--metrics=speed | --metrics: unknown metric 'speed'",
+        "--metrics=errors | --metrics: errors cannot be gated as a ratio",
+        "--rows=delete | --rows: no test matches 'delete'; available tests: put leader 1/1",
+        "--start-spread=6 | --start-spread: must be a percentage such as 5%",
         "--start-spread=0% | --start-spread: a spread must be > 0",
         "--last=4 | --last: must be at least 5, got: 4",
         "--pin=x | give either --baseline WHAT or --pin NAME",

@@ -69,7 +69,7 @@ class ImportCommandTest {
 
     CliRun.runBare("report", kept.toString()).endsWith(ExitCode.OK);
     CliRun compared = CliRun.runBare("compare", "--full", kept.toString()).endsWith(ExitCode.OK);
-    assertThat(compared.out()).contains("By members (base: 3)", "put leader 100/100", "7 vs 3");
+    assertThat(compared.out()).contains("By members (baseline: 3)", "put leader 100/100", "7 vs 3");
     imports(kept.resolve("results.csv")).endsWith(ExitCode.OK);
   }
 

@@ -57,7 +57,7 @@ class ReportCommandTest {
 
     assertThat(run.out()).isEmpty();
     assertThat(run.err())
-        .contains("--format: benchmark-action is several files", "benchmark-action-bigger");
+        .contains("--format: benchmark-action writes several files", "benchmark-action-bigger");
   }
 
   @Test

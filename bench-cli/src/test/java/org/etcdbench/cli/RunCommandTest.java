@@ -235,7 +235,7 @@ class RunCommandTest {
     // the verdict of a loaded loopback does not matter here
     loopback("-p", "load=1/1,1/2", "--runs", "1");
 
-    assertThat(comparedBy(key)).contains("\n\nBy " + key + " (base: " + base + ")\n");
+    assertThat(comparedBy(key)).contains("\n\nBy " + key + " (baseline: " + base + ")\n");
   }
 
   @Test
@@ -613,7 +613,7 @@ class RunCommandTest {
     CliRun run = loopback("--full");
 
     assertThat(run.out())
-        .contains("By rate (base: 200)", "400 vs 200", "The generator, by rate", "late max");
+        .contains("By rate (baseline: 200)", "400 vs 200", "Load generator, by rate", "delay max");
     assertThat(run.err()).containsPattern("(?m)^Iteration   1: offered 200\\.0/s, ");
     assertThat(Files.readString(result().resolve("results.csv")))
         .contains(",loopback,", ",200,constant,10000,200.0,");

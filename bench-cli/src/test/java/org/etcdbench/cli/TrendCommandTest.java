@@ -84,7 +84,7 @@ class TrendCommandTest {
     nights(20, 800);
 
     assertThat(trend().endsWith(ExitCode.OK).out())
-        .contains("WORSE          Since 2026-01-18 writes to the leader with 1 client are worse")
+        .contains("WORSE          Since 2026-01-18, writes to the leader with 1 client are worse")
         .contains("20 results of quick, 2026-01-01 to 2026-01-20");
     trend("--fail-on-regression").endsWith(ExitCode.REGRESSION);
     trend("--fail-on-regression", "--metrics", "latency.p50").endsWith(ExitCode.OK);
@@ -166,7 +166,7 @@ class TrendCommandTest {
     assertThat(trend("--full", "--rows", "PUT*1/1", "--rows", "leader").endsWith(ExitCode.OK).out())
         .contains("put leader 1/1");
     assertThat(trend("--rows", " ").endsWith(ExitCode.USAGE).err())
-        .contains("--rows: a pattern of rows must not be blank");
+        .contains("--rows: a test pattern must not be blank");
   }
 
   @Test
@@ -231,11 +231,11 @@ class TrendCommandTest {
     assertThat(CliRun.runBare("trend", one.toString()).endsWith(ExitCode.USAGE).err())
         .contains(one + ": this is one result");
     assertThat(trend("--rows", "delete").endsWith(ExitCode.USAGE).err())
-        .contains("--rows: no row matches 'delete'; there are: put leader 1/1");
+        .contains("--rows: no test matches 'delete'; available tests: put leader 1/1");
     assertThat(trend("--last", "0").endsWith(ExitCode.USAGE).err()).contains("--last must be >= 1");
     assertThat(trend("--p-value", "1").endsWith(ExitCode.USAGE).err()).contains("p-value must be");
     assertThat(trend("--metrics", "errors").endsWith(ExitCode.USAGE).err())
-        .contains("no metric 'errors' that a trend can be made of");
+        .contains("unknown trend metric 'errors'");
     assertThat(trend("--otava", "trend.txt").endsWith(ExitCode.USAGE).err())
         .contains("--otava must name a file that ends in .csv");
     assertThat(trend("--html", directory.toString()).endsWith(ExitCode.USAGE).err())

@@ -95,7 +95,7 @@ class TroubleIT {
         .containsPattern("  bottleneck\n.* member lost, leader")
         .containsPattern("MEMBER_SILENT: member m\\d did not respond from \\S+Z to \\S+Z")
         .contains("LEADER_CHANGED: ")
-        .contains("Members' logs while it was measured")
+        .contains("Member logs during measurement")
         .containsPattern(
             "(?m)^  m1(, m\\d)*: the leader was lost or changed \\((once|2 times)\\)$");
     // what waited for another leader, or for etcd to give it up after 7 s; 3.4 does not log that
@@ -138,7 +138,7 @@ class TroubleIT {
     Said said = run(this::readLargeRanges, args(profile, version));
 
     assertThat(said.out())
-        .contains("Members' logs while it was measured")
+        .contains("Member logs during measurement")
         .containsPattern(
             "m1: a request took too long to apply \\(\\d+ times\\), max duration [\\d.]+ m?s \\(expected:"
                 + " 10 ms\\):\\s+read-only\\s+range key:\"/big/\" range_end:\"/big0\": 2900"

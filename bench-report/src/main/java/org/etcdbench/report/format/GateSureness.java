@@ -36,7 +36,7 @@ final class GateSureness {
         .orElse(0);
   }
 
-  /** What else would have been found, as {@code ; a loss of 7% to 12% would show}. */
+  /** A sentence about the smallest regression that could have been detected; may be empty. */
   static String ofUnseen(GateReport report) {
     DoubleSummaryStatistics visible =
         report.figures().stream()

@@ -193,7 +193,7 @@ public final class ResultGate {
     for (int i = 0; i < figures.size(); i++) {
       Candidate candidate = candidate(figures.get(i), predictions.get(i));
       double p = together.adjustedP(i);
-      Decision decision = Decision.on(candidate, p, "within the variation between restarts");
+      Decision decision = Decision.on(candidate, p, "may be restart noise");
       OptionalDouble visible = together.visible(i);
       judged.add(
           new GatedFigure(

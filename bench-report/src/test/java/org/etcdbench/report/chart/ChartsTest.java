@@ -139,7 +139,7 @@ class ChartsTest {
         .startsWith("put, leader, 1 client: -47% (-50% to -44%), worse.")
         .contains("txn, leader, 1 client: -37%, too few runs.");
     assertThat(ChartSamples.trend().description())
-        .contains("Changed at 2026-09-23: -9.8 % (-10.6 to -9.0), worse.", "Spike at 2026-10-04");
+        .contains("Changed on 2026-09-23: -9.8 % (-10.6 to -9.0), worse.", "Spike on 2026-10-04");
     assertThat(ChartSamples.time().description())
         .contains("At 48\u202fs leader change: m2 became leader.");
     assertThat(ChartSamples.percentiles(3).description()).startsWith("3 members: 50% of");
@@ -163,7 +163,7 @@ class ChartsTest {
                     List.of(),
                     List.of(),
                     List.of(new TrendChart.Change(0, "c", Call.WORSE))))
-        .hasMessage("there are 0 scores, and no score 0");
+        .hasMessage("score index must be below 0, got: 0");
   }
 
   @Test

@@ -133,6 +133,6 @@ class ScaleTest {
     assertThatThrownBy(() -> Scale.exact(2, 2, 0, 1, 3))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new Scale(true, 0, 1, 0, 1, List.of()))
-        .hasMessage("no axis from 0.0 to 1.0");
+        .hasMessage("invalid axis range: 0.0 to 1.0");
   }
 }

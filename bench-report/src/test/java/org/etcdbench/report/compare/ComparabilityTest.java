@@ -88,7 +88,7 @@ class ComparabilityTest {
             "profile: quick against nightly",
             "started: 2026-01-31T12:00:00Z against 2026-02-02T12:00:00Z",
             "20260131T120000Z-quick is not complete",
-            "runs: 4 against 2 (put leader 1/1)");
+            "runs: 4 vs 2 (put leader 1/1)");
     assertThat(of(new ComparedKey.OfEnvironment(EnvironmentKey.KERNEL), one, other).notes())
         .noneMatch(note -> note.startsWith("kernel"));
   }
@@ -101,9 +101,8 @@ class ComparabilityTest {
 
     assertThat(comparability.nothingShared())
         .containsExactly(
-            "nearest are 'put leader 1/1 members=3 value_size=256 driver=other' of"
-                + " 20260131T120000Z-kept-by-hand and 'put leader 1/1 members=3 key_size=8"
-                + " value_size=256 key_space=100000 driver=lean' of 20260131T120000Z-quick, which"
+            "the closest tests are 'put leader 1/1 members=3 value_size=256 driver=other' in 20260131T120000Z-kept-by-hand and 'put leader 1/1 members=3 key_size=8"
+                + " value_size=256 key_space=100000 driver=lean' in 20260131T120000Z-quick, which"
                 + " differ in",
             "  key_size: unknown against 8",
             "  key_space: unknown against 100000",

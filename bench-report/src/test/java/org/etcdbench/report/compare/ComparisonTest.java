@@ -197,8 +197,7 @@ class ComparisonTest {
     assertThatThrownBy(() -> Comparison.by(ScenarioKey.MEMBERS, twice))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "20260131T120000Z-quick has 'range linearizable all 100/100' with members 3 twice, and"
-                + " nothing tells the two apart");
+            "20260131T120000Z-quick has 'range linearizable all 100/100' with members 3 twice, and the two tests cannot be distinguished");
   }
 
   @Test
@@ -215,7 +214,7 @@ class ComparisonTest {
     assertThat(ranges.values()).containsExactly("7");
     assertThat(all.shared().values()).containsExactly("3", "7");
     assertThatThrownBy(() -> ranges.withBase("3"))
-        .hasMessage("no row has members '3'; there are: 7");
+        .hasMessage("no test has members '3'; available values: 7");
     assertThat(all.withBase("7").values()).containsExactly("7", "3");
     assertThat(values(all.withBase("7"), 0)).containsExactly("7", "3");
   }

@@ -88,7 +88,7 @@ class SizeSentencesTest {
     assertThat(texts(withCause(result, cpu)).get(0))
         .endsWith(
             "; bottleneck: CPU on a shared host and WAL fsync (leader CPU 97%, mean sync 1.23 ms);"
-                + " mean latency +1.6 ms, of which 1.6 ms queueing; the figures of 7 members are not valid (LEADER_CHANGED).");
+                + " mean latency +1.6 ms, of which 1.6 ms queueing; the results for 7 members are invalid (LEADER_CHANGED).");
   }
 
   @Test
@@ -155,7 +155,7 @@ class SizeSentencesTest {
 
     assertThat(texts(result).get(0))
         .matches(
-            ".*: 0\\.\\d\\dx the qps \\(.*, within one run each\\), p99 1\\.\\d\\dx \\(preliminary\\)\\.");
+            ".*: 0\\.\\d\\dx the qps \\(.*, from one run per side\\), p99 1\\.\\d\\dx \\(preliminary\\)\\.");
   }
 
   private static RunResult ofTwentyIterations(ResultSamples samples, double meanMs) {
@@ -175,7 +175,7 @@ class SizeSentencesTest {
         .anyMatch(
             text -> text.startsWith("From 3 to 7 members, writes of 256 B to the leader with 1"))
         .contains(
-            "From 3 to 7 members, reads: no qps to compare: not given, p99 2.00x (preliminary).");
+            "From 3 to 7 members, reads: no qps to compare: not in the imported data, p99 2.00x (preliminary).");
   }
 
   @Test

@@ -53,7 +53,7 @@ class AnswerOnPageTest {
 
     assertThat(all.split("PRELIMINARY", -1)).hasSize(2);
     assertThat(all).contains("3 runs per test; a decision needs 5.").doesNotContain("VALID");
-    assertThat(all).doesNotContain("\u00b1", "confidence interval of", "too few runs");
+    assertThat(all).doesNotContain("\u00b1", "margin of error", "too few runs");
     assertThat(text(sheet(page))).contains("./etcd-bench run ");
   }
 
@@ -138,7 +138,7 @@ class AnswerOnPageTest {
     Element sheet = sheet(page(samples.build()));
 
     assertThat(lines(sheet)).hasSize(28);
-    assertThat(text(sheet)).contains("26 more tests under Comparison.");
+    assertThat(text(sheet)).contains("26 more tests in the Comparison section.");
   }
 
   private static Scenario put(int members, int clients) {

@@ -24,10 +24,10 @@ class CapacityPageTest {
         .containsSubsequence(
             "<strong>RESULT</strong>",
             "3 members hold 4,200 writes/s to the leader with p99 &lt; 20 ms",
-            "requests/s that hold",
+            "sustained requests/s",
             "Response time by rate",
-            "The capacity lies between 4200/s and 4600/s.");
-    assertThat(page).contains("4200/s holds, p99 15.8", "4600/s fails, falls behind");
+            "The capacity is between 4200/s and 4600/s.");
+    assertThat(page).contains("4200/s passed, p99 15.8", "4600/s failed, could not keep up");
   }
 
   @Test
@@ -44,6 +44,6 @@ class CapacityPageTest {
   void saysThatNothingHoldsWithoutADrawingOfIt() throws IOException {
     BenchResult none = result(noneHolds(3, 500));
 
-    assertThat(page(none)).contains("<strong>NONE</strong>").doesNotContain("requests/s that hold");
+    assertThat(page(none)).contains("<strong>NONE</strong>").doesNotContain("sustained requests/s");
   }
 }

@@ -68,16 +68,16 @@ class ClusterTextTest {
   @Test
   void callsItFragmentationWhereOnlyFilesDiffer() throws IOException {
     assertThat(text(member("m1", 100, 50, 30), member("m2", 100, 90, 31)))
-        .startsWith("Clusters, before and after ")
+        .startsWith("Cluster state before and after the runs ")
         .contains(
             "run 1: databases differ in size: m1 50.0 MiB (30.0 MiB in use), m2 90.0 MiB (31.0 MiB"
-                + " in use); the parts in use do not: it is fragmentation");
+                + " in use); the sizes in use match, so defragmentation");
   }
 
   @Test
   void doesNotWhereTheDataDiffersToo() throws IOException {
     assertThat(text(member("m1", 100, 50, 30), member("m2", 100, 90, 70)))
-        .contains("so do the parts in use");
+        .contains("the sizes in use also differ");
   }
 
   @Test
@@ -90,8 +90,8 @@ class ClusterTextTest {
     Finding lags = new Finding(Finding.Code.MEMBER_LAGS, "member m1 has applied entry 97 only");
 
     assertThat(text(List.of(lags), member("m1", 97, 200, 90), member("m2", 100, 200, 110)))
-        .contains("m1 was 3 entries behind in the end")
-        .contains("a defragmentation of m1 would give back about 110.0 MiB of 200.0 MiB")
-        .doesNotContain("defragmentation of m2");
+        .contains("m1 was 3 entries behind when the run ended")
+        .contains("defragmenting m1 would free about 110.0 MiB of 200.0 MiB")
+        .doesNotContain("defragmenting m2");
   }
 }

@@ -111,7 +111,7 @@ class ComparisonTableTest {
         .contains("-50.1%!  VALID")
         .containsOnlyOnce("Little's law")
         .containsOnlyOnce("± needs at least 2 runs")
-        .containsOnlyOnce("A quantile is blank");
+        .containsOnlyOnce("A percentile is blank");
   }
 
   @ParameterizedTest
@@ -145,7 +145,7 @@ class ComparisonTableTest {
             .build();
 
     assertThat(table(ScenarioKey.RATE, result))
-        .contains("offered: requests per second that were due; qps:")
+        .contains("offered: scheduled requests per second; qps:")
         .containsPattern("put leader conns=10 +1000 +1000\\.0 +875\\.0 ")
         .doesNotContain("Little");
     assertThat(table(ScenarioKey.MEMBERS, ResultSamples.twoSizes())).doesNotContain("offered");
@@ -160,7 +160,7 @@ class ComparisonTableTest {
     }
 
     assertThat(generator(ScenarioKey.DRIVER, samples.build()))
-        .startsWith("\nThe generator, by driver\nservice p99: from sending to the answer")
+        .startsWith("\nLoad generator, by driver\nservice p99: time from send to response")
         .containsPattern("jetcd +2\\.\\d{3} +0\\.\\d{3} +24\\.5 +31\n")
         .containsPattern("jetcd vs lean +[01]\\.\\d\\dx +1\\.00x\n")
         .doesNotContain("waited", "agree");
@@ -169,7 +169,7 @@ class ComparisonTableTest {
   @Test
   void saysThatResponseAndServiceAgreeUnderAClosedLoad() throws IOException {
     assertThat(generator(ScenarioKey.MEMBERS, ResultSamples.twoSizes()))
-        .isEqualTo("\nResponse and service time agree within 2%, in the mean and at p99.\n");
+        .isEqualTo("\nResponse and service time agree within 2% (mean and p99).\n");
   }
 
   @Test
@@ -195,8 +195,8 @@ class ComparisonTableTest {
             .build();
 
     assertThat(generator(ScenarioKey.MEMBERS, result))
-        .contains("service p99", "late max")
-        .contains("Response time is more than 2% above service time in 1 of 2 tests:\nthere the");
+        .contains("service p99", "delay max")
+        .contains("Response time is more than 2% above service time in 1 of 2 tests:\nin those tests, the");
   }
 
   private static Scenario extreme(int members, Consistency consistency, String target, int key) {

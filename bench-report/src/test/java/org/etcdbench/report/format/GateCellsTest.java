@@ -27,11 +27,11 @@ class GateCellsTest {
   @Test
   void aRatioBeyondTheLimitLooksLikeThat() throws IOException {
     assertThat(text(figure(1.0514, 0.008, GateVerdict.REGRESSION, null)))
-        .contains("1.051x  1.010-1.090", "so above 1.050x");
+        .contains("1.051x  1.010-1.090", "ratio above 1.050x");
     assertThat(text(figure(1.05004, 0.008, GateVerdict.REGRESSION, null)))
-        .contains("1.05004x", "so above 1.05000x");
+        .contains("1.05004x", "ratio above 1.05000x");
     assertThat(text(figure(1.0496, 0.008, GateVerdict.INCONCLUSIVE, null)))
-        .contains("1.0496x", "so above 1.0500x");
+        .contains("1.0496x", "ratio above 1.0500x");
   }
 
   @Test
@@ -43,7 +43,7 @@ class GateCellsTest {
   @Test
   void nobodyIsToldToMeasureHundredsOfRuns() throws IOException {
     assertThat(text(figure(1.02, 0.3, GateVerdict.INCONCLUSIVE, new RunsAdvice(537, false))))
-        .contains("INCONCLUSIVE", "(longer or quieter runs)", "more than 100 runs a side")
+        .contains("INCONCLUSIVE", "(needs longer runs or less noise)", "more than 100 runs per side")
         .doesNotContain("537");
     assertThat(text(figure(1.02, 0.3, GateVerdict.INCONCLUSIVE, new RunsAdvice(100, false))))
         .contains("(100 runs)");

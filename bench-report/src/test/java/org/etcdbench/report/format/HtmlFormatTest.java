@@ -218,7 +218,7 @@ class HtmlFormatTest {
     Document page = parse(html(large(), List.of()));
 
     assertThat(titles(page)).anyMatch(title -> title.startsWith("Throughput, 7 compared with 3"));
-    assertThat(text(page)).contains("Over the sweep");
+    assertThat(text(page)).contains("Parameter sweep");
   }
 
   @Test
@@ -277,7 +277,7 @@ class HtmlFormatTest {
         .contains("leader change: from m1 to m2")
         .contains("slow applies: 3.0 per second");
     assertThat(html).contains("the load generator was paused for 45.0 ms");
-    assertThat(html(ResultSamples.twoSizes(), List.of())).contains("No time series was kept");
+    assertThat(html(ResultSamples.twoSizes(), List.of())).contains("This result has no time series");
   }
 
   @Test

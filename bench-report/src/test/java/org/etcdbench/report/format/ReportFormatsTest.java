@@ -130,7 +130,7 @@ public class ReportFormatsTest {
     assertThatThrownBy(() -> ReportFormats.byName("xml"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "no format 'xml'; there are: summary, text, md, html, jmh, json, csv, junit, perfdash,"
+            "unknown format 'xml'; available formats: summary, text, md, html, jmh, json, csv, junit, perfdash,"
                 + " otava, benchmark-action-bigger, benchmark-action-smaller, benchmark-action");
   }
 
@@ -143,7 +143,7 @@ public class ReportFormatsTest {
     assertThatThrownBy(() -> ReportFormats.byName("benchmark-action"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "benchmark-action is several files, so give a directory for them, or name one:"
+            "benchmark-action writes several files; specify a directory, or choose one of:"
                 + " benchmark-action-bigger, benchmark-action-smaller");
   }
 

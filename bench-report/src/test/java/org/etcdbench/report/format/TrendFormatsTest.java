@@ -60,6 +60,7 @@ class TrendFormatsTest {
 
     Resources.assertIsGolden(text(sample()), "trend.txt");
     Resources.assertIsGolden(summary(sample()), "trend-summary.txt");
+    assertThat(summary(sample()).lines()).allMatch(line -> line.length() <= 80);
     Resources.assertIsGolden(json(sample()), "trend.json");
     Resources.assertIsGolden(csv(sample()), "trend.csv");
     Resources.assertIsGolden(configuration(sample()), "trend.yaml");
@@ -76,8 +77,8 @@ class TrendFormatsTest {
 
     assertThat(page.getElementsByTagName("svg").getLength()).isEqualTo(8);
     assertThat(page.getDocumentElement().getTextContent())
-        .contains("WORSE", "Confirmed by 3 results before and 3 after", "etcd 3.5.16 -> 3.5.30")
-        .contains("Single results far from those around them");
+        .contains("WORSE", "A change is confirmed once it has 3 results before it and 3 after it", "etcd 3.5.16 -> 3.5.30")
+        .contains("Single outlier results");
   }
 
   @Test
@@ -99,7 +100,7 @@ class TrendFormatsTest {
         .startsWith(
             "NOT RECOVERED  Since 2026-01-31 writes to the leader with 1 client are better,");
     assertThat(text(trend).replace('\n', ' '))
-        .contains("better in 3 (put leader 1/1), but not as good as once in 3 (put leader 1/1).");
+        .contains("better in 3 (put leader 1/1), but still worse than the earlier best in 3 (put leader 1/1).");
     assertThat(json(trend)).contains("\"notRecovered\": 3");
   }
 
@@ -119,9 +120,8 @@ class TrendFormatsTest {
 
     assertThat(text(trend).replace('\n', ' '))
         .startsWith(
-            "Of 3 series still measured none has a confirmed change; of those no longer measured 3"
-                + " (put leader 1/1) have, and do not count.")
-        .contains("Not counted: 3 series of tests that the newest result");
+            "No confirmed change in 3 series still measured; among those no longer measured, 3 (put leader 1/1) changed but are ignored.")
+        .contains("Not counted: 3 series missing from the newest result");
   }
 
   @Test
@@ -129,7 +129,7 @@ class TrendFormatsTest {
     Trend trend = Trend.of(new Nights(0.01).add(1, PUT, 1).results(), TrendSettings.defaults());
 
     assertThat(text(trend).replace('\n', ' '))
-        .contains("3 series have fewer than 8 points, which say little.");
+        .contains("3 series have fewer than 8 points, too few for a reliable trend.");
   }
 
   @Test

@@ -14,7 +14,7 @@ import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
 import org.junit.jupiter.api.Test;
 
-/** With 5 runs a side that are wholly apart, p is 2 ÷ C(10, 5) = 2/252. */
+/** With 5 runs per side that are wholly apart, p is 2 ÷ C(10, 5) = 2/252. */
 class FamilyTest {
   private static final double[] BASE = {100, 101, 102, 103, 104};
   private static final double APART = 2.0 / 252;
@@ -49,7 +49,7 @@ class FamilyTest {
     assertThat(figure.candidate().estimate().interval95())
         .hasValueSatisfying(of -> assertThat(of.low()).isCloseTo(98 / 106.0, within(1e-12)));
     assertThat(figure.verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
-    assertThat(figure.reason()).isEqualTo("worse, perhaps beyond the tolerance");
+    assertThat(figure.reason()).isEqualTo("worse, may exceed the tolerance");
     assertThat(figure.runsNeeded()).isPresent();
   }
 
@@ -153,8 +153,8 @@ class FamilyTest {
     assertThat(family.judge().get(0).reason()).isEqualTo("too few runs");
     assertThat(family.hopeless())
         .contains(
-            "with 3 runs a side and 1 figure no difference, however large, can be significant:"
-                + " measure at least 4 runs a side");
+            "with 3 runs per side and 1 metric, no difference can be statistically significant:"
+                + " measure at least 4 runs per side");
   }
 
   @Test
@@ -168,7 +168,7 @@ class FamilyTest {
             text ->
                 assertThat(text)
                     .startsWith("with 2 and 7 runs and 1 figure no difference")
-                    .endsWith("measure at least 4 runs a side (the baseline has 2)"));
+                    .endsWith("measure at least 4 runs per side (the baseline has 2)"));
     assertThat(new Family(List.of(Candidates.of(Metrics.QPS, seven, two, 0.05))).hopeless())
         .hasValueSatisfying(text -> assertThat(text).endsWith("(the result has 2)"));
   }
@@ -194,7 +194,7 @@ class FamilyTest {
     assertThat(single.runs()).isEqualTo(1);
     assertThat(single.effect()).isEmpty();
     assertThat(family.hopeless())
-        .hasValueSatisfying(text -> assertThat(text).startsWith("with 1 run a side and 1 figure"));
+        .hasValueSatisfying(text -> assertThat(text).startsWith("with 1 run per side and 1 metric"));
   }
 
   private static GatedFigure alone(Metric metric, double[] base, double[] other) {

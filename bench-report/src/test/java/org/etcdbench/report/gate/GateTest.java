@@ -115,9 +115,9 @@ class GateTest {
     assertThat(gate(result(5, 1.6, 4.8), broken).invalid())
         .containsExactly(
             "put leader 1/1: LEADER_CHANGED",
-            "range linearizable all 100/100: is in the baseline, and was not measured");
+            "range linearizable all 100/100: in the baseline but not in this result");
     assertThat(gate(broken, result(5, 1.6, 4.8)).invalidBaseline())
-        .containsExactly("the baseline's put leader 1/1: LEADER_CHANGED");
+        .containsExactly("baseline test put leader 1/1: LEADER_CHANGED");
   }
 
   @Test
@@ -133,7 +133,7 @@ class GateTest {
             List.of(new RowPattern("PUT leader*")));
 
     assertThat(gate.invalid())
-        .containsExactly("put leader 1/1: a run has no latency.p99.9, or too few requests for it");
+        .containsExactly("put leader 1/1: a run has no latency.p99.9, or too few requests to compute it");
   }
 
   @Test

@@ -56,8 +56,8 @@ class ResultGateTest {
     assertThat(report.verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
     assertThat(report.blind()).isTrue();
     assertThat(report.advice())
-        .hasValueSatisfying(text -> assertThat(text).contains("there are 3: 2 nights are missing"));
-    assertThat(report.figures().get(0).reason()).isEqualTo("another start may differ as much");
+        .hasValueSatisfying(text -> assertThat(text).contains("there are 3. Collect 2 more"));
+    assertThat(report.figures().get(0).reason()).isEqualTo("may be restart noise");
   }
 
   @Test

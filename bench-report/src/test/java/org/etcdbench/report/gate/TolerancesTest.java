@@ -23,10 +23,10 @@ class TolerancesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "5 | must be a share such as 5%",
-        "-5% | must be a share such as 5%",
+        "5 | must be a percentage such as 5%",
+        "-5% | must be a percentage such as 5%",
         "0% | a tolerance must be > 0% and <= 1000%",
-        "latency.p98=5% | no metric 'latency.p98'",
+        "latency.p98=5% | unknown metric 'latency.p98'",
       })
   void refusesWhatIsNone(String text, String message) {
     assertThatIllegalArgumentException()
@@ -56,6 +56,6 @@ class TolerancesTest {
     assertThat(tolerances.requireGated(GateRules.DEFAULT_METRICS)).isSameAs(tolerances);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new GateRules(List.of(Metrics.QPS), tolerances, 0))
-        .withMessage("latency.p99 is not gated, so it needs no tolerance; gated: qps");
+        .withMessage("latency.p99 has a tolerance but is not checked by the gate; checked metrics: qps");
   }
 }

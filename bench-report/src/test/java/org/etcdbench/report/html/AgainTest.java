@@ -51,7 +51,7 @@ class AgainTest {
 
     assertThat(again.command()).doesNotContain("--etcd");
     assertThat(again.remarks())
-        .contains("The etcd binary was named by --etcd; its path is not kept, so give --etcd.");
+        .contains("The etcd binary was named by --etcd. Its path is not saved, so set --etcd again.");
   }
 
   @Test

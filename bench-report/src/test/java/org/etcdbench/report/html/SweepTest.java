@@ -109,8 +109,8 @@ class SweepTest {
     }
 
     assertThat(svg(samples))
-        .contains("must not be used", ">\u2717\u202f")
-        .doesNotContain("cannot tell");
+        .contains("(invalid)", ">\u2717\u202f")
+        .doesNotContain("unclear");
   }
 
   @Test
@@ -123,7 +123,7 @@ class SweepTest {
       }
     }
 
-    assertThat(svg(samples)).contains("(same)").doesNotContain("-hatch", "cannot tell");
+    assertThat(svg(samples)).contains("(same)").doesNotContain("-hatch", "unclear");
   }
 
   /** All maps of throughputs. */

@@ -142,7 +142,7 @@ class MetricsTest {
   void namesAllMetricsIfThereIsNoneOfAName() {
     assertThatThrownBy(() -> Metrics.byName("p99"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("no metric 'p99'; there are: qps, offered, latency.mean,");
+        .hasMessageContaining("unknown metric 'p99'; available metrics: qps, offered, latency.mean,");
   }
 
   @Test

@@ -120,7 +120,7 @@ class FamilyTest {
   void superiorityHasWords() {
     assertThat(EffectSize.words(0.96)).isEqualTo("larger in 96% of pairs");
     assertThat(EffectSize.words(0.04)).isEqualTo("smaller in 96% of pairs");
-    assertThat(EffectSize.words(0.5)).isEqualTo("as often larger as smaller");
+    assertThat(EffectSize.words(0.5)).isEqualTo("larger and smaller equally often");
     assertThat(EffectSize.brief(0.96)).isEqualTo("96% larger");
     assertThat(EffectSize.brief(0.04)).isEqualTo("96% smaller");
     assertThat(EffectSize.brief(0.496)).isEqualTo("even");

@@ -73,7 +73,7 @@ class MarkdownTest {
 
     assertThatThrownBy(() -> table.add(List.of("1")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("cells must be 2, got: 1");
+        .hasMessage("a row must have 2 cells, got: 1");
     assertThatThrownBy(() -> new MarkdownTable(List.of()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("columns must not be empty");

@@ -313,7 +313,7 @@ class TrendTest {
     assertThat(Trend.of(nights.results(), rows("put", "range")).series()).hasSize(6);
     assertThatThrownBy(() -> Trend.of(nights.results(), rows("put", "delete")))
         .hasMessage(
-            "no row matches 'delete'; there are: put leader 1/1, range linearizable all 100/100");
+            "no test matches 'delete'; available tests: put leader 1/1, range linearizable all 100/100");
   }
 
   private static TrendSettings rows(String... patterns) {
@@ -373,7 +373,7 @@ class TrendTest {
   @Test
   void refusesMetricsThatATrendCannotBeMadeOf() {
     assertThatThrownBy(() -> TrendMetric.byName("errors"))
-        .hasMessageStartingWith("no metric 'errors' that a trend can be made of; there are: qps, ");
+        .hasMessageStartingWith("unknown trend metric 'errors'; available metrics: qps, ");
     assertThatThrownBy(() -> new TrendSettings(TrendMetric.defaults(), List.of(), 1, 0))
         .hasMessage("p-value must be above 0 and below 1, got: 1.0");
     assertThatThrownBy(
