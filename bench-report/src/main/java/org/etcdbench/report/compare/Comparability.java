@@ -160,8 +160,7 @@ public final class Comparability {
       for (Comparison.Row row : group.rows()) {
         int runs = row.result().runCount();
         if (runs != base) {
-          rows.computeIfAbsent(base + " vs " + runs, r -> new ArrayList<>())
-              .add(group.label());
+          rows.computeIfAbsent(base + " vs " + runs, r -> new ArrayList<>()).add(group.label());
         }
       }
     }

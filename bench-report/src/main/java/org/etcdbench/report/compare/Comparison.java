@@ -103,7 +103,12 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
   public Comparison withBase(String base) {
     if (!values.contains(base)) {
       throw new IllegalArgumentException(
-          "no test has " + key.label() + " '" + base + "'; available values: " + String.join(", ", values));
+          "no test has "
+              + key.label()
+              + " '"
+              + base
+              + "'; available values: "
+              + String.join(", ", values));
     }
     ValueOrder order = new ValueOrder(values).withFirst(base);
     return new Comparison(

@@ -130,7 +130,9 @@ public record Difference(
     }
     if (Arrays.stream(scores).anyMatch(Double::isNaN)) {
       return Optional.of(
-          row.importedRow().isPresent() ? "not in the imported data" : "a run has too few requests for this metric");
+          row.importedRow().isPresent()
+              ? "not in the imported data"
+              : "a run has too few requests for this metric");
     }
     return Arrays.stream(scores).allMatch(score -> score > 0 && Double.isFinite(score))
         ? Optional.empty()

@@ -150,7 +150,9 @@ public final class SizeSentences {
     return result.verdict().valid()
         ? Optional.empty()
         : Optional.of(
-            "the results for " + row.value() + " members are invalid ("
+            "the results for "
+                + row.value()
+                + " members are invalid ("
                 + result.verdict().label()
                 + ")");
   }

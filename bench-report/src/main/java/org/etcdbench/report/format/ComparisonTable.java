@@ -94,7 +94,7 @@ final class ComparisonTable {
             "qps: successful requests per second across all runs, \u00b1 its 95% confidence interval; ",
             "mean, p50, p99: response time in ms",
             open ? ", measured from the scheduled send time" : "",
-            closed ? "; Little: deviation of qps x mean from the client count (Little's law)" : "",
+            closed ? "; Little: deviation of qps x mean from the client count" : "",
             closed ? "; 10/100 means 10 connections and 100 clients" : "",
             open ? "; 10@500/s means 10 connections and 500 requests per second" : "",
             ratios())
@@ -204,7 +204,8 @@ final class ComparisonTable {
               + " successful requests were slower.");
     }
     if (any(ComparisonTable::breaksLittlesLaw)) {
-      notes.add("! throughput \u00d7 mean latency differs from the client count by more than 2% (Little's law):");
+      notes.add(
+          "! throughput \u00d7 mean latency differs from the client count by more than 2% (Little's law):");
       notes.add("  the two values were not measured on the same requests.");
     }
     if (any(ComparisonTable::withinRounding)) {

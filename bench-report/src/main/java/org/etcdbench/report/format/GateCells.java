@@ -27,7 +27,7 @@ final class GateCells {
 
   private GateCells() {}
 
-  /** The decision, in one line: what was found, what was compared with what, and how sure it is. */
+  /** The decision, as one paragraph: what was found, what was compared with what, and how sure it is. */
   static String headline(GateReport report) {
     return String.join(" ", sentences(report));
   }
@@ -41,9 +41,12 @@ final class GateCells {
           case INCONCLUSIVE -> "INCONCLUSIVE: " + unknown(report, all);
           case PASS, IMPROVEMENT -> "PASS: no regression in " + all;
         };
-    String compared = "Compared " + report.result() + " with " + GateSureness.baseline(report) + ".";
+    String compared =
+        "Compared " + report.result() + " with " + GateSureness.baseline(report) + ".";
     String unseen = report.verdict() == GateVerdict.REGRESSION ? "" : GateSureness.ofUnseen(report);
-    return unseen.isEmpty() ? List.of(verdict + ".", compared) : List.of(verdict + ".", compared, unseen);
+    return unseen.isEmpty()
+        ? List.of(verdict + ".", compared)
+        : List.of(verdict + ".", compared, unseen);
   }
 
   /** More errors than may be are no regression: there may have been even more before. */
@@ -51,8 +54,7 @@ final class GateCells {
     long worse = report.count(GateVerdict.REGRESSION);
     String slower = worse + " of " + all + " got worse" + GateSureness.ofFound(report);
     int rows = (int) report.rows(GateVerdict.REGRESSION);
-    String errors =
-        Decimals.count(rows, "test") + " had more than " + mayFail(report) + " errors";
+    String errors = Decimals.count(rows, "test") + " had over " + mayFail(report) + " errors";
     if (worse == 0) {
       return "TOO MANY ERRORS: " + errors + "; " + slower;
     }
@@ -66,7 +68,8 @@ final class GateCells {
       parts.add("the error rate of " + Decimals.count(rows, "test") + " is unknown");
     }
     long figures = report.count(GateVerdict.INCONCLUSIVE);
-    parts.add(figures + " of " + all + " may be worse than the tolerance allows"); return String.join("; ", parts);
+    parts.add(figures + " of " + all + " may be worse than the tolerance allows");
+    return String.join("; ", parts);
   }
 
   /** What must be known besides, a sentence each. */
@@ -93,7 +96,8 @@ final class GateCells {
     List<String> notes = new ArrayList<>();
     report.advice().ifPresent(advice -> notes.add(RowWords.capitalized(advice) + "."));
     if (!report.notGated().isEmpty()) {
-      notes.add("Not checked (missing from the baseline): " + String.join(", ", report.notGated()) + ".");
+      notes.add(
+          "Not checked (missing from the baseline): " + String.join(", ", report.notGated()) + ".");
     }
     return notes;
   }
@@ -105,7 +109,9 @@ final class GateCells {
     List<String> parts = new ArrayList<>();
     if (advice.stream().anyMatch(RunsAdvice::tooMany)) {
       parts.add(
-          "Where more than " + RunsAdvice.MOST + " runs per side would be needed, use longer runs or a quieter machine.");
+          "Where more than "
+              + RunsAdvice.MOST
+              + " runs per side would be needed, use longer runs or a quieter machine.");
     }
     if (advice.stream().anyMatch(of -> !of.leastOnly() && !of.tooMany())) {
       parts.add(
@@ -115,9 +121,7 @@ final class GateCells {
       parts.add(
           "\"At least\" means that run-to-run variation is unknown, and that no difference can be significant with fewer runs per side.");
     }
-    return parts.isEmpty()
-        ? Optional.empty()
-        : Optional.of(String.join(" ", parts));
+    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", parts));
   }
 
   private static String mayFail(GateReport report) {

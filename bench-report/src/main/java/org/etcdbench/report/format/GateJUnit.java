@@ -26,7 +26,11 @@ public final class GateJUnit {
   private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
   private static final String DECIDED = "the result can be compared with the baseline";
 
-  /** Names of the cells after test and metric. Tools read them, so they outlast headings. */ private static final List<String> PROPERTIES = List.of("baseline", "now", "ratio", "95% CI", "pairs", "p", "verdict"); private GateJUnit() {}
+  /** Names of the cells after test and metric. Tools read them, so they outlast headings. */
+  private static final List<String> PROPERTIES =
+      List.of("baseline", "now", "ratio", "95% CI", "pairs", "p", "verdict");
+
+  private GateJUnit() {}
 
   /**
    * Writes it.

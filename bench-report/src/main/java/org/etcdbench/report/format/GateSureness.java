@@ -48,7 +48,9 @@ final class GateSureness {
     }
     String least = percent(visible.getMin());
     String most = percent(visible.getMax());
-    return "The smallest detectable regression is " + (least.equals(most) ? most : least + " to " + most) + ".";
+    return "The smallest detectable regression is "
+        + (least.equals(most) ? most : least + " to " + most)
+        + ".";
   }
 
   /** What a figure that is inconclusive would have shown; empty where it is not known. */

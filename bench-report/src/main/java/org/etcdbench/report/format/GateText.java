@@ -20,7 +20,9 @@ public final class GateText {
    * @throws IOException if {@code out} does
    */
   public static void write(GateReport report, Appendable out) throws IOException {
-    writeBrief(GateCells.sentences(report), out); out.append('\n'); grid(report).write(out);
+    writeBrief(GateCells.sentences(report), out);
+    out.append('\n');
+    grid(report).write(out);
     out.append('\n');
     writeNotes(GateCells.notes(report), out);
   }

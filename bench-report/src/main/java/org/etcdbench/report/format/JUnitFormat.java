@@ -83,7 +83,10 @@ final class JUnitFormat implements ReportFormat {
           case RESULT -> new JUnitXml.Outcome.Passed();
           case PRELIMINARY ->
               new JUnitXml.Outcome.Skipped(
-                  "PRELIMINARY: " + standing.reason() + " For a reliable result, run: " + standing.command());
+                  "PRELIMINARY: "
+                      + standing.reason()
+                      + " For a reliable result, run: "
+                      + standing.command());
           case PARTIAL, INVALID ->
               new JUnitXml.Outcome.Skipped(standing.badge() + ": " + standing.reason());
         };

@@ -35,7 +35,8 @@ final class PhaseTable {
       return;
     }
     out.append("By phase, all runs combined\n");
-    out.append("backlog: peak number of overdue requests not yet sent; waited: requests delayed by");
+    out.append(
+        "backlog: peak number of overdue requests not yet sent; waited: requests delayed by");
     out.append(" the in-flight\nlimit; a percentile is blank if fewer than ");
     out.append(Metrics.LEAST_BEYOND_QUANTILE + " successful requests were slower\n");
     for (ScenarioResult row : rows) {

@@ -67,6 +67,9 @@ public final class ReportFormats {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "unknown format '" + name + "'; available formats: " + String.join(", ", names())));
+                    "unknown format '"
+                        + name
+                        + "'; available formats: "
+                        + String.join(", ", names())));
   }
 }

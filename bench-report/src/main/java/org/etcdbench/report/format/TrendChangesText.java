@@ -48,7 +48,8 @@ final class TrendChangesText {
           events(entries).forEach(event -> grid.addText("  " + event));
         });
     if (!changes.isEmpty()) {
-      out.append("\nChanges, newest first (confirmation needs 3 results before the change and 3 after)\n");
+      out.append(
+          "\nChanges, newest first (confirmation needs 3 results before the change and 3 after)\n");
       grid.write(out);
     }
   }
@@ -96,8 +97,7 @@ final class TrendChangesText {
     if (spikes.isEmpty()) {
       return;
     }
-    out.append(
-        "\nSpikes (single outliers, not counted as changes and excluded from the means)\n");
+    out.append("\nSpikes (single outliers, not counted as changes and excluded from the means)\n");
     TextGrid grid = new TextGrid(5);
     for (TrendLine<TrendSpike> spike : spikes.subList(0, Math.min(MOST_SPIKES, spikes.size()))) {
       grid.addCells(spikeCells(spike));

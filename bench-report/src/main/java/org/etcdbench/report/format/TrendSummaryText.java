@@ -20,7 +20,8 @@ import org.etcdbench.report.trend.TrendSeries;
 
 /** What many results come to, in one screen: the verdict, then the tests that changed. */
 final class TrendSummaryText {
-  static final int WIDTH = 80; private static final int BADGE_WIDTH = 15;
+  static final int WIDTH = 80;
+  private static final int BADGE_WIDTH = 15;
   private static final int MOST_ROWS = 6;
   private static final int MOST_REMARKS = 3;
   private static final int BARS = 24;
@@ -40,17 +41,28 @@ final class TrendSummaryText {
       out.append(" ".repeat(BADGE_WIDTH));
       out.append("and " + Decimals.count(remarks.size() - MOST_REMARKS, "earlier change") + "\n");
     }
-    List<TrendRow> changed = answer.rows().stream().filter(TrendRow::changed).sorted(Comparator.comparing(row -> !worse(row))).toList();
+    List<TrendRow> changed =
+        answer.rows().stream()
+            .filter(TrendRow::changed)
+            .sorted(Comparator.comparing(row -> !worse(row)))
+            .toList();
     if (!changed.isEmpty()) {
       out.append('\n');
       grid(changed.subList(0, Math.min(MOST_ROWS, changed.size()))).write(out);
       if (changed.size() > MOST_ROWS) {
-        out.append("and " + Decimals.count(changed.size() - MOST_ROWS, "more test") + " (see --full)\n");
+        out.append(
+            "and " + Decimals.count(changed.size() - MOST_ROWS, "more test") + " (see --full)\n");
       }
     }
   }
 
-  private static boolean worse(TrendRow row) { return row.series().stream().flatMap(series -> TrendRow.change(series).stream()).anyMatch(change -> change.meaning() == TrendChange.Meaning.WORSE); } private static TextGrid grid(List<TrendRow> rows) {
+  private static boolean worse(TrendRow row) {
+    return row.series().stream()
+        .flatMap(series -> TrendRow.change(series).stream())
+        .anyMatch(change -> change.meaning() == TrendChange.Meaning.WORSE);
+  }
+
+  private static TextGrid grid(List<TrendRow> rows) {
     String members = TrendCells.membersHeading(rows);
     String latency = TrendCells.latencyHeading(rows).map(name -> name + " (ms)").orElse("");
     TextGrid grid = new TextGrid(7);
@@ -58,7 +70,11 @@ final class TrendSummaryText {
         List.of("", members, FigureColumn.QPS.heading(), "change", latency, "change", "history"));
     String before = "";
     for (TrendRow row : rows) {
-      if (!row.name().equals(before)) { Wrap.at(RowWords.capitalized(row.name()), WIDTH).forEach(grid::addText); } List<String> cells = new ArrayList<>(); cells.add("");
+      if (!row.name().equals(before)) {
+        Wrap.at(RowWords.capitalized(row.name()), WIDTH).forEach(grid::addText);
+      }
+      List<String> cells = new ArrayList<>();
+      cells.add("");
       cells.add(row.members());
       cells.add(TrendCells.throughput(row));
       cells.add(change(row.throughput()));

@@ -57,7 +57,8 @@ public final class TrendText {
    */
   public void writeSummary(Appendable out) throws IOException {
     new TrendSummaryText(TrendAnswer.of(trend)).write(out);
-    out.append('\n'); Wrap.write("", 0, basis(), TrendSummaryText.WIDTH, out);
+    out.append('\n');
+    Wrap.write("", 0, basis(), TrendSummaryText.WIDTH, out);
   }
 
   /** What became of it, in one sentence. */
@@ -80,7 +81,9 @@ public final class TrendText {
     String confirmed =
         parts.isEmpty()
             ? none(all)
-            : "Latest confirmed changes across " + count(all, "series", "series") + ": "
+            : "Latest confirmed changes across "
+                + count(all, "series", "series")
+                + ": "
                 + String.join(", ", parts);
     return confirmed
         + (waiting.isEmpty() ? "." : "; more results are needed for " + some(waiting) + ".");
@@ -95,7 +98,9 @@ public final class TrendText {
     String counted = count(all, "series", "series");
     return gone.isEmpty()
         ? "No confirmed change in " + counted
-        : "No confirmed change in " + counted + " still measured; among those no longer measured, "
+        : "No confirmed change in "
+            + counted
+            + " still measured; among those no longer measured, "
             + some(gone)
             + (gone.size() == 1 ? " changed but is ignored" : " changed but are ignored");
   }
@@ -125,8 +130,8 @@ public final class TrendText {
     if (!days.isEmpty()) {
       text.append(", ").append(days.get(0)).append(" to ").append(days.get(days.size() - 1));
     }
-    text.append(" (UTC). Changes are reported if p < ").append(trend.settings().pValue());
-    text.append(" and they exceed ").append(trend.settings().minChangePct()).append("%.");
+    text.append(" (UTC). A change must have p < ").append(trend.settings().pValue());
+    text.append(" and exceed ").append(trend.settings().minChangePct()).append("%.");
     if (invalid > 0) {
       text.append(" Excluded: ")
           .append(count(invalid, "point", "points"))
@@ -142,7 +147,9 @@ public final class TrendText {
     }
     if (few > 0) {
       text.append(' ').append(count((int) few, "series has", "series have"));
-      text.append(" fewer than ").append(FEW_POINTS).append(" points, too few for a reliable trend.");
+      text.append(" fewer than ")
+          .append(FEW_POINTS)
+          .append(" points, too few for a reliable trend.");
     }
     return text.toString();
   }
@@ -154,7 +161,8 @@ public final class TrendText {
       out.append('\n');
       Wrap.writeProse(bed.getKey().label(), out);
       TextGrid grid = new TextGrid(6);
-      grid.addCells(List.of("", "", "points", "current mean", "noise", "last " + BARS + " results"));
+      grid.addCells(
+          List.of("", "", "points", "current mean", "noise", "last " + BARS + " results"));
       String row = "";
       for (TrendSeries series : bed.getValue()) {
         boolean repeated = series.row().equals(row);

@@ -93,7 +93,8 @@ public final class Family {
     return "with "
         + have
         + " and "
-        + count(candidates.size(), "metric") + ", no difference can be statistically significant: measure at least "
+        + count(candidates.size(), "metric")
+        + ", no difference can be statistically significant: measure at least "
         + needed
         + " runs per side"
         + lacking(base, runs, needed);

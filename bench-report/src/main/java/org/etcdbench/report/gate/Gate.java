@@ -119,7 +119,8 @@ public final class Gate {
           metric.supportedOverRuns(row).stream()
               .allMatch(score -> score > 0 && Double.isFinite(score));
       if (!known) {
-        lacks.add(label + ": a run has no " + metric.name() + ", or too few requests to compute it");
+        lacks.add(
+            label + ": a run has no " + metric.name() + ", or too few requests to compute it");
       }
     }
     return lacks;

@@ -36,7 +36,8 @@ public record GateRules(List<Metric> metrics, Tolerances tolerances, double maxE
       boolean ratio = metric.unit() != Metric.Unit.COUNT && metric.unit() != Metric.Unit.PERCENT;
       if (metric.better() == Metric.Better.NEITHER || !ratio) {
         throw new IllegalArgumentException(
-            metric.name() + " cannot be gated as a ratio; errors have a separate limit (--max-error-rate)");
+            metric.name()
+                + " cannot be gated as a ratio; errors have a separate limit (--max-error-rate)");
       }
     }
     if (metrics.stream().distinct().count() < metrics.size()) {

@@ -72,7 +72,9 @@ public final class ResultGate {
                 + baseline.newest().id()
                 + " used profile "
                 + before
-                + ", but " + result.id() + " used "
+                + ", but "
+                + result.id()
+                + " used "
                 + result.profile().name())
         : List.of();
   }
@@ -294,6 +296,8 @@ public final class ResultGate {
         + StartSpread.LEAST_RESULTS
         + " earlier results from the same environment since the metric last changed, but there "
         + (spread.results() == 1 ? "is 1" : "are " + spread.results())
-        + ". Collect " + spread.missing() + " more, or specify the variation with --start-spread";
+        + ". Collect "
+        + spread.missing()
+        + " more, or specify the variation with --start-spread";
   }
 }

@@ -1,5 +1,6 @@
 /**
- * Decides whether a result is worse than its baseline by a statistically significant amount that exceeds the tolerance.
+ * Decides whether a result is worse than its baseline by a statistically significant amount that
+ * exceeds the tolerance.
  *
  * <p>Must not know how the decision is printed or which exit code it maps to.
  *

@@ -82,7 +82,8 @@ final class CapacitySheet {
       case PRELIMINARY -> "The rate was sustained for only seconds.";
       case UNDECIDED -> "Too few stalls were observed to determine the capacity.";
       case NONE -> "A target was missed at every rate tested.";
-      case GENERATOR -> "The load generator reached its limit, so the cluster's capacity is at least this rate.";
+      case GENERATOR ->
+          "The load generator reached its limit, so the cluster's capacity is at least this rate.";
       case PARTIAL -> "The search was stopped before it finished.";
     };
   }

@@ -38,7 +38,10 @@ final class ComparisonPart {
     }
     return compared
         ? new Section(
-            "comparison", "Comparison", "All metrics, with a confidence interval for each change.", blocks)
+            "comparison",
+            "Comparison",
+            "All metrics, with a confidence interval for each change.",
+            blocks)
         : new Section("comparison", "All metrics", "", blocks);
   }
 

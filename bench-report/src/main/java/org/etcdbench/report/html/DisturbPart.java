@@ -44,8 +44,7 @@ final class DisturbPart {
             .toList();
     List<Block> blocks = new ArrayList<>();
     blocks.add(
-        new Block.Grid(
-            Table.plain("Client impact", DisturbCells.LEGEND + ".", heads, lines)));
+        new Block.Grid(Table.plain("Client impact", DisturbCells.LEGEND + ".", heads, lines)));
     List<String> seen = DisturbCells.seen(answer);
     if (!seen.isEmpty()) {
       blocks.add(new Block.Group("Member events", List.of(new Block.Items(seen))));

@@ -89,7 +89,8 @@ final class EnvironmentPart {
       return new Block.Group(
           "Result files",
           List.of(
-              new Block.Prose("These files are in the directory of result " + reading.result().id() + ":"),
+              new Block.Prose(
+                  "These files are in the directory of result " + reading.result().id() + ":"),
               new Block.Facts(FILES.stream().filter(this::belongs).toList())));
     }
     Stream<Fact> there = FILES.stream().filter(file -> reading.beside().contains(file.name()));

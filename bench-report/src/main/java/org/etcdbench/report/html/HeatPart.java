@@ -31,7 +31,8 @@ final class HeatPart {
       }
       drawings.add(plot("p99 latency", area, Pair::tail, false, drawings.size()));
     }
-    String intro = "How performance changes with " + name(sweep.across()) + " and " + name(sweep.down()) + ".";
+    String intro =
+        "How performance changes with " + name(sweep.across()) + " and " + name(sweep.down()) + ".";
     return new Section("sweep", "Parameter sweep", intro, List.of(new Block.Plots(drawings)));
   }
 

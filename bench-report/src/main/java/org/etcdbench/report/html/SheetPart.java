@@ -287,7 +287,9 @@ final class SheetPart {
     if (summary.standing().badge() == Standing.Badge.RESULT && onTestMembers()) {
       facts.add(
           new Sheet.Fact(
-              "Next", "Measure the request rates that your own cluster can sustain:", OWN_MACHINES));
+              "Next",
+              "Measure the request rates that your own cluster can sustain:",
+              OWN_MACHINES));
     }
     return facts.stream().filter(fact -> !fact.text().isBlank()).toList();
   }

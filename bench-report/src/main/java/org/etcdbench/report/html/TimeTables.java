@@ -87,7 +87,11 @@ final class TimeTables {
           left(found).ifPresent(text -> left.add(name + ": " + text));
         });
     List<Head> heads =
-        List.of(Head.text("event"), Head.figures("time (s)"), Head.figures("run"), Head.text("details"));
+        List.of(
+            Head.text("event"),
+            Head.figures("time (s)"),
+            Head.figures("run"),
+            Head.text("details"));
     String note = left.isEmpty() ? "" : "Not shown: " + String.join("; ", left) + ".";
     return bodies.isEmpty()
         ? Optional.empty()

@@ -32,12 +32,20 @@ final class TrendChanges {
     List<Table.Line> spikes =
         TrendLine.spikes(trend).stream().map(line -> spike(answer, line)).toList();
     List<Block> blocks = new ArrayList<>();
-    add(blocks, "Changes", "A change is confirmed once it has 3 results before it and 3 after it.", changes);
+    add(
+        blocks,
+        "Changes",
+        "A change is confirmed once it has 3 results before it and 3 after it.",
+        changes);
     add(blocks, "Spikes", "Single outlier results. They do not count as changes.", spikes);
     if (blocks.isEmpty()) {
       blocks.add(new Block.Prose("No changes were detected."));
     }
-    return new Section("changes", "Changes", "Detected changes, and the result in which each first appeared.", blocks);
+    return new Section(
+        "changes",
+        "Changes",
+        "Detected changes, and the result in which each first appeared.",
+        blocks);
   }
 
   private static void add(List<Block> blocks, String caption, String note, List<Table.Line> lines) {

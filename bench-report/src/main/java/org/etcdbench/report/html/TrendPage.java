@@ -86,7 +86,9 @@ public final class TrendPage {
       lines.add(Table.Line.of(point.resultId(), TrendDrawing.text(series.metric(), point.value())));
     }
     String note =
-        all.size() > MOST_POINTS ? "Showing the latest " + MOST_POINTS + " of " + all.size() + " results." : "";
+        all.size() > MOST_POINTS
+            ? "Showing the latest " + MOST_POINTS + " of " + all.size() + " results."
+            : "";
     return Table.plain(
         series.metric().name(),
         note,

@@ -1,5 +1,7 @@
 /**
- * Builds a self-contained HTML report for one result, as plain records that the templates in {@code src/main/jte} render. The page has no logic, makes no network requests, and shows all of its content without scripts or styles.
+ * Builds a self-contained HTML report for one result, as plain records that the templates in {@code
+ * src/main/jte} render. The page has no logic, makes no network requests, and shows all of its
+ * content without scripts or styles.
  *
  * <p>Must not draw charts, compute statistics, or depend on other formats.
  *

@@ -1,5 +1,6 @@
 /**
- * Defines the metrics of a measurement. Each metric is one object with a name, unit, direction and extractor, shared by all tables, files and comparisons.
+ * Defines the metrics of a measurement. Each metric is one object with a name, unit, direction and
+ * extractor, shared by all tables, files and comparisons.
  *
  * <p>Must not know how a metric is printed or compared.
  *

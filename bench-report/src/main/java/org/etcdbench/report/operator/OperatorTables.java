@@ -170,7 +170,8 @@ public final class OperatorTables {
     if (report.trouble().isEmpty()) {
       return "";
     }
-    return (report.allDone() ? "all members were defragmented, but now " : "stopped: ") + report.trouble();
+    return (report.allDone() ? "all members were defragmented, but now " : "stopped: ")
+        + report.trouble();
   }
 
   private static String label(Enum<?> constant) {

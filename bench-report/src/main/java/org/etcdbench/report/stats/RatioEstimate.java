@@ -114,7 +114,10 @@ public record RatioEstimate(
   public static RatioEstimate paired(double[] base, double[] other) {
     if (base.length != other.length) {
       throw new IllegalArgumentException(
-          "both sides must have the same number of paired scores, got: " + base.length + ", " + other.length);
+          "both sides must have the same number of paired scores, got: "
+              + base.length
+              + ", "
+              + other.length);
     }
     double[] a = logarithms(base);
     double[] b = logarithms(other);

@@ -160,7 +160,8 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
       String more = Decimals.count(missing, "more result");
       return what + " may be " + how + by + " " + more + " needed to confirm.";
     }
-    String still = step.badge() == Badge.NOT_RECOVERED ? ", but not back to their earlier best" : "";
+    String still =
+        step.badge() == Badge.NOT_RECOVERED ? ", but not back to their earlier best" : "";
     return what + " are " + how + still + by + events(parts, step);
   }
 

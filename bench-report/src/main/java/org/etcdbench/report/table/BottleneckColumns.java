@@ -28,21 +28,51 @@ public final class BottleneckColumns {
   public static final List<RowColumn> ALL =
       List.of(
           column(
-              "host CPU", "%", 1, BottleneckColumns::machinePct, "usage of all CPUs on the generator's host"),
+              "host CPU",
+              "%",
+              1,
+              BottleneckColumns::machinePct,
+              "usage of all CPUs on the generator's host"),
           column("leader CPU", "%", 0, of(LEADER_CPU_PCT), "usage by the leader (100 is one core)"),
           further("follower CPU", "%", 0, of(FOLLOWER_CPU_PCT), "usage by the busiest follower"),
           further("generator CPU", "%", 0, of(GENERATOR_CPU_PCT), "usage by the load generator"),
           column("fsync", "ms", 2, ofWrites(FSYNC_MEAN_MS), "mean WAL sync time on the leader"),
           column("fsync p99", "ms", 1, ofWrites(FSYNC_P99_MS), "p99 WAL sync time on the leader"),
-          further("fsync busy", "%", 0, ofWrites(FSYNC_BUSY_PCT), "share of time spent syncing the WAL"),
+          further(
+              "fsync busy",
+              "%",
+              0,
+              ofWrites(FSYNC_BUSY_PCT),
+              "share of time spent syncing the WAL"),
           column("batch", "", 1, ofWrites(PROPOSALS_PER_FSYNC), "proposals per WAL sync"),
           column("quorum", "ms", 2, BottleneckColumns::quorumMs, QUORUM),
-          further("round trip", "ms", 2, ofWrites(QUORUM_ROUND_TRIP_MS), "network round trip to the follower that completes the quorum"),
+          further(
+              "round trip",
+              "ms",
+              2,
+              ofWrites(QUORUM_ROUND_TRIP_MS),
+              "network round trip to the follower that completes the quorum"),
           column("apply", "ms", 3, ofWrites(APPLY_MEAN_MS), "mean time to apply an entry"),
-          further("apply busy", "%", 0, ofWrites(APPLY_BUSY_PCT), "share of time the busiest member spent applying entries"),
-          further("unapplied", "", 0, ofWrites(PROPOSALS_UNAPPLIED), "peak number of entries waiting to be applied"),
-          column("commit p99", "ms", 1, ofWrites(COMMIT_P99_MS), "backend commit time on the slowest member"),
-          further("peer traffic", "KiB/s", 0, BottleneckColumns::peerKib, "data sent by the leader"),
+          further(
+              "apply busy",
+              "%",
+              0,
+              ofWrites(APPLY_BUSY_PCT),
+              "share of time the busiest member spent applying entries"),
+          further(
+              "unapplied",
+              "",
+              0,
+              ofWrites(PROPOSALS_UNAPPLIED),
+              "peak number of entries waiting to be applied"),
+          column(
+              "commit p99",
+              "ms",
+              1,
+              ofWrites(COMMIT_P99_MS),
+              "backend commit time on the slowest member"),
+          further(
+              "peer traffic", "KiB/s", 0, BottleneckColumns::peerKib, "data sent by the leader"),
           further("slow applies", "", 0, of(SLOW_APPLIES), "applies that etcd reported as slow"));
 
   private BottleneckColumns() {}

@@ -30,21 +30,63 @@ public final class GeneratorColumns {
   public static final List<RowColumn> TIMES =
       List.of(
           of("service p99", "ms", 3, COMPARED, ms(SERVICE_P99), "time from send to response"),
-          of("delay p99.9", "ms", 3, ALL, ms(START_DELAY_P999), "time from scheduled to actual send"),
+          of(
+              "delay p99.9",
+              "ms",
+              3,
+              ALL,
+              ms(START_DELAY_P999),
+              "time from scheduled to actual send"),
           of("delay max", "ms", 3, ALL, ms(START_DELAY_MAX), "longest send delay"));
 
   /** Only an open load has requests that wait. */
   public static final RowColumn WAITED =
-      of("waited", "%", 1, ALL, GeneratorColumns::waitedPct, "requests delayed by the in-flight limit");
+      of(
+          "waited",
+          "%",
+          1,
+          ALL,
+          GeneratorColumns::waitedPct,
+          "requests delayed by the in-flight limit");
 
   /** What it did all the time. */
   public static final List<RowColumn> COST =
       List.of(
-          of("CPU/req", "\u00b5s", 1, COMPARED, GeneratorColumns::cpuUs, "generator CPU time per request"),
-          of("top thread", "%", 0, ALL, GeneratorColumns::busiestPct, "CPU usage of the busiest thread"),
-          of("GC", "%", 2, PAGE, most(GeneratorPauses::gcPct), "time spent in garbage collection, in the worst run"),
-          of("paused", "%", 2, PAGE, most(GeneratorPauses::hiccupPct), "time the generator was paused, in the worst run"),
-          of("longest pause", "ms", 1, PAGE, most(GeneratorColumns::longestMs), "maximum across all runs"),
+          of(
+              "CPU/req",
+              "\u00b5s",
+              1,
+              COMPARED,
+              GeneratorColumns::cpuUs,
+              "generator CPU time per request"),
+          of(
+              "top thread",
+              "%",
+              0,
+              ALL,
+              GeneratorColumns::busiestPct,
+              "CPU usage of the busiest thread"),
+          of(
+              "GC",
+              "%",
+              2,
+              PAGE,
+              most(GeneratorPauses::gcPct),
+              "time spent in garbage collection, in the worst run"),
+          of(
+              "paused",
+              "%",
+              2,
+              PAGE,
+              most(GeneratorPauses::hiccupPct),
+              "time the generator was paused, in the worst run"),
+          of(
+              "longest pause",
+              "ms",
+              1,
+              PAGE,
+              most(GeneratorColumns::longestMs),
+              "maximum across all runs"),
           of(
               "server count",
               "%",

@@ -1,7 +1,8 @@
 /**
  * Writes documents in formats that other tools read: JUnit XML, Markdown and JSON.
  *
- * <p>Output is the same in every locale, and lines end in {@code \n}. Must not depend on results: the caller supplies the content.
+ * <p>Output is the same in every locale, and lines end in {@code \n}. Must not depend on results:
+ * the caller supplies the content.
  *
  * <p>Internal; classes that were already released remain available.
  */

@@ -67,8 +67,7 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
       case FILE_SYSTEM -> named(key, "file system");
       case JAVA -> "Java " + value(key);
       case MEMBER_CPUS -> shareOfMembers();
-      case PEER_DELAY ->
-          value(key).equals(EnvironmentKey.NONE) ? "" : "peer delay " + value(key);
+      case PEER_DELAY -> value(key).equals(EnvironmentKey.NONE) ? "" : "peer delay " + value(key);
       // these stand with others, in the cluster, or are events
       case ARCH,
           CPU_MODEL,

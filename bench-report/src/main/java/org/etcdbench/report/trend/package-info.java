@@ -1,5 +1,6 @@
 /**
- * Detects changes across many results, using E-divisive with a t-test on the logarithms of the scores. There is one series per test and metric, annotated with environment changes.
+ * Detects changes across many results, using E-divisive with a t-test on the logarithms of the
+ * scores. There is one series per test and metric, annotated with environment changes.
  *
  * <p>Must not know how a trend is printed or where results are stored.
  *

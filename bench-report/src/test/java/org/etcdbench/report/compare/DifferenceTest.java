@@ -105,7 +105,8 @@ class DifferenceTest {
         .isEqualTo("nothing was measured");
     assertThat(Difference.of(Metrics.LATENCY_P999, row(1, 5, 1), row(1, 5, 1), true).whyNot())
         .isEqualTo("a run has too few requests for this metric");
-    assertThat(difference(imported.get(6), imported.get(7), true).whyNot()).isEqualTo("not in the imported data");
+    assertThat(difference(imported.get(6), imported.get(7), true).whyNot())
+        .isEqualTo("not in the imported data");
     assertThat(difference(imported.get(6), imported.get(7), true).shown())
         .isEqualTo(Shown.NOT_MEASURED);
   }

@@ -43,7 +43,7 @@ class ComparisonTableTest {
             .build();
 
     assertThat(table(ScenarioKey.MEMBERS, result))
-        .startsWith("By members (base: 3)\n")
+        .startsWith("By members (baseline: 3)\n")
         .containsSubsequence("put leader 1/1        3", "5", "7", "5 vs 3  0.5", "7 vs 3  0.2")
         .doesNotContain("needs at least 2 runs");
   }
@@ -51,7 +51,7 @@ class ComparisonTableTest {
   @Test
   void printsNoRatioIfThereIsOneValueOnly() throws IOException {
     assertThat(table(ScenarioKey.TARGET, ResultSamples.twoSizes()))
-        .contains("By target (base: leader)")
+        .contains("By target (baseline: leader)")
         .doesNotContain(" vs ");
     assertThat(table(ScenarioKey.KEY_SIZE, ResultSamples.twoSizes()))
         .startsWith("By key_size (only 8)\n");
@@ -196,7 +196,8 @@ class ComparisonTableTest {
 
     assertThat(generator(ScenarioKey.MEMBERS, result))
         .contains("service p99", "delay max")
-        .contains("Response time is more than 2% above service time in 1 of 2 tests:\nin those tests, the");
+        .contains(
+            "Response time is more than 2% above service time in 1 of 2 tests:\nin those tests, the");
   }
 
   private static Scenario extreme(int members, Consistency consistency, String target, int key) {

@@ -43,10 +43,11 @@ class GateCellsTest {
   @Test
   void nobodyIsToldToMeasureHundredsOfRuns() throws IOException {
     assertThat(text(figure(1.02, 0.3, GateVerdict.INCONCLUSIVE, new RunsAdvice(537, false))))
-        .contains("INCONCLUSIVE", "(needs longer runs or less noise)", "more than 100 runs per side")
+        .contains(
+            "INCONCLUSIVE", "(needs longer runs or less noise)", "more than 100 runs per side")
         .doesNotContain("537");
     assertThat(text(figure(1.02, 0.3, GateVerdict.INCONCLUSIVE, new RunsAdvice(100, false))))
-        .contains("(100 runs)");
+        .contains("(needs 100 runs)");
   }
 
   private static GatedFigure figure(

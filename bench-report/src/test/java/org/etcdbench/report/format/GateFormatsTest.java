@@ -57,7 +57,19 @@ class GateFormatsTest {
     Resources.assertIsGolden(writeRefused(file), "refused-" + file);
   }
 
-  @ParameterizedTest @ValueSource(ints = {3, 4, 6}) void theSummaryFitsOneScreenAndStartsWithTheVerdict(int runs) throws IOException { String summary = write(runs, "gate-summary.txt"); System.out.println(summary); assertThat(summary).startsWith(runs == 3 ? "TOO MANY ERRORS: " : "REGRESSION: ").contains("\nput leader 1/1 members=3\n", "TOO MANY: more than 0.1%"); assertThat(summary.lines()).hasSizeLessThanOrEqualTo(25).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80)); } static String writeRefused(String file) throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 6})
+  void theSummaryFitsOneScreenAndStartsWithTheVerdict(int runs) throws IOException {
+    String summary = write(runs, "gate-summary.txt");
+    assertThat(summary)
+        .startsWith(runs == 3 ? "TOO MANY ERRORS: " : "REGRESSION: ")
+        .contains("\nput leader 1/1 members=3\n", "TOO MANY: more than 0.1%");
+    assertThat(summary.lines())
+        .hasSizeLessThanOrEqualTo(25)
+        .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
+  }
+
+  static String writeRefused(String file) throws IOException {
     BenchResult result = now(4);
     GateRefusal refusal =
         new GateRefusal(
@@ -92,7 +104,8 @@ class GateFormatsTest {
       case "gate.json" -> GateJson.write(report, text);
       case "gate.md" -> GateMarkdown.write(report, text);
       case "gate.xml" -> GateJUnit.write(report, result.startedAt(), text);
-      case "gate-summary.txt" -> GateText.writeSummary(report, text); default -> GateText.write(report, text);
+      case "gate-summary.txt" -> GateText.writeSummary(report, text);
+      default -> GateText.write(report, text);
     }
     return text.toString();
   }

@@ -277,7 +277,8 @@ class HtmlFormatTest {
         .contains("leader change: from m1 to m2")
         .contains("slow applies: 3.0 per second");
     assertThat(html).contains("the load generator was paused for 45.0 ms");
-    assertThat(html(ResultSamples.twoSizes(), List.of())).contains("This result has no time series");
+    assertThat(html(ResultSamples.twoSizes(), List.of()))
+        .contains("This result has no time series");
   }
 
   @Test

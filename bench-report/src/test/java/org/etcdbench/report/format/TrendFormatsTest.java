@@ -77,7 +77,10 @@ class TrendFormatsTest {
 
     assertThat(page.getElementsByTagName("svg").getLength()).isEqualTo(8);
     assertThat(page.getDocumentElement().getTextContent())
-        .contains("WORSE", "A change is confirmed once it has 3 results before it and 3 after it", "etcd 3.5.16 -> 3.5.30")
+        .contains(
+            "WORSE",
+            "A change is confirmed once it has 3 results before it and 3 after it",
+            "etcd 3.5.16 -> 3.5.30")
         .contains("Single outlier results");
   }
 
@@ -98,9 +101,10 @@ class TrendFormatsTest {
     assertThat(page(trend)).contains("NOT RECOVERED").doesNotContain("NOT WORSE");
     assertThat(summary(trend))
         .startsWith(
-            "NOT RECOVERED  Since 2026-01-31 writes to the leader with 1 client are better,");
+            "NOT RECOVERED  Since 2026-01-31, writes to the leader with 1 client are better,");
     assertThat(text(trend).replace('\n', ' '))
-        .contains("better in 3 (put leader 1/1), but still worse than the earlier best in 3 (put leader 1/1).");
+        .contains(
+            "better in 3 (put leader 1/1), but still worse than the earlier best in 3 (put leader 1/1).");
     assertThat(json(trend)).contains("\"notRecovered\": 3");
   }
 

@@ -167,7 +167,7 @@ class FamilyTest {
         .hasValueSatisfying(
             text ->
                 assertThat(text)
-                    .startsWith("with 2 and 7 runs and 1 figure no difference")
+                    .startsWith("with 2 and 7 runs and 1 metric, no difference")
                     .endsWith("measure at least 4 runs per side (the baseline has 2)"));
     assertThat(new Family(List.of(Candidates.of(Metrics.QPS, seven, two, 0.05))).hopeless())
         .hasValueSatisfying(text -> assertThat(text).endsWith("(the result has 2)"));
@@ -194,7 +194,8 @@ class FamilyTest {
     assertThat(single.runs()).isEqualTo(1);
     assertThat(single.effect()).isEmpty();
     assertThat(family.hopeless())
-        .hasValueSatisfying(text -> assertThat(text).startsWith("with 1 run per side and 1 metric"));
+        .hasValueSatisfying(
+            text -> assertThat(text).startsWith("with 1 run per side and 1 metric"));
   }
 
   private static GatedFigure alone(Metric metric, double[] base, double[] other) {

@@ -133,7 +133,8 @@ class GateTest {
             List.of(new RowPattern("PUT leader*")));
 
     assertThat(gate.invalid())
-        .containsExactly("put leader 1/1: a run has no latency.p99.9, or too few requests to compute it");
+        .containsExactly(
+            "put leader 1/1: a run has no latency.p99.9, or too few requests to compute it");
   }
 
   @Test

@@ -38,7 +38,7 @@ class TolerancesTest {
   void refusesTwoForTheSame() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Tolerances.parse(List.of("5%", "6%")))
-        .withMessageContaining("the second: '6%'");
+        .withMessageContaining("the second is '6%'");
   }
 
   @Test
@@ -56,6 +56,7 @@ class TolerancesTest {
     assertThat(tolerances.requireGated(GateRules.DEFAULT_METRICS)).isSameAs(tolerances);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new GateRules(List.of(Metrics.QPS), tolerances, 0))
-        .withMessage("latency.p99 has a tolerance but is not checked by the gate; checked metrics: qps");
+        .withMessage(
+            "latency.p99 has a tolerance but is not checked by the gate; checked metrics: qps");
   }
 }

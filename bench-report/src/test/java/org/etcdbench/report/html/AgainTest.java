@@ -51,7 +51,8 @@ class AgainTest {
 
     assertThat(again.command()).doesNotContain("--etcd");
     assertThat(again.remarks())
-        .contains("The etcd binary was named by --etcd. Its path is not saved, so set --etcd again.");
+        .contains(
+            "The etcd binary was named by --etcd. Its path is not saved, so set --etcd again.");
   }
 
   @Test

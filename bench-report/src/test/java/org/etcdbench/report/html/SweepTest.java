@@ -108,9 +108,7 @@ class SweepTest {
       }
     }
 
-    assertThat(svg(samples))
-        .contains("(invalid)", ">\u2717\u202f")
-        .doesNotContain("unclear");
+    assertThat(svg(samples)).contains("(invalid)", ">\u2717\u202f").doesNotContain("unclear");
   }
 
   @Test

@@ -142,7 +142,8 @@ class MetricsTest {
   void namesAllMetricsIfThereIsNoneOfAName() {
     assertThatThrownBy(() -> Metrics.byName("p99"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("unknown metric 'p99'; available metrics: qps, offered, latency.mean,");
+        .hasMessageContaining(
+            "unknown metric 'p99'; available metrics: qps, offered, latency.mean,");
   }
 
   @Test
