@@ -46,7 +46,7 @@ class BenchTest {
     assertThatThrownBy(() -> REFERENCE.row("put"))
         .hasMessageContainingAll("6 rows are 'put'", "m7-put-all");
     assertThatThrownBy(() -> REFERENCE.row("put", Map.of("size", 3)))
-        .hasMessageContainingAll("unknown key 'size'", "members");
+        .hasMessageContainingAll("no key 'size'", "members");
   }
 
   @Test

@@ -29,7 +29,8 @@ class GateCommandTest {
 
     assertThat(run.out())
         .startsWith(
-            "PASS: no regression in 1 metric.\n" + "Compared 20260102T000000Z-quick with 20260101T000000Z-quick.\n");
+            "PASS: no regression in 1 metric.\n"
+                + "Compared 20260102T000000Z-quick with 20260101T000000Z-quick.\n");
   }
 
   @Test
@@ -39,7 +40,8 @@ class GateCommandTest {
 
     assertThat(run.out())
         .startsWith(
-            "REGRESSION: 2 of 2 metrics got worse (99% confidence).\n" + "Compared 20260102T000000Z-quick with 20260101T000000Z-quick.\n")
+            "REGRESSION: 2 of 2 metrics got worse (99% confidence).\n"
+                + "Compared 20260102T000000Z-quick with 20260101T000000Z-quick.\n")
         .contains("REGRESSION: worse");
   }
 
@@ -60,7 +62,7 @@ class GateCommandTest {
 
     assertThat(run.out())
         .startsWith("INCONCLUSIVE: 2 of 2 metrics may be worse")
-        .contains("0.32", "may be restart noise", "Collect 4 more");
+        .contains("0.32", "may be restart noise", "there is 1. Collect 4");
   }
 
   @Test
@@ -140,7 +142,7 @@ class GateCommandTest {
     keep(5, put(5, 9));
     CliRun run = gate(results, after).endsWith(ExitCode.REGRESSION);
 
-    assertThat(run.out()).contains("against 2 results since 20260101T000000Z-quick");
+    assertThat(run.out()).contains("with 2 results since 20260101T000000Z-quick");
     assertThat(run.err())
         .contains("# not the baseline: " + bad.getFileName() + ": is not complete and valid")
         .doesNotContain("20260105");

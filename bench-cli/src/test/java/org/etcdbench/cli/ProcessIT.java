@@ -76,7 +76,9 @@ class ProcessIT {
       assertThat(Repo.names(result()))
           .contains("jmh.json", "latency.hlog", "report.html", "results.csv", "run.json")
           .noneMatch(name -> name.endsWith(".partial"));
-      assertThat(child.out()).startsWith("PARTIAL RESULT: ").contains("the benchmark was interrupted");
+      assertThat(child.out())
+          .startsWith("PARTIAL RESULT: ")
+          .contains("the benchmark was interrupted");
       assertThat(CliRun.run("report", "--full", result().toString()).endsWith(ExitCode.OK).out())
           .isEqualTo(child.out());
     }

@@ -27,7 +27,10 @@ final class GateCells {
 
   private GateCells() {}
 
-  /** The decision, as one paragraph: what was found, what was compared with what, and how sure it is. */
+  /**
+   * The decision, as one paragraph: what was found, what was compared with what, and how sure it
+   * is.
+   */
   static String headline(GateReport report) {
     return String.join(" ", sentences(report));
   }
