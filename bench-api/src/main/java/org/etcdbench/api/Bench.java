@@ -29,9 +29,7 @@ import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workload.WorkerShare;
 
 /**
- * A benchmark that has not run yet. Immutable: each method returns another one. What is not said is
- * as in a profile that does not say it: one client, 5 runs of 15 s. Values are checked by {@link
- * #run}, before anything is started.
+ * An immutable description of a benchmark. Each configuration method returns a new instance. Unset values have the same defaults as in a profile: one client, and 5 runs of 15 s. Values are validated by {@link #run}, before anything is started.
  */
 public final class Bench {
   private static final ProfileSource ONE_TEST =
@@ -60,9 +58,8 @@ public final class Bench {
   }
 
   /**
-   * Adds a test for each of these operations, named as in profiles: {@code put}, {@code range},
-   * {@code lock}.
-   */
+ * Adds a test for each operation. Operations have the same names as in profiles, such as {@code put}, {@code range} and {@code lock}.
+ */
   public Bench measure(String... operations) {
     return set(
         "operation",
@@ -71,22 +68,21 @@ public final class Bench {
   }
 
   /**
-   * Adds a test of your own code, which takes turns with the others under the same load.
-   *
-   * @param name letters, digits, {@code -} and {@code _}; not that of an operation, or of another
-   *     test
-   * @throws IllegalArgumentException for another name, or members that come and go with each run
-   */
+ * Adds a test that runs a custom operation. It alternates with the other tests, under the same load.
+ *
+ * @param name letters, digits, {@code -} and {@code _}; must differ from all built-in operations and other tests
+ * @throws IllegalArgumentException if the name is invalid, or if the members are restarted for each run, as with {@link EtcdBench#local}
+ */
   public Bench measure(String name, OwnOperation operation) {
     if (placement.local()) {
       throw new IllegalArgumentException(
-          "your code cannot know members that are started for each run: use EtcdBench.start");
+          "custom operations need fixed endpoints, but local members are restarted for each run; use EtcdBench.start");
     }
     if (!Call.NAME.matcher(name).matches()
         || own.containsKey(name)
         || Stream.of(Operation.values()).map(Operation::label).anyMatch(name::equals)) {
       throw new IllegalArgumentException(
-          "a test needs a name of letters, digits, '-' and '_' that no other test or operation has, got: '"
+          "a test name must contain only letters, digits, '-' and '_', and must differ from all other tests and operations, got: '"
               + name
               + "'");
     }
@@ -94,9 +90,8 @@ public final class Bench {
   }
 
   /**
-   * The tests of a built-in profile, such as {@code kubernetes}; all else that is said here
-   * overrides it.
-   */
+ * Uses the tests of a built-in profile, such as {@code kubernetes}. All other settings of this benchmark override the profile.
+ */
   public Bench profile(String name) {
     return profile(
         name,
@@ -104,13 +99,15 @@ public final class Bench {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "no profile '"
+                        "unknown profile '"
                             + name
-                            + "'; there are: "
+                            + "'; built-in profiles: "
                             + String.join(", ", BuiltInProfiles.names()))));
   }
 
-  /** The same of a file. */
+  /**
+ * Uses the tests of a profile file. All other settings of this benchmark override the profile.
+ */
   public Bench profile(Path file) {
     return profile(file.toString(), BenchException.unchecked(() -> TextFile.read(file, 1 << 20)));
   }
@@ -119,38 +116,52 @@ public final class Bench {
     return new Bench(placement, new ProfileSource(name, text, List.of()), settings, own);
   }
 
-  /** A closed load: each of so many clients sends its next request when the last one is done. */
+  /**
+ * Sets a closed-loop load: each of {@code count} clients sends its next request when the previous one completes.
+ */
   public Bench clients(int count) {
     return set("clients", count);
   }
 
-  /** An open load: so many requests are due in a second, whatever the cluster does. */
+  /**
+ * Sets an open-loop load: requests are scheduled at this rate per second, regardless of how fast the cluster responds.
+ */
   public Bench rate(double perSec) {
     return set("rate", BigDecimal.valueOf(perSec).stripTrailingZeros().toPlainString());
   }
 
-  /** Over so many connections. */
+  /**
+ * Sets the number of connections.
+ */
   public Bench conns(int count) {
     return set("conns", count);
   }
 
-  /** Each run measures for so long. */
+  /**
+ * Sets the measurement time of each run.
+ */
   public Bench time(Duration length) {
     return set("measurement.iterations", 1).set("measurement.time", Durations.format(length));
   }
 
-  /** Each run warms up for so long, and so does the load generator once. */
+  /**
+ * Sets the warm-up time of each run, and of the load generator's one-time warm-up.
+ */
   public Bench warmup(Duration length) {
     return set("warmup.time", Durations.format(length))
         .set("generator-warmup", Durations.format(length));
   }
 
-  /** Each test is repeated so often; a {@link Ratio} has an interval from 4 on. */
+  /**
+ * Sets the number of repetitions of each test. A {@link Ratio} requires at least 4.
+ */
   public Bench runs(int count) {
     return set("runs", count);
   }
 
-  /** Any key of a profile, as {@code -p} sets it: {@code set("value-size", "1KiB", "64KiB")}. */
+  /**
+ * Sets any profile key, like {@code -p} on the command line: {@code set("value-size", "1KiB", "64KiB")}.
+ */
   public Bench set(String key, Object... values) {
     return new Bench(
         placement,
@@ -174,7 +185,9 @@ public final class Bench {
     return at(placement.protecting(true, placement.allowGrowth(), placement.quotaBytes()));
   }
 
-  /** On an existing cluster: the quota of members that do not report it, like {@code --quota}. */
+  /**
+ * On an existing cluster: sets the quota for members that do not report it, like {@code --quota}.
+ */
   public Bench quota(long bytes) {
     if (bytes <= 0) {
       throw new IllegalArgumentException("the quota must be > 0 bytes, got: " + bytes);
@@ -184,17 +197,15 @@ public final class Bench {
   }
 
   /**
-   * On an existing cluster: starts even if the writes could fill a database, like {@code
-   * --allow-growth}. The load still stops before the quota.
-   */
+ * On an existing cluster: starts even if the writes could fill a database, like {@code --allow-growth}. The load still stops before the quota is reached.
+ */
   public Bench allowGrowth() {
     return at(placement.protecting(placement.gentle(), true, placement.quotaBytes()));
   }
 
   /**
-   * Saves the result in a new directory of this folder while it is measured, with the same files as
-   * the command line.
-   */
+ * Saves the result to a new subdirectory of {@code folder} during the run. It has the same files as a result from the command line.
+ */
   public Bench saveTo(Path folder) {
     return at(placement.savingTo(folder));
   }
@@ -204,11 +215,11 @@ public final class Bench {
   }
 
   /**
-   * Runs the tests, and returns when everything that it started has ended.
-   *
-   * @throws IllegalArgumentException if a setting is invalid; nothing has been started then
-   * @throws BenchException if it fails, or the thread is interrupted
-   */
+ * Runs the tests. Returns after all members and threads that it started have stopped.
+ *
+ * @throws IllegalArgumentException if a setting is invalid; in that case nothing has been started
+ * @throws BenchException if the run fails, or the thread is interrupted
+ */
   public Result run() {
     return carryOut(new Experiment.Run()).get(0);
   }
@@ -218,20 +229,19 @@ public final class Bench {
    * Result#capacityPerSec}.
    *
    * @throws IllegalArgumentException if a setting is invalid
-   * @throws BenchException if it fails, or the thread is interrupted
+   * @throws BenchException if the run fails, or the thread is interrupted
    */
   public Result capacity(CapacitySearch search) {
     return set("slo", search.targets().toArray()).carryOut(search.experiment()).get(0);
   }
 
   /**
-   * Applies events to local members while all tests run at their rates, and audits the writes. See
-   * {@link Result#lostWrites}.
-   *
-   * @param events such as {@code kill-leader@30s}; none for those of the profile
-   * @throws IllegalArgumentException if a setting is invalid, or an event would cause quorum loss
-   * @throws BenchException if it fails, the audit cannot run, or the thread is interrupted
-   */
+ * Applies events to local members while all tests run at their rates, and audits the writes. See {@link Result#lostWrites}.
+ *
+ * @param events such as {@code kill-leader@30s}; if empty, the profile's events are used
+ * @throws IllegalArgumentException if a setting is invalid, or an event would cause quorum loss
+ * @throws BenchException if the run fails, the audit cannot run, or the thread is interrupted
+ */
   public Result disturb(String... events) {
     return (events.length == 0 ? this : set("events", (Object[]) events))
         .carryOut(new Experiment.Disturb(false))
@@ -243,20 +253,19 @@ public final class Bench {
    * writes.
    *
    * @throws IllegalArgumentException if a setting is invalid
-   * @throws BenchException if it fails, the audit cannot run, or the thread is interrupted
+   * @throws BenchException if the run fails, the audit cannot run, or the thread is interrupted
    */
   public Result observe(Duration length) {
     return carryOut(new Experiment.Observe(length)).get(0);
   }
 
   /**
-   * Runs the tests on local members of several etcd versions, which take turns. Compare the results
-   * with {@link Result#gate(Result)}.
-   *
-   * @return one result for each version, in the same order
-   * @throws IllegalArgumentException if a setting is invalid
-   * @throws BenchException if it fails, or the thread is interrupted
-   */
+ * Runs the tests on local members of several etcd versions, alternating between the versions. Compare the results with {@link Result#gate(Result)}.
+ *
+ * @return one result for each version, in the same order
+ * @throws IllegalArgumentException if a setting is invalid
+ * @throws BenchException if the run fails, or the thread is interrupted
+ */
   public List<Result> compareVersions(String baseline, String... others) {
     return carryOut(
         new Experiment.Compare(
@@ -269,15 +278,14 @@ public final class Bench {
   }
 
   /**
-   * Runs the tests as one of several workers, which meet at the existing cluster and share the
-   * load. Every worker makes the same call with its own number.
-   *
-   * @param number from 1 to {@code workers}
-   * @param runName shared by the workers of this run, and by no others
-   * @return the result of all workers on worker 1; empty on the others
-   * @throws IllegalArgumentException if a setting is invalid
-   * @throws BenchException if it fails, or a worker does not join within five minutes
-   */
+ * Runs the tests as one of several workers, which coordinate through the existing cluster and share the load. Every worker makes the same call with its own number.
+ *
+ * @param number this worker's number, from 1 to {@code workers}
+ * @param runName a name that is shared by the workers of this run and unique to it
+ * @return the combined result on worker 1; empty on the other workers
+ * @throws IllegalArgumentException if a setting is invalid
+ * @throws BenchException if the run fails, or a worker does not join within five minutes
+ */
   public Optional<Result> runAsWorker(int number, int workers, String runName) {
     if (number < 1
         || number > workers
@@ -285,9 +293,9 @@ public final class Bench {
         || !own.isEmpty()
         || !Call.NAME.matcher(runName).matches()) {
       throw new IllegalArgumentException(
-          "a worker needs a number from 1 to at most "
+          "a worker needs a number between 1 and the worker count (at most "
               + Crew.MOST
-              + ", a run name of letters, digits, '-' and '_', and only built-in operations; got: "
+              + "), a run name that contains only letters, digits, '-' and '_', and only built-in operations; got: "
               + number
               + " of "
               + workers
@@ -325,10 +333,10 @@ public final class Bench {
     boolean builtIn = settings.containsKey("operation") || !profile.equals(ONE_TEST);
     if (!builtIn && own.isEmpty()) {
       throw new IllegalArgumentException(
-          "say what to measure, as with measure(\"put\") or profile(\"quick\")");
+          "no tests specified; call a method such as measure(\"put\") or profile(\"quick\")");
     }
     if (!own.isEmpty() && !(experiment instanceof Experiment.Run)) {
-      throw new IllegalArgumentException("tests of your own code can only be measured with run()");
+      throw new IllegalArgumentException("custom operations can only be measured with run()");
     }
     RunOptions options =
         new RunOptions(

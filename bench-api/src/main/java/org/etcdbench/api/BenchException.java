@@ -9,7 +9,9 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.jspecify.annotations.Nullable;
 
-/** A benchmark could not be carried out, or requests failed; the message says why. */
+/**
+ * Thrown when a benchmark cannot be run, or when requests failed. The message gives the reason.
+ */
 public final class BenchException extends RuntimeException {
   private final transient @Nullable Result partial;
 
@@ -22,7 +24,9 @@ public final class BenchException extends RuntimeException {
     this.partial = partial;
   }
 
-  /** What was measured before the failure; empty if nothing was. */
+  /**
+ * Returns the result up to the failure, or empty if nothing was measured.
+ */
   public Optional<Result> partialResult() {
     return Optional.ofNullable(partial);
   }
@@ -49,12 +53,16 @@ public final class BenchException extends RuntimeException {
     }
   }
 
-  /** What may go wrong with members, files and waiting. */
+  /**
+ * An action that can fail with a cluster error, an I/O error or an interrupt.
+ */
   interface Work<T> {
     T get() throws ClusterException, IOException, InterruptedException;
   }
 
-  /** Does it; an interrupted thread stays so. */
+  /**
+ * Runs the action and wraps its checked exceptions. Preserves the thread's interrupt status.
+ */
   static <T> T unchecked(Work<T> work) {
     try {
       return work.get();

@@ -5,7 +5,9 @@ import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.capacity.Effort;
 
-/** What {@link Bench#capacity} searches for. Immutable: each method returns a new search. */
+/**
+ * The settings for {@link Bench#capacity}. Immutable: each method returns a new search.
+ */
 public final class CapacitySearch {
 
   private final List<String> targets;
@@ -17,17 +19,19 @@ public final class CapacitySearch {
   }
 
   /**
-   * A search for the highest rate that meets all targets. It takes up to 15 minutes for each test.
-   *
-   * @param target such as {@code put.p99<20ms} or {@code errors<0.1%}
-   */
+ * Creates a search for the highest rate that meets all targets. It takes up to 15 minutes per test.
+ *
+ * @param target such as {@code put.p99<20ms} or {@code errors<0.1%}
+ */
   public static CapacitySearch meeting(String target, String... more) {
     return new CapacitySearch(
         Stream.concat(Stream.of(target), Stream.of(more)).toList(),
         new Experiment.Capacity(Effort.STANDARD, null, null));
   }
 
-  /** Never sends more than this rate. An existing cluster needs this or {@link #atLeast}. */
+  /**
+ * Sets the maximum rate, in requests per second. An existing cluster requires this or {@link #atLeast}.
+ */
   public CapacitySearch upTo(double perSec) {
     return new CapacitySearch(
         targets, new Experiment.Capacity(experiment.effort(), experiment.atLeastPerSec(), perSec));
@@ -39,7 +43,9 @@ public final class CapacitySearch {
         targets, new Experiment.Capacity(experiment.effort(), perSec, experiment.maxPerSec()));
   }
 
-  /** Takes up to 3 minutes for each test, and finds the rate to within 10%. */
+  /**
+ * Shortens the search to at most 3 minutes per test. The rate is then accurate to within 10%.
+ */
   public CapacitySearch quick() {
     return new CapacitySearch(
         targets,

@@ -11,20 +11,19 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.store.ResultStore;
 
 /**
- * The entrance: says on which members a benchmark runs.
+ * The entry point of the library. Its methods choose the cluster that a benchmark runs on.
  *
  * <pre>{@code
  * Result result = EtcdBench.local(3, 7).measure("put").clients(100).run();
- * Ratio kept = result.row("put", 7).against(result.row("put", 3)).throughput();
+ * Ratio ratio = result.row("put", 7).against(result.row("put", 3)).throughput();
  * }</pre>
  */
 public final class EtcdBench {
   private EtcdBench() {}
 
   /**
-   * On members that are started on this machine, afresh for each run; several sizes take turns. An
-   * etcd binary is found or fetched.
-   */
+ * Creates a benchmark on managed members, which are started on this machine with fresh data for each run. Several cluster sizes alternate. The etcd binary is downloaded if none is found.
+ */
   public static Bench local(int members, int... otherSizes) {
     return new Bench(Placement.LOCAL)
         .set(
@@ -33,25 +32,24 @@ public final class EtcdBench {
   }
 
   /**
-   * On a running cluster, by the client URLs of all its members. Keys are written under {@code
-   * /etcd-bench/} and deleted afterwards; a load ends when other clients have to wait.
-   */
+ * Creates a benchmark on an existing cluster, given the client URLs of all its members. Keys are written under {@code /etcd-bench/} and deleted afterwards. The load stops if it slows down other clients.
+ */
   public static Bench existing(String... endpoints) {
     return existing(Optional.empty(), endpoints);
   }
 
   /**
-   * The same with TLS or a user, as {@link org.etcdbench.core.access.AccessSettings#read} has them.
-   *
-   * @throws IllegalArgumentException if an endpoint is no URL with a port
-   */
+ * Like {@link #existing(String...)}, but with TLS or user credentials, as returned by {@link org.etcdbench.core.access.AccessSettings#read}.
+ *
+ * @throws IllegalArgumentException if an endpoint is not a URL with a port
+ */
   public static Bench existing(Access access, String... endpoints) {
     return existing(Optional.of(access), endpoints);
   }
 
   private static Bench existing(Optional<Access> access, String... endpoints) {
     if (endpoints.length == 0) {
-      throw new IllegalArgumentException("give the client URL of at least one member");
+      throw new IllegalArgumentException("specify the client URL of at least one member");
     }
     return new Bench(
         Placement.of(
@@ -59,18 +57,19 @@ public final class EtcdBench {
   }
 
   /**
-   * Starts members on this machine that stay until they are closed, so that your own code can
-   * connect to them.
-   *
-   * @throws BenchException if they do not start
-   */
+ * Starts members on this machine that keep running until they are closed, so that your own code can connect to them.
+ *
+ * @throws BenchException if the members do not start
+ */
   public static Members start(int members) {
     return start(members, "");
   }
 
   /**
-   * The same of a version of etcd, or its beginning like {@code 3.5}; empty for the default one.
-   */
+ * Like {@link #start(int)}, but with a specific etcd version.
+ *
+ * @param etcdVersion a full version or a prefix such as {@code 3.5}; empty for the default version
+ */
   public static Members start(int members, String etcdVersion) {
     Bench bench = local(members).measure("put");
     Bench versioned = etcdVersion.isEmpty() ? bench : bench.set("etcd.version", etcdVersion);
@@ -81,10 +80,10 @@ public final class EtcdBench {
   }
 
   /**
-   * A result that was kept, by its directory.
-   *
-   * @throws BenchException if it cannot be read
-   */
+ * Loads a saved result from its directory.
+ *
+ * @throws BenchException if the result cannot be read
+ */
   public static Result load(Path directory) {
     return new Result(
         BenchException.unchecked(() -> ResultStore.load(directory)), Optional.of(directory));

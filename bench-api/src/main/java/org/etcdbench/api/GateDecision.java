@@ -6,7 +6,9 @@ import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 
-/** Whether a result is worse than its baseline, by throughput, p99 latency and error rate. */
+/**
+ * The outcome of comparing a result with its baseline on throughput, p99 latency and error rate.
+ */
 public final class GateDecision {
 
   private final GateReport report;
@@ -23,21 +25,25 @@ public final class GateDecision {
     throw new InconclusiveException(refusal.what() + ": " + String.join("; ", refusal.reasons()));
   }
 
-  /** Whether a figure is significantly worse, by more than 5%. */
+  /**
+ * Returns whether a metric is more than 5% worse, with statistical significance.
+ */
   public boolean regression() {
     return report.verdict() == GateVerdict.REGRESSION;
   }
 
-  /** Whether there is too little data to rule a regression in or out. */
+  /**
+ * Returns whether there is too little data to confirm or rule out a regression.
+ */
   public boolean inconclusive() {
     return report.verdict() == GateVerdict.INCONCLUSIVE;
   }
 
   /**
-   * Fails a test on a regression.
-   *
-   * @throws InconclusiveException if the data cannot decide; {@code bench-junit} aborts the test
-   */
+ * Fails the calling test if there is a regression.
+ *
+ * @throws InconclusiveException if the comparison is inconclusive; {@code bench-junit} then aborts the test
+ */
   public void assertNoRegression() {
     if (regression()) {
       throw new AssertionError(toString());
@@ -47,7 +53,9 @@ public final class GateDecision {
     }
   }
 
-  /** The summary that {@code etcd-bench gate} prints. */
+  /**
+ * Returns the summary that {@code etcd-bench gate} prints.
+ */
   @Override
   public String toString() {
     return BenchException.unchecked(

@@ -1,8 +1,7 @@
 package org.etcdbench.api;
 
 /**
- * What was measured cannot answer the question, as when the machine was busy, or there were too few
- * runs. That says nothing against what was measured.
+ * Thrown when the measurements do not support a conclusion, for example because the machine was busy or there were too few runs. It does not indicate a problem with the system under test.
  */
 public final class InconclusiveException extends RuntimeException {
   InconclusiveException(String message) {

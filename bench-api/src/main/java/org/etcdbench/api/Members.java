@@ -8,7 +8,9 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.driver.Endpoint;
 
-/** A cluster on this machine, until it is closed or the process ends. */
+/**
+ * A cluster on this machine that runs until it is closed or the process exits.
+ */
 public final class Members implements AutoCloseable {
   private final ClusterProvider provider;
   private final Cluster cluster;
@@ -23,20 +25,24 @@ public final class Members implements AutoCloseable {
     }
   }
 
-  /** The client URLs. */
+  /**
+ * Returns the client URLs.
+ */
   public List<URI> endpoints() {
     return cluster.endpoints().stream().map(Endpoint::uri).toList();
   }
 
   /**
-   * A benchmark on these members. Nobody else uses them, so no load ends for the sake of others.
-   */
+ * Creates a benchmark on these members. They have no other clients, so the load is never stopped to protect other clients.
+ */
   public Bench bench() {
     return new Bench(Placement.of(endpoints(), Optional.of(cluster.access())))
         .set("stop-if", "never");
   }
 
-  /** Stops them, and deletes their data. */
+  /**
+ * Stops the members and deletes their data.
+ */
   @Override
   public void close() {
     try (provider) {

@@ -18,13 +18,17 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
 
-/** Calls somebody's own code in place of each request, from one thread. */
+/**
+ * A driver that calls a custom operation instead of sending a request, from a single thread.
+ */
 final class OwnDriver implements Driver {
   private final OwnOperation operation;
   private final Duration timeout;
   private final AtomicLong calls = new AtomicLong();
 
-  /** Calls that end after their run find nobody to tell. */
+  /**
+ * Completions that arrive after their run has ended are discarded.
+ */
   private final ThreadPoolExecutor thread =
       new ThreadPoolExecutor(
           1,

@@ -3,18 +3,15 @@ package org.etcdbench.api;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Your own code as the operation of a benchmark, with the same schedule, deadline and histograms as
- * any other.
+ * A custom operation to benchmark. It uses the same schedule, deadline and histograms as the built-in operations.
  */
 @FunctionalInterface
 public interface OwnOperation {
   /**
-   * Begins one call and returns at once; code that blocks belongs on threads of its own, as with
-   * {@link java.util.concurrent.CompletableFuture#runAsync(Runnable,
-   * java.util.concurrent.Executor)}.
-   *
-   * @param index number of the call in its run, from 0
-   * @return done when the call is; one that fails, or throws, counts as an error
-   */
+ * Starts one call and returns immediately. Run blocking code on separate threads, for example with {@link java.util.concurrent.CompletableFuture#runAsync(Runnable, java.util.concurrent.Executor)}.
+ *
+ * @param index the number of the call within its run, starting at 0
+ * @return a stage that completes when the call does; a call that fails or throws counts as an error
+ */
   CompletionStage<?> call(long index);
 }

@@ -15,10 +15,10 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 
 /**
- * The tests of the calling program's code.
+ * The tests that run custom operations.
  *
- * @param operations by the name of their test
- * @param withBuiltIn whether the plan's own tests run too
+ * @param operations the custom operations, by test name
+ * @param withBuiltIn whether the plan's built-in tests also run
  */
 record OwnTests(Map<String, OwnOperation> operations, boolean withBuiltIn)
     implements RunOptions.OwnTests {

@@ -20,7 +20,7 @@ import org.etcdbench.core.run.EtcdSecurity;
 /**
  * Where a {@link Bench} runs, and where it saves its results.
  *
- * @param urls of an existing cluster; empty for local members
+ * @param urls the client URLs of an existing cluster; empty for local members
  * @param access overrides the profile's {@code access}
  */
 record Placement(

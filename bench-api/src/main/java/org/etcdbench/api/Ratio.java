@@ -3,33 +3,38 @@ package org.etcdbench.api;
 import java.util.Locale;
 
 /**
- * The typical ratio of runs, with its 95% confidence interval.
+ * The typical ratio between the runs of two rows, with its 95% confidence interval.
  *
- * @param what was divided, for messages
+ * @param what a description of the ratio, used in messages
  */
 public record Ratio(String what, double value, double low, double high) {
   /**
-   * Returns if all of the interval is below a limit.
-   *
-   * @throws AssertionError if all of it is above
-   * @throws InconclusiveException if the limit lies in it
-   */
+ * Asserts that the entire confidence interval is below the limit.
+ *
+ * @throws AssertionError if the entire interval is above the limit
+ * @throws InconclusiveException if the interval contains the limit
+ */
   public void assertBelow(double limit) {
     decide(high < limit, low > limit, "below " + limit);
   }
 
-  /** The same the other way round. */
+  /**
+ * Asserts that the entire confidence interval is above the limit.
+ *
+ * @throws AssertionError if the entire interval is below the limit
+ * @throws InconclusiveException if the interval contains the limit
+ */
   public void assertAbove(double limit) {
     decide(low > limit, high < limit, "above " + limit);
   }
 
   private void decide(boolean holds, boolean fails, String asked) {
     if (fails) {
-      throw new AssertionError(this + ", not " + asked);
+      throw new AssertionError(this + ", but expected " + asked);
     }
     if (!holds) {
       throw new InconclusiveException(
-          this + ", and may be " + asked + " or not: more runs would tell");
+          this + "; cannot determine whether it is " + asked + "; increase the number of runs");
     }
   }
 

@@ -8,8 +8,7 @@ import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
 
 /**
- * One row divided by another, run by run. Each method throws what {@link Row} does, and an {@link
- * InconclusiveException} for fewer than 4 runs.
+ * The ratios of one row to another, calculated run by run. Each method throws the same exceptions as {@link Row}, and an {@link InconclusiveException} if there are fewer than 4 runs.
  */
 public final class Ratios {
   private final Row row;
@@ -20,17 +19,23 @@ public final class Ratios {
     this.base = base;
   }
 
-  /** Of successes per second. */
+  /**
+ * Returns the ratio of successful requests per second.
+ */
   public Ratio throughput() {
     return of(Metrics.QPS);
   }
 
-  /** Of the medians. */
+  /**
+ * Returns the ratio of median latencies.
+ */
   public Ratio p50() {
     return of(Metrics.LATENCY_P50);
   }
 
-  /** Of the 99th percentiles. */
+  /**
+ * Returns the ratio of 99th percentile latencies.
+ */
   public Ratio p99() {
     return of(Metrics.LATENCY_P99);
   }
@@ -50,9 +55,9 @@ public final class Ratios {
                 () ->
                     new InconclusiveException(
                         what
-                            + " takes "
+                            + " requires "
                             + RatioEstimate.LEAST_UNPAIRED
-                            + " runs, and there were "
+                            + " runs, got: "
                             + estimate.size()));
     return new Ratio(what, estimate.ratio(), interval.low(), interval.high());
   }

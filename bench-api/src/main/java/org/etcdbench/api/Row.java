@@ -19,12 +19,14 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
 /**
- * The figures of one test over all its runs; times are response times of successes. Figures that
- * must not be used cannot be had: asking throws a {@link BenchException} if requests failed or etcd
- * broke a promise, and an {@link InconclusiveException} if the measurement's own checks failed.
+ * The measurements of one test across all its runs. Latencies are the response times of successful requests.
+ *
+ * <p>Invalid measurements cannot be read. Their accessors throw a {@link BenchException} if requests failed or etcd violated a correctness guarantee, and an {@link InconclusiveException} if the validity checks of the measurement itself failed.
  */
 public final class Row {
-  /** A busy machine is no excuse for these. */
+  /**
+ * Findings that a busy machine cannot explain.
+ */
   private static final Set<Finding.Code> FAULTS =
       EnumSet.of(Finding.Code.ERRORS, Finding.Code.PROMISE_BROKEN, Finding.Code.DATA_DIFFERS);
 
@@ -36,7 +38,9 @@ public final class Row {
     this.details = details;
   }
 
-  /** Its operation, or the name of your own code. */
+  /**
+ * Returns the name of the built-in or custom operation.
+ */
   public String name() {
     Scenario test = details.scenario();
     return test.operation() == Operation.CALL
@@ -58,54 +62,67 @@ public final class Row {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "no key '" + label + "'; there are: " + ScenarioKey.labels()));
+                    "unknown key '" + label + "'; valid keys: " + ScenarioKey.labels()));
   }
 
-  /** Successes per second. */
+  /**
+ * Returns the number of successful requests per second.
+ */
   public double perSec() {
     return figure(Metrics.QPS);
   }
 
-  /** The median. */
+  /**
+ * Returns the median latency.
+ */
   public Duration p50() {
     return time(Metrics.LATENCY_P50);
   }
 
-  /** The 99th percentile, which takes 1,000 requests. */
+  /**
+ * Returns the 99th percentile latency, which requires at least 1,000 requests.
+ */
   public Duration p99() {
     return time(Metrics.LATENCY_P99);
   }
 
-  /** The longest. */
+  /**
+ * Returns the maximum latency.
+ */
   public Duration max() {
     return time(Metrics.LATENCY_MAX);
   }
 
-  /** Requests that did not succeed, also where figures must not be used. */
+  /**
+ * Returns the number of failed requests, even if the row is invalid.
+ */
   public long errors() {
     return details.errors();
   }
 
-  /** Whether its figures may be used. */
+  /**
+ * Returns whether the measurements are valid.
+ */
   public boolean valid() {
     return details.verdict().valid();
   }
 
-  /** Its runs, findings and bottleneck. */
+  /**
+ * Returns the runs, findings and bottleneck of this test.
+ */
   public ScenarioResult details() {
     return details;
   }
 
   /**
-   * This row divided by another one.
-   *
-   * @throws IllegalArgumentException if that is of another result: these differ by more than their
-   *     runs tell, which {@code gate} takes into account
-   */
+ * Returns the ratios of this row to a baseline row.
+ *
+ * @throws IllegalArgumentException if the baseline row belongs to another result. Separate results vary more than the runs within one result, so compare them with {@code gate}, which accounts for that.
+ */
   public Ratios against(Row base) {
     if (!base.result.equals(result)) {
       throw new IllegalArgumentException(
-          "only rows that took turns in one result can be divided; keep both, and ask etcd-bench gate");
+          "only rows from the same result can be compared; save both results and use etcd-bench gate");
     }
     return new Ratios(this, base);
   }
@@ -121,9 +138,9 @@ public final class Row {
           metric.name()
               + " of "
               + name()
-              + " takes "
+              + " requires "
               + metric.leastOk()
-              + " requests, and there were "
+              + " requests, got: "
               + details.requests());
     }
     return value;
@@ -144,7 +161,7 @@ public final class Row {
         Stream.concat(
                 reasons.stream().map(reason -> reason.code() + ": " + reason.message()), errors)
             .collect(
-                Collectors.joining("; ", "the figures of " + name() + " must not be used: ", ""));
+                Collectors.joining("; ", "the measurements of " + name() + " are invalid: ", ""));
     throw reasons.stream().map(Finding::code).anyMatch(FAULTS::contains)
         ? new BenchException(message, null)
         : new InconclusiveException(message);

@@ -54,7 +54,7 @@ class BenchTest {
     assertThatThrownBy(EtcdBench.local(12).measure("putt").runs(0)::run)
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("members must be 1..9", "got: 'putt'", "runs must be");
-    assertThatThrownBy(EtcdBench.local(3)::run).hasMessageContaining("say what to measure");
+    assertThatThrownBy(EtcdBench.local(3)::run).hasMessageContaining("no tests specified");
     assertThatThrownBy(() -> EtcdBench.local(3).profile("quik"))
         .hasMessageContaining("there are: quick");
     assertThatThrownBy(() -> EtcdBench.local(3).measure("mine", CompletableFuture::completedFuture))

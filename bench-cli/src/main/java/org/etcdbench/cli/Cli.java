@@ -59,9 +59,9 @@ final class Cli {
     } catch (OutOfMemoryError e) {
       // by now what took it is free again
       err.println(
-          "this takes more memory than the "
+          "out of memory: this command needs more than the "
               + ByteSizes.format(Runtime.getRuntime().maxMemory())
-              + " that Java may use; give it more, as with ETCD_BENCH_JAVA_OPTS=-Xmx2g");
+              + " of Java heap available; increase the heap, for example with ETCD_BENCH_JAVA_OPTS=-Xmx2g");
       code = ExitCode.FAILED;
     }
     out.flush();
@@ -79,7 +79,7 @@ final class Cli {
     CommandLine commandLine = root.commandLine();
     if (Verbosity.quiet(root)) {
       if (Verbosity.verbose(root)) {
-        throw new ParameterException(commandLine, "-q and -v exclude each other");
+        throw new ParameterException(commandLine, "-q and -v are mutually exclusive");
       }
       commandLine.setErr(Verbosity.quieted(err));
     }
@@ -120,7 +120,7 @@ final class Cli {
         err.println(e.getMessage());
         if (Verbosity.verbose(command.getCommandSpec())) {
           Stream.iterate(e.getCause(), Objects::nonNull, Throwable::getCause)
-              .forEach(cause -> err.println("  because of " + cause));
+              .forEach(cause -> err.println("  caused by " + cause));
         }
         return ExitCode.FAILED;
       }
@@ -128,7 +128,7 @@ final class Cli {
         err.println("interrupted");
         return ExitCode.INTERRUPTED;
       }
-      err.println("This is a bug in etcd-bench; please report it with what follows.");
+      err.println("This is a bug in etcd-bench; please report it with the stack trace below.");
       e.printStackTrace(err);
       return ExitCode.BUG;
     };

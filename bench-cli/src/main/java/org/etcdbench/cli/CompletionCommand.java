@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
     name = "completion",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Prints a script that has a shell complete commands, options and profiles.",
+    description = "Print a shell completion script for commands, options and profiles.",
     footer = {
       "",
       "Examples:",
@@ -24,7 +24,7 @@ final class CompletionCommand implements Runnable {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
+  @Parameters(paramLabel = "SHELL", description = "Shell to print the script for: bash, zsh or fish.")
   private Shell shell;
 
   CompletionCommand(Surroundings surroundings) {

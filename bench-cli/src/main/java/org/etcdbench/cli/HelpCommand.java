@@ -15,11 +15,11 @@ import picocli.CommandLine.Spec;
     name = "help",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Prints the help of a command.")
+    description = "Print the help for a command.")
 final class HelpCommand implements Runnable {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "COMMAND", description = "Such as run, or cluster up.")
+  @Parameters(paramLabel = "COMMAND", description = "Command to describe, such as run or cluster up.")
   private List<String> names = new ArrayList<>();
 
   @Override

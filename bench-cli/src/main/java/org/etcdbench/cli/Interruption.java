@@ -72,7 +72,7 @@ final class Interruption {
   /** Beside, as a pipe that nobody empties must not keep the process from its end. */
   private void sayWhatIsLeft() throws InterruptedException {
     String left =
-        "given up: the command did not end within "
+        "forced exit: the command did not stop within "
             + limit.toSeconds()
             + " s"
             + leftovers.sentence().map(sentence -> "; " + sentence).orElse("");

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "profiles",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Lists the built-in profiles, or prints one to begin your own with.",
+    description = "List the built-in profiles, or print one as a starting point for your own.",
     footer = {
       "",
       "Examples:",
@@ -41,7 +41,7 @@ final class ProfilesCommand implements Runnable {
       arity = "0..1",
       paramLabel = "PROFILE",
       completionCandidates = ShippedProfiles.Names.class,
-      description = "The one to print.")
+      description = "Built-in profile to print. Default: list all profiles.")
   private @Nullable String name;
 
   ProfilesCommand(Surroundings surroundings) {

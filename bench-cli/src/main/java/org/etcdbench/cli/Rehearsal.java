@@ -30,7 +30,7 @@ final class Rehearsal {
     call("--help");
     call("run --help");
     if (call(RUN, out) == ExitCode.FAILED) {
-      throw new IllegalStateException("cannot rehearse in " + out);
+      throw new IllegalStateException("the class-loading run failed in " + out);
     }
     call("report", latest);
     call("compare --full", latest);

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Prints a Kubernetes Job or a Slurm script that sends a load from several machines.",
+        "Print a Kubernetes Job or a Slurm script that generates load from several machines.",
     footer = {
       "",
       "Examples:",
@@ -50,59 +50,59 @@ final class WorkersCommand implements Runnable {
       index = "0",
       paramLabel = "PROFILE",
       completionCandidates = ShippedProfiles.Names.class,
-      description = "A YAML file, or a built-in profile.")
+      description = "Profile to run: a YAML file or the name of a built-in profile.")
   private Path profile;
 
   @Parameters(
       index = "1..*",
       paramLabel = "OPTION",
-      description = "Behind --: further options for each worker.")
+      description = "Additional options for each worker. Specify them after --.")
   private List<String> further = new ArrayList<>();
 
   @Option(
       names = "--kubernetes",
       paramLabel = "N",
-      description = "An Indexed Job of so many workers, for kubectl apply.")
+      description = "Print an Indexed Job with N workers (1..100), for kubectl apply.")
   private @Nullable Integer kubernetes;
 
   @Option(
       names = "--slurm",
       paramLabel = "N",
-      description = "A script for sbatch, of so many nodes.")
+      description = "Print an sbatch script for N nodes (1..100), with one worker per node.")
   private @Nullable Integer slurm;
 
   @Option(
       names = "--endpoints",
       required = true,
       paramLabel = "URL,...",
-      description = "Client URLs of the members, as the workers reach them.")
+      description = "Client URLs of the members. They must be reachable from the workers.")
   private String endpoints;
 
   @Option(
       names = "--command",
       paramLabel = "NAME",
-      description = "run, capacity or disturb. Default: run.")
+      description = "Command that the workers run: run, capacity or disturb. Default: run.")
   private String command = "run";
 
-  @Option(names = "--cpus", paramLabel = "N", description = "Of each worker. Default: 2.")
+  @Option(names = "--cpus", paramLabel = "N", description = "CPUs per worker. Default: 2.")
   private int cpus = 2;
 
   @Option(
       names = "--image",
       paramLabel = "NAME",
-      description = "Kubernetes: the image of etcd-bench. Default: etcd-bench.")
+      description = "With --kubernetes: container image of etcd-bench. Default: etcd-bench.")
   private String image = "etcd-bench";
 
   @Option(
       names = "--secret",
       paramLabel = "NAME",
-      description = "Kubernetes: a Secret to mount at /secret, for certificates and passwords.")
+      description = "With --kubernetes: Secret to mount at /secret, for certificates and passwords.")
   private @Nullable String secret;
 
   @Option(
       names = "--claim",
       paramLabel = "NAME",
-      description = "Kubernetes: a PersistentVolumeClaim (ReadWriteMany) that keeps the result.")
+      description = "With --kubernetes: PersistentVolumeClaim (ReadWriteMany) in which to save the result.")
   private @Nullable String claim;
 
   WorkersCommand(Surroundings surroundings) {
@@ -114,9 +114,9 @@ final class WorkersCommand implements Runnable {
     List<Integer> counts = Stream.of(kubernetes, slurm).filter(Objects::nonNull).toList();
     if (counts.size() != 1 || counts.get(0) < 1 || counts.get(0) > Crew.MOST || cpus < 1) {
       throw new UsageException(
-          "give one of --kubernetes N and --slurm N, for 1.."
+          "specify either --kubernetes N or --slurm N, with 1.."
               + Crew.MOST
-              + " workers of at least one CPU");
+              + " workers and at least one CPU per worker");
     }
     if (!List.of("run", "capacity", "disturb").contains(command)) {
       throw new UsageException(
@@ -192,7 +192,7 @@ final class WorkersCommand implements Runnable {
     #SBATCH --ntasks-per-node=1
     #SBATCH --cpus-per-task=%3$d
     #SBATCH --no-requeue
-    # If a worker is lost the others end by themselves, once the first has kept what was measured.
+    # If a worker is lost, the others exit after worker 1 has saved the partial result.
     exec srun --cpus-per-task=%3$d --kill-on-bad-exit=0 --wait=0 %4$s
     """,
         name,

@@ -1,10 +1,9 @@
 /**
- * The command line: options in, one call, an exit code out. Wires profiles to runs and results to
- * reports.
+ * The command line. It parses options, makes one call and returns an exit code. It connects profiles to runs, and results to reports.
  *
  * <p>Must not measure or calculate anything itself.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that have already been released remain available.
  */
 @NullMarked
 package org.etcdbench.cli;

@@ -1,4 +1,4 @@
-# The answer: kubectl logs -f --tail=-1 -l job-name=%1$s,batch.kubernetes.io/job-completion-index=0
+# To see the result: kubectl logs -f --tail=-1 -l job-name=%1$s,batch.kubernetes.io/job-completion-index=0
 apiVersion: batch/v1
 kind: Job
 metadata: { name: %1$s }
@@ -6,7 +6,7 @@ spec:
   completionMode: Indexed
   completions: %2$d
   parallelism: %2$d
-  # nothing is started again; if one is lost, the others end by themselves and keep what was measured
+  # Workers are not restarted. If one is lost, the others exit and the partial result is saved.
   backoffLimitPerIndex: 0
   template:
     metadata:
@@ -19,7 +19,7 @@ spec:
       securityContext: { runAsNonRoot: true, fsGroup: 10001, seccompProfile: { type: RuntimeDefault } }
       affinity:
         podAntiAffinity:
-          # a node for each, and none that has a member: as charts and as kubeadm label them
+          # Run one worker per node, and avoid nodes with etcd members (as labeled by Helm charts or kubeadm).
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               namespaceSelector: {}

@@ -17,14 +17,14 @@ class CapacityCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "capacity quick | say which target is to hold, like --slo 'put.p99<20ms'",
+        "capacity quick | specify at least one target, such as --slo 'put.p99<20ms'",
         "capacity quick --slo mean<5ms | --slo: capacity is searched for p50, p90, p99, p99.9 and errors",
-        "capacity quick --slo p99<5ms --quick --thorough | --quick and --thorough exclude each other",
+        "capacity quick --slo p99<5ms --quick --thorough | --quick and --thorough are mutually exclusive",
         "capacity quick --slo p99<5ms --max-rate 0 | --max-rate must be 1..200000 requests/s, got: 0",
-        "capacity quick --slo p99<5ms --at-least 900 --max-rate 800 | --at-least 900 is more than --max-rate 800 allows",
-        "capacity quick --slo p99.9<5ms --max-rate 20 | --slo p99.9<5ms needs 3,000 requests to be known",
+        "capacity quick --slo p99<5ms --at-least 900 --max-rate 800 | --at-least 900 exceeds --max-rate 800",
+        "capacity quick --slo p99.9<5ms --max-rate 20 | --slo p99.9<5ms requires 3,000 requests",
         "capacity open-load --slo p99<5ms -p operation=put --slo range.p99<5ms | the profile has no range, only put",
-        "capacity quick --slo p99<5ms --endpoints http://127.0.0.1:1 | like --max-rate 2000",
+        "capacity quick --slo p99<5ms --endpoints http://127.0.0.1:1 | such as --max-rate 2000",
         "capacity none --slo p99<5ms | No profile or file \"none\""
       })
   void refusesWhatCannotBeSearchedAndSendsNothing(String line, String why) {

@@ -36,7 +36,7 @@ class CaptureCommandTest {
         "--max-bytes much | --max-bytes: must be a number of bytes like",
         "--max-bytes 0MB | --max-bytes: must be at least 1 byte, got: 0MB",
         "--metrics-urls nowhere | --metrics-urls: metrics-urls: metrics URL must be of the form",
-        "--name mine | --endpoints and --name exclude each other",
+        "--name mine | --endpoints and --name are mutually exclusive",
       })
   void refusesWhatItCannotDo(String options, String why) {
     CliRun run = capture(options.split(" ")).endsWith(ExitCode.USAGE);

@@ -54,7 +54,7 @@ class CaptureRunIT {
           .contains(
               "keys: pods, operation: put", "keys: pods, operation: delete", "operation: range");
       assertThat(CliRun.run("run", captured.toString(), "--dry-run").endsWith(ExitCode.OK).out())
-          .startsWith("captured: 1 scenarios x 5 runs");
+          .startsWith("captured: 1 test x 5 runs");
       runsAgain(captured, member.url());
     }
   }

@@ -52,7 +52,7 @@ class ClusterCommandTest {
     refuses(cluster(command, "-w", "xml"), "-w must be one of table, json, simple, got: 'xml'");
     refuses(
         cluster(command, "--endpoints", NOBODY, "--name", "mine"),
-        "--endpoints and --name exclude each other");
+        "--endpoints and --name are mutually exclusive");
     refuses(cluster(command, "--name", "mine"), "--name: no cluster named mine was started");
     refuses(cluster(command, "--name", "../mine"), "--name must be letters", "'../mine'");
     refuses(cluster(command, "--endpoints", "ftp://x"), "--endpoints must be URLs", "'ftp://x'");
@@ -70,15 +70,15 @@ class ClusterCommandTest {
 
   @Test
   void refusesToDefragmentMembersThatItDidNotStart() {
-    refuses(cluster("defrag", "--endpoints", NOBODY), "give --allow-defrag to do it nevertheless");
-    refuses(cluster("defrag"), "give --allow-defrag to do it nevertheless");
+    refuses(cluster("defrag", "--endpoints", NOBODY), "use --allow-defrag to defragment them anyway");
+    refuses(cluster("defrag"), "use --allow-defrag to defragment them anyway");
   }
 
   @Test
   void hasNothingToEndWhereNothingRuns() {
     CliRun run = cluster("down").endsWith(ExitCode.OK);
 
-    assertThat(run.out()).isEqualTo("No cluster named default is there; nothing was done.\n");
+    assertThat(run.out()).isEqualTo("No cluster named default exists; nothing to stop.\n");
     assertThat(run.err()).isEmpty();
     refuses(cluster("down", "--name", "../mine"), "--name must be letters", "'../mine'");
   }

@@ -80,7 +80,7 @@ class ClusterIT {
 
     assertThat(Child.processesOf(work())).isEmpty();
     assertThat(Repo.names(work())).isEmpty();
-    assertThat(cluster("down").endsWith(ExitCode.OK).out()).contains("nothing was done");
+    assertThat(cluster("down").endsWith(ExitCode.OK).out()).contains("nothing to stop");
   }
 
   private void usesWhatItWasTold(String out) throws Exception {
@@ -93,7 +93,7 @@ class ClusterIT {
     }
     CliRun defrag = cluster("defrag", "-w", "json").endsWith(ExitCode.OK);
     assertThat(defrag.out()).contains("\"complete\": true");
-    assertThat(defrag.err()).contains(", the leader\n").endsWith(" is done\n");
+    assertThat(defrag.err()).contains(" (leader)\n").endsWith(" is done\n");
 
     String named = cluster("status", "--endpoints", endpoints.group(1)).endsWith(ExitCode.OK).out();
     CliRun status = cluster("status").endsWith(ExitCode.OK);
@@ -117,7 +117,7 @@ class ClusterIT {
     CliRun second = cluster("up", "--etcd", etcd).endsWith(ExitCode.FAILED);
     assertThat(second.out()).isEmpty();
     assertThat(second.err())
-        .contains("a cluster named default exists already", "etcd-bench cluster down'");
+        .contains("a cluster named default already exists", "etcd-bench cluster down'");
     assertThat(Child.processesOf(work())).hasSize(3);
 
     CliRun other =
@@ -172,13 +172,13 @@ class ClusterIT {
   @Test
   void staysInTheForegroundUntilItIsInterrupted() throws Exception {
     try (Child up = up("--foreground", "--members", "1")) {
-      Await.until("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);
+      Await.until("the cluster", () -> up.out().contains("Press Ctrl-C to stop it."), LIMIT);
       cluster("health").endsWith(ExitCode.OK);
 
       up.signal("INT");
 
       assertThat(up.exitWithin(LIMIT)).as(up.err()).isEqualTo(ExitCode.OK);
-      assertThat(up.err()).endsWith("# the cluster default is ended\n");
+      assertThat(up.err()).endsWith("# cluster default stopped\n");
     }
     leavesNothing();
   }
@@ -194,7 +194,7 @@ class ClusterIT {
   @SystemTest
   void endsInTheForegroundWhenAnotherCommandEndsItsCluster() throws Exception {
     try (Child up = up("--foreground", "--members", "1")) {
-      Await.until("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);
+      Await.until("the cluster", () -> up.out().contains("Press Ctrl-C to stop it."), LIMIT);
 
       cluster("down").endsWith(ExitCode.OK);
 
@@ -207,7 +207,7 @@ class ClusterIT {
   @SystemTest
   void endsItsMembersWhenItIsKilledInTheForeground() throws Exception {
     try (Child up = up("--foreground", "--members", "1")) {
-      Await.until("the cluster", () -> up.out().contains("Ctrl-C ends it."), LIMIT);
+      Await.until("the cluster", () -> up.out().contains("Press Ctrl-C to stop it."), LIMIT);
 
       up.signal("KILL");
 

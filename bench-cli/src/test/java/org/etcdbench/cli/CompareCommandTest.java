@@ -78,7 +78,7 @@ class CompareCommandTest {
             "not comparable: the results have no test in common",
             "the closest tests are 'put leader 1/1 members=3' in 20260101T000000Z-quick and 'put leader 1/1 members=5' in 20260102T000000Z-quick, which differ in",
             "members: 3 against 5",
-            "Compare by what differs (--by)");
+            "Use --by with the key that differs");
   }
 
   @Test

@@ -32,8 +32,8 @@ class DisturbCommandTest {
         "disturb quick -p members=3 --event kill-leader@20s | set a rate instead of clients",
         "disturb failures --cluster local:3,5 | choose one, like --cluster local:3",
         "disturb failures -p target=leader | set target: all",
-        "disturb open-load -p rate=100 -p target=all | say what to do, like --event kill-leader@30s",
-        "disturb failures --cluster docker:3 | leave out --cluster docker",
+        "disturb open-load -p rate=100 -p target=all | specify at least one event, such as --event kill-leader@30s",
+        "disturb failures --cluster docker:3 | remove --cluster docker",
         "disturb none | No profile or file \"none\""
       })
   void refusesWhatCannotBeAndStartsNothing(String line, String why) {

@@ -90,7 +90,7 @@ class DockerRunIT {
         .isNotNull()
         .satisfies(cpus -> assertThat(cpus.share()).isEqualTo(0.5));
     assertThat(run.out()).contains("containers of Docker ", "image " + image);
-    assertThat(run.err()).contains("# etcd of image " + image);
+    assertThat(run.err()).contains("# etcd from image " + image);
   }
 
   @Test

@@ -69,6 +69,6 @@ class EntryPointsTest {
                 profile, unused, 1, Duration.ZERO, "", false, OptionalLong.empty(), directory));
 
     assertThat(outcome.succeeded()).isFalse();
-    assertThat(outcome.text()).containsAnyOf("an existing cluster", "leave out --endpoints");
+    assertThat(outcome.text()).containsAnyOf("an existing cluster", "remove --endpoints");
   }
 }

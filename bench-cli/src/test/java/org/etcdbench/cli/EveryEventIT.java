@@ -84,7 +84,7 @@ class EveryEventIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--etcd-version 3.5 | upgrade=3.4@1s | cannot go back",
+        "--etcd-version 3.5 | upgrade=3.4@1s | cannot be downgraded",
         "--etcd-version 3.4 -p etcd.args=--experimental-backend-bbolt-freelist-type=map | upgrade=3.5@1s | does not accept etcd.args",
         "--etcd-version 3.4 | add-member@1s add-member@2s | 1 learner at a time",
         "--etcd-version 3.4 | kill-follower@1s add-member@2s | while a voter is down"

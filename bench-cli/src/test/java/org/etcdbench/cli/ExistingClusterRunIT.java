@@ -91,7 +91,7 @@ class ExistingClusterRunIT {
   void writesNothingIfThePersonAtTheTerminalSaysNo() throws Exception {
     CliRun run = run(false, "quick").endsWith(ExitCode.FAILED);
 
-    assertThat(run.err()).endsWith("not started; nothing was written\n");
+    assertThat(run.err()).endsWith("cancelled; nothing was written to the cluster\n");
     assertThat(results).doesNotExist();
     assertThat(member.keys()).isEmpty();
   }

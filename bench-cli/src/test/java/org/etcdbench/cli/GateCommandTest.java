@@ -103,7 +103,7 @@ class GateCommandTest {
     Path only = keep(1, put(5, 1.6));
 
     assertThat(gate(results, only).endsWith(ExitCode.NOT_COMPARABLE).err())
-        .contains("no baseline:\n  " + results + " is no result, has no good one before");
+        .contains("no baseline:\n  " + results + " is not a result, a directory with a usable earlier result");
     gate(Path.of("nightly"), only).endsWith(ExitCode.NOT_COMPARABLE);
   }
 
@@ -144,7 +144,7 @@ class GateCommandTest {
 
     assertThat(run.out()).contains("with 2 results since 20260101T000000Z-quick");
     assertThat(run.err())
-        .contains("# not the baseline: " + bad.getFileName() + ": is not complete and valid")
+        .contains("# excluded from the baseline: " + bad.getFileName() + ": is incomplete or invalid")
         .doesNotContain("20260105");
   }
 
@@ -202,7 +202,7 @@ class GateCommandTest {
         gate(Path.of("nightly"), keep(2, put(5, 2)), "--junit", junit.toString())
             .endsWith(ExitCode.NOT_COMPARABLE);
 
-    assertThat(run.err()).contains(first + ", which nightly names, is gone; --pin another");
+    assertThat(run.err()).contains(first + ", which nightly, no longer exists; use --pin to choose another result");
     assertThat(Files.readString(junit))
         .contains("errors=\"1\"", "<error message=\"no baseline\" type=\"NOT_COMPARABLE\">");
   }
@@ -245,7 +245,7 @@ class GateCommandTest {
     Path after = keep(2, put(5, 1.6));
 
     assertThat(gate(results, after).endsWith(ExitCode.NOT_COMPARABLE).err())
-        .contains(before.getFileName() + ": etcd_version: 3.5.21 against 3.6.4; another workload");
+        .contains(before.getFileName() + ": etcd_version: 3.5.21 against 3.6.4; different workload");
     assertThat(
             gate(results, after, "--ignore-fingerprint", "--rows=members=3")
                 .endsWith(ExitCode.OK)
@@ -333,14 +333,14 @@ class GateCommandTest {
       value = {
         "--tolerance=5 | --tolerance: must be a percentage such as 5%",
         "--tolerance=latency.p50=5% | --tolerance: latency.p50 has a tolerance but is not checked",
-        "--max-error-rate=2 | --max-error-rate: must be a share from 0% to 100%",
+        "--max-error-rate=2 | --max-error-rate: must be a percentage from 0% to 100%",
         "--metrics=speed | --metrics: unknown metric 'speed'",
         "--metrics=errors | --metrics: errors cannot be gated as a ratio",
         "--rows=delete | --rows: no test matches 'delete'; available tests: put leader 1/1",
         "--start-spread=6 | --start-spread: must be a percentage such as 5%",
         "--start-spread=0% | --start-spread: a spread must be > 0",
         "--last=4 | --last: must be at least 5, got: 4",
-        "--pin=x | give either --baseline WHAT or --pin NAME",
+        "--pin=x | specify either --baseline BASELINE or --pin NAME",
       })
   void refusesWhatItDoesNotUnderstand(String option, String message) throws IOException {
     Path before = keep(1, put(5, 1.6));

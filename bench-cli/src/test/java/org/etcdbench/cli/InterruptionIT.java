@@ -32,8 +32,7 @@ class InterruptionIT {
           .containsExactly(
               "ready",
               "stays",
-              "given up: the command did not end within 1 s; keys may be left under"
-                  + " /etcd-bench/x/");
+              "forced exit: the command did not stop within 1 s; keys may be left under /etcd-bench/x/");
     }
   }
 
@@ -43,7 +42,7 @@ class InterruptionIT {
       child.signal("TERM");
 
       assertThat(child.exitWithin(LIMIT)).isEqualTo(ExitCode.INTERRUPTED);
-      assertThat(child.err().lines()).endsWith("given up: the command did not end within 1 s");
+      assertThat(child.err().lines()).endsWith("forced exit: the command did not stop within 1 s");
     }
   }
 }

@@ -39,18 +39,18 @@ class PreflightCommandTest {
     refuses(preflight("--endpoints", "ftp://x"), "--endpoints must be URLs", "'ftp://x'");
     refuses(
         preflight("--endpoints", NOBODY, "--name", "mine"),
-        "--endpoints and --name exclude each other");
+        "--endpoints and --name are mutually exclusive");
     refuses(preflight("--name", "mine"), "--name: no cluster named mine was started");
     refuses(preflight("--cluster-members"), "--cluster-members is for members");
     refuses(preflight("--remove-leftovers"), "--remove-leftovers is for members");
-    refuses(preflight("--insecure-skip-tls-verify"), "is for members: give --endpoints");
+    refuses(preflight("--insecure-skip-tls-verify"), "requires a cluster; specify --endpoints");
   }
 
   @Test
   void checksTheGeneratorAloneWhereNoMembersAreNamed() {
     CliRun run = preflight("--conns", "7").endsWith(ExitCode.OK);
 
-    assertThat(run.err()).contains("only the generator is checked\n");
+    assertThat(run.err()).contains("only the load generator is checked\n");
     assertThat(run.out())
         .startsWith("ready for a benchmark: ")
         .contains("\ngenerator-cpu  generator  ")
@@ -76,6 +76,6 @@ class PreflightCommandTest {
         .startsWith("{\n  \"fit\": false,\n")
         .contains("\"of\": \"127.0.0.1:1\"", "Connection refused")
         .contains("not measured: use --dir to specify a directory on etcd's disk");
-    assertThat(run.err()).startsWith("# ").doesNotContain("only the generator");
+    assertThat(run.err()).startsWith("# ").doesNotContain("only the load generator");
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The question for a password, at a terminal that {@code script} makes. */
 @Timeout(value = 50, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PromptIT {
-  private static final String QUESTION = "Password of etcd user somebody: ";
+  private static final String QUESTION = "Password for etcd user somebody: ";
   private static final byte[] CTRL_C = {3};
 
   @TempDir private Path directory;
@@ -53,7 +53,7 @@ class PromptIT {
 
       String rest = new String(screen.readAllBytes(), UTF_8);
       assertThat(terminal.waitFor()).isEqualTo(ExitCode.INTERRUPTED);
-      assertThat(rest).contains("interrupted").doesNotContain("given up");
+      assertThat(rest).contains("interrupted").doesNotContain("forced exit");
     } finally {
       terminal.destroyForcibly();
     }

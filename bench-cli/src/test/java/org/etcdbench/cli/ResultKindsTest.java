@@ -50,7 +50,7 @@ class ResultKindsTest {
             CliRun.runBare("gate", "--ignore-fingerprint", "--baseline", run.toString(), latest)
                 .endsWith(ExitCode.NOT_COMPARABLE)
                 .err())
-        .contains("another kind of result");
+        .contains("different kinds of result");
   }
 
   @Test

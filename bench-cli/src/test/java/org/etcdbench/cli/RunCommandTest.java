@@ -272,7 +272,7 @@ class RunCommandTest {
   void showsWhatItWouldRunAndMakesNothing() {
     CliRun run = loopback("--dry-run").endsWith(ExitCode.OK);
 
-    assertThat(run.out()).startsWith("two-sizes: 4 scenarios x 2 runs = 8 runs, about 00:00:");
+    assertThat(run.out()).startsWith("two-sizes: 4 tests x 2 runs = 8 runs, about 00:00:");
     assertThat(run.out().lines().filter(line -> line.matches(" +[13]  loopback +(put|range) .*")))
         .hasSize(4);
     assertThat(run.err()).isEmpty();
@@ -281,7 +281,7 @@ class RunCommandTest {
 
   @Test
   void driversThatAreComparedStartAnewForEachRepetitionUnlessRunsAreAskedFor() {
-    String forked = "Each repetition has a process of its own";
+    String forked = "Each repetition runs in a separate process";
     String[] two = {"run", profile.toString(), "--dry-run", "--driver=lean,jetcd"};
 
     assertThat(CliRun.run(two).endsWith(ExitCode.OK).out()).contains("x 2 runs", forked);
@@ -371,7 +371,7 @@ class RunCommandTest {
   void refusesTlsOptionsForEndpointsInTheClear(String options) {
     String[] words = options.split(" ");
 
-    refusedRun(at("http://127.0.0.1:1", words), words[0], "is for https://", "http://127.0.0.1:1");
+    refusedRun(at("http://127.0.0.1:1", words), words[0], "requires https://", "http://127.0.0.1:1");
   }
 
   @Test
@@ -381,8 +381,8 @@ class RunCommandTest {
     refusedRun(
         at("https://a:1", "--cacert", "x", "--insecure-skip-tls-verify"), "--cacert", "leave one");
     refusedRun(at("http://a:1", "--password-file", "x"), "--password-file", "user");
-    refusedRun(at("http://a:1", "--tls"), "--tls and --auth are for members started for a run");
-    refusedRun(loopback("--user", "bench"), "--user is for --endpoints");
+    refusedRun(at("http://a:1", "--tls"), "--tls and --auth apply only to managed members");
+    refusedRun(loopback("--user", "bench"), "--user requires --endpoints");
     refusedRun(loopback("--tls"), "driver loopback", "--tls");
   }
 
@@ -428,7 +428,7 @@ class RunCommandTest {
         "--cacert other.crt: no such file");
     refusedRun(
         CliRun.runBare("run", secured.toString(), "--endpoints", "http://a:1"),
-        "access: of the profile is for https:// endpoints, got: http://a:1");
+        "the profile's access section requires https:// endpoints, got: http://a:1");
   }
 
   @Test
@@ -461,9 +461,9 @@ class RunCommandTest {
   @Test
   void refusesWhatProtectsOtherClientsWhereThereAreNone() {
     refusedRun(
-        loopback("--saturate"), "--saturate is for --endpoints", "a profile runs as written");
-    refusedRun(loopback("--stop-if", "p99>1s"), "--stop-if is for --endpoints", "no other clients");
-    refusedRun(loopback("--yes"), "--yes is for --endpoints");
+        loopback("--saturate"), "--saturate requires --endpoints", "the profile's full load");
+    refusedRun(loopback("--stop-if", "p99>1s"), "--stop-if requires --endpoints", "no other clients");
+    refusedRun(loopback("--yes"), "--yes requires --endpoints");
   }
 
   @ParameterizedTest
@@ -502,7 +502,7 @@ class RunCommandTest {
   void refusesToKeepMembersInContainersApart() {
     refusedRun(
         bare("--cluster", "docker:3", "-p", "peer-delay=1ms"),
-        "peer-delay is for local members",
+        "peer-delay applies only to local members",
         "-p peer-delay=0ms");
     refusedRun(
         bare("--endpoints", "http://127.0.0.1:1", "-p", "peer-delay=1ms"),
@@ -531,7 +531,7 @@ class RunCommandTest {
 
   @Test
   void refusesADriverWithoutMembersTogetherWithOthers() {
-    refusedRun(bare("--driver", "lean,loopback"), "--driver: loopback", "alone");
+    refusedRun(bare("--driver", "lean,loopback"), "--driver: loopback", "cannot be combined");
     refusedRun(bare("-p", "driver=jetcd,loopback"), "loopback", "alone");
     refusedRun(bare("--driver", "lean", "-p", "driver=jetcd"), "-p driver and --driver");
   }
@@ -589,7 +589,7 @@ class RunCommandTest {
         .containsPattern("jetcd   put .*  2 phases, 25s  ")
         .containsPattern("jetcd   range .* 1@250/s poisson .* 3 x 15s ")
         .contains("\nPhases:\n  at 0ms: 500/s for 10s\n  at 15s: 500..1000/s for 10s\n")
-        .contains("one and a half windows are assumed")
+        .contains("estimated as one and a half windows")
         .doesNotContain("assumed rate");
     assertThat(results).doesNotExist();
   }
@@ -625,7 +625,7 @@ class RunCommandTest {
 
     String byName = CliRun.run("run", "quick", "--dry-run").endsWith(ExitCode.OK).out();
 
-    assertThat(byName).startsWith("quick: 14 scenarios x 2 runs = 28 runs, about ");
+    assertThat(byName).startsWith("quick: 14 tests x 2 runs = 28 runs, about ");
     assertThat(CliRun.run("run", path, "--dry-run").endsWith(ExitCode.OK).out()).isEqualTo(byName);
   }
 
@@ -678,7 +678,7 @@ class RunCommandTest {
 
     CliRun run = loopback().endsWith(ExitCode.FAILED);
 
-    assertThat(run.err()).contains("the result could not be kept", results.toString());
+    assertThat(run.err()).contains("cannot save the result", results.toString());
     assertThat(run.out()).isEmpty();
     assertThat(results).hasContent("in the way");
   }

@@ -136,9 +136,9 @@ class TrendCommandTest {
         .anyMatch(line -> line.startsWith(broken + "/run.json: invalid JSON at line"))
         .anyMatch(line -> line.startsWith(foreign + "/run.json: not an etcd-bench result"))
         .anyMatch(line -> line.startsWith(newer + "/run.json: written by a newer etcd-bench"))
-        .anyMatch(line -> line.startsWith(partial + ": passed over, as it is partial"))
+        .anyMatch(line -> line.startsWith(partial + ": skipped, because the run did not complete (status: partial"))
         .anyMatch(line -> line.startsWith(begun + ": no result: the run ended before"))
-        .anyMatch(line -> line.startsWith(directory.resolve("nested") + ": passed over"));
+        .anyMatch(line -> line.startsWith(directory.resolve("nested") + ": skipped"));
   }
 
   @Test
@@ -155,7 +155,7 @@ class TrendCommandTest {
 
     CliRun run = trend().endsWith(ExitCode.OK);
 
-    assertThat(run.err()).contains("there is another of this id");
+    assertThat(run.err()).contains("another result has the same id");
     assertThat(run.out()).contains("1 result of quick");
   }
 
@@ -176,7 +176,7 @@ class TrendCommandTest {
 
     assertThat(trend().endsWith(ExitCode.USAGE).err())
         .contains(
-            directory + ": no test in it that etcd-bench measured; imported figures make no trend");
+            directory + ": contains no tests measured by etcd-bench; imported results cannot be used for a trend");
   }
 
   @Test
@@ -188,7 +188,7 @@ class TrendCommandTest {
     assumeThat(Files.isReadable(closed)).isFalse();
 
     assertThat(trend().endsWith(ExitCode.OK).err())
-        .contains(closed + ": passed over, as it cannot be read");
+        .contains(closed + ": skipped, because it cannot be read");
   }
 
   @Test
@@ -222,14 +222,14 @@ class TrendCommandTest {
   @Test
   void refusesWhatItCannotLookAt() throws IOException {
     assertThat(trend().endsWith(ExitCode.USAGE).err())
-        .contains(directory + ": no complete result in it");
+        .contains(directory + ": contains no complete result");
     Path none = directory.resolve("none");
     assertThat(CliRun.runBare("trend", none.toString()).endsWith(ExitCode.USAGE).err())
         .contains(none + ": no such directory");
     night(0, 1000);
     Path one = Repo.list(directory).get(0);
     assertThat(CliRun.runBare("trend", one.toString()).endsWith(ExitCode.USAGE).err())
-        .contains(one + ": this is one result");
+        .contains(one + ": this is a single result");
     assertThat(trend("--rows", "delete").endsWith(ExitCode.USAGE).err())
         .contains("--rows: no test matches 'delete'; available tests: put leader 1/1");
     assertThat(trend("--last", "0").endsWith(ExitCode.USAGE).err()).contains("--last must be >= 1");

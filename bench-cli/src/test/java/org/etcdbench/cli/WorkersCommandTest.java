@@ -93,12 +93,12 @@ class WorkersCommandTest {
   @ParameterizedTest
   @CsvSource({
     "run quick --worker 3/2, no worker 3 of 2",
-    "run quick --worker 0/2, counted from 1",
+    "run quick --worker 0/2, numbered from 1",
     "run quick --worker 2, like 2/4",
     "run quick --worker auto, SLURM_PROCID",
     "run quick --worker 1/2, --rendezvous",
-    "run quick --run-name a, are for --worker",
-    "workers quick --endpoints a:1, one of --kubernetes N",
+    "run quick --run-name a, require --worker",
+    "workers quick --endpoints a:1, either --kubernetes N",
     "workers quick --slurm 2 --endpoints a:1 -- --runz 2, --runz",
     "workers quick --slurm 2 --endpoints a:1 -- -p rat=2, unknown key"
   })

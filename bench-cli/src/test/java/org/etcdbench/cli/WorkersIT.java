@@ -96,7 +96,7 @@ class WorkersIT {
             "3/3");
 
     assertThat(ends.get(0).measures(directory.resolve("results")).err())
-        .contains("WARNING: 2 of 3 workers send m1-put");
+        .contains("WARNING: 2 of 3 workers generate load for m1-put");
     assertThat(ends.get(2).endsWith(ExitCode.OK).out()).isEmpty();
     List<ScenarioResult> rows = result().scenarios();
     assertThat(rows).allSatisfy(row -> assertThat(row.errors()).isZero());

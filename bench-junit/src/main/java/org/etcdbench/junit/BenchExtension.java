@@ -13,7 +13,9 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
-/** Does what {@link EtcdBench} says. */
+/**
+ * Implements the {@link EtcdBench} annotation.
+ */
 final class BenchExtension
     implements ParameterResolver, TestExecutionExceptionHandler, AfterAllCallback {
   @Override
@@ -27,7 +29,9 @@ final class BenchExtension
     return parameter.getParameter().getType() == Members.class ? members : members.bench();
   }
 
-  /** Those of the nearest class that has the annotation. */
+  /**
+ * Returns the members of the nearest enclosing class that has the annotation.
+ */
   private static Members members(ExtensionContext context) {
     Optional<EtcdBench> asked =
         AnnotationSupport.findAnnotation(context.getElement(), EtcdBench.class);
@@ -55,7 +59,9 @@ final class BenchExtension
         : thrown;
   }
 
-  /** Stores close what they hold only since JUnit 5.13. */
+  /**
+ * Closes the members explicitly, because stores close their values only since JUnit 5.13.
+ */
   @Override
   public void afterAll(ExtensionContext context) {
     Optional.ofNullable(store(context).remove(Members.class, Members.class))

@@ -9,12 +9,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Gives the tests of a class a cluster on this machine, as parameters of the types {@link
- * org.etcdbench.api.Bench} and {@link org.etcdbench.api.Members}. It is started when the first
- * asks, and ends with the class.
+ * Provides the tests of a class with a cluster on this machine, through parameters of type {@link org.etcdbench.api.Bench} or {@link org.etcdbench.api.Members}. The cluster starts when the first test needs it, and stops after the last test of the class.
  *
- * <p>A test whose measurement cannot tell, as on a busy machine, is aborted and not failed. No
- * other test of the same process runs meanwhile.
+ * <p>A test with an inconclusive measurement, for example on a busy machine, is aborted instead of failed. No other test in the same process runs concurrently.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -25,6 +22,8 @@ public @interface EtcdBench {
   /** Cluster size, 1..9. */
   int members() default 3;
 
-  /** A version of etcd, or its beginning like {@code 3.5}; empty for the default one. */
+  /**
+ * The etcd version, or a prefix such as {@code 3.5}; empty for the default version.
+ */
   String version() default "";
 }

@@ -1,6 +1,5 @@
 /**
- * For users: benchmarks beside unit tests, by {@link org.etcdbench.junit.EtcdBench}. Knows {@code
- * org.etcdbench.api} and JUnit Jupiter alone.
+ * For users: run benchmarks alongside unit tests with {@link org.etcdbench.junit.EtcdBench}. This package depends only on {@code org.etcdbench.api} and JUnit Jupiter.
  */
 @NullMarked
 package org.etcdbench.junit;

@@ -95,7 +95,7 @@ class BenchExtensionIT {
                     event -> event.getRequiredPayload(TestExecutionResult.class)));
 
     assertThat(ends.get("timed(Bench)").getThrowable()).isEmpty();
-    assertThat(ends.get("overloaded(Bench)").toString()).contains("ABORTED", "must not be used");
+    assertThat(ends.get("overloaded(Bench)").toString()).contains("ABORTED", "are invalid");
     assertThat(ends.get("broken(Bench)").toString()).contains("FAILED", "no lock");
     assertThat(SEEN).hasSize(1);
     assertThat(ProcessHandle.current().descendants())

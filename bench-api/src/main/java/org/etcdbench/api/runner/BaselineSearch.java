@@ -87,7 +87,7 @@ final class BaselineSearch {
 
   private Optional<BenchResult> load(String name, Path pinned) {
     if (Files.notExists(pinned.resolve(ResultStore.RUN_JSON))) {
-      notThis.accept(pinned + ", which " + name + " names, is gone; --pin another");
+      notThis.accept(pinned + ", pinned as " + name + ", no longer exists; use --pin to choose another result");
       return Optional.empty();
     }
     return Optional.of(ResultFiles.load(pinned));
@@ -193,12 +193,12 @@ final class BaselineSearch {
     }
     return other.profile().name().equals(result.profile().name())
         ? Optional.empty()
-        : Optional.of("is of the profile " + other.profile().name());
+        : Optional.of("uses profile " + other.profile().name());
   }
 
   private Optional<String> whyNot(BenchResult other) {
     if (!other.valid()) {
-      return Optional.of("is not complete and valid");
+      return Optional.of("is incomplete or invalid");
     }
     List<Mismatch> mismatches = Fingerprint.of(other).mismatches(Fingerprint.of(result));
     return ignoreFingerprint || mismatches.isEmpty()
@@ -209,6 +209,6 @@ final class BaselineSearch {
 
   /** Of a workload there is a hash only, which tells a reader nothing. */
   private static String words(Mismatch mismatch) {
-    return mismatch.name().equals(WORKLOAD) ? "another workload" : mismatch.text();
+    return mismatch.name().equals(WORKLOAD) ? "different workload" : mismatch.text();
   }
 }

@@ -42,7 +42,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
     if (atLeast != null && most != null && atLeast > most) {
       throw new RunRefusedException(
           String.format(
-              Locale.ROOT, "--at-least %.0f is more than --max-rate %.0f allows", atLeast, most));
+              Locale.ROOT, "--at-least %.0f exceeds --max-rate %.0f", atLeast, most));
     }
   }
 
@@ -50,8 +50,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
   static void requireLimit(Experiment.Capacity asked) {
     if (asked.atLeastPerSec() == null && asked.maxPerSec() == null) {
       throw new RunRefusedException(
-          "say how many requests/s an existing cluster may get at the most, like --max-rate 2000:"
-              + " a search goes on until the cluster is too slow, for its other clients too");
+          "specify the maximum rate for an existing cluster, such as --max-rate 2000: a search raises the load until the cluster slows down, which also affects its other clients");
     }
   }
 
@@ -109,7 +108,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
     List<Slo> targets = profile.source().objectives();
     if (targets.isEmpty()) {
       throw new RunRefusedException(
-          "say which target is to hold, like --slo 'put.p99<20ms'; it may be repeated");
+          "specify at least one target, such as --slo 'put.p99<20ms'");
     }
     List<Criterion> criteria = criteria(targets);
     List<Operation> operations =
@@ -130,7 +129,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
         if (scenario.operation().waitsForLeases()) {
           throw new RunRefusedException(
               scenario.operation().label()
-                  + " takes as long as leases last, at whatever rate: measure it with run");
+                  + " has no capacity to search for, because its duration depends on the lease TTL and not on the rate; use the run command instead");
         }
         List<Object> key = withoutLoad(scenario);
         conns.merge(key, scenario.load().conns(), Math::max);
@@ -169,8 +168,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
         throw new RunRefusedException(
             String.format(
                 Locale.ROOT,
-                "%s %s needs %,d requests to be known, so at least %.0f/s in a trial of %d s; %.0f/s"
-                    + " are allowed: raise that, or take a lower quantile",
+                "%s %s requires %,d requests, or at least %.0f/s in a trial of %d s, but the rate is limited to %.0f/s; raise the limit or use a lower percentile",
                 SLO,
                 criterion.slo().text(),
                 criterion.leastRequests(),

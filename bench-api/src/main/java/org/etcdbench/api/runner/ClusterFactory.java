@@ -64,9 +64,9 @@ final class ClusterFactory {
     PeerDelay delay = plan.machine().peerDelay();
     if (!delay.none()) {
       listener.progress(
-          "Members are kept apart: "
+          "Peer delay is enabled: "
               + delay.label()
-              + " more from one to another and back, by a relay between their ports");
+              + " added to each round trip between members, using a relay between their peer ports");
     }
     return LocalClusters.prepare(
         new LocalSettings(

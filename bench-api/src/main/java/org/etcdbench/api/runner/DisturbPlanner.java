@@ -45,7 +45,7 @@ record DisturbPlanner(
   static Script script(Plan plan) {
     if (plan.source().script().isEmpty()) {
       throw new RunRefusedException(
-          "say what to do, like --event kill-leader@30s; it may be repeated");
+          "specify at least one event, such as --event kill-leader@30s");
     }
     return RunRefusedException.checked(() -> Script.parse(plan.source().script()));
   }
@@ -107,7 +107,7 @@ record DisturbPlanner(
       throw new RunRefusedException(
           "event "
               + event.text()
-              + ": members cannot go back from etcd "
+              + ": members cannot be downgraded from etcd "
               + from
               + " to "
               + to

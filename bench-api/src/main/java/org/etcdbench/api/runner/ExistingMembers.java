@@ -42,11 +42,11 @@ record ExistingMembers(
       throws ClusterException {
     if (experiment instanceof Experiment.Disturb) {
       throw new RunRefusedException(
-          "nothing is done to an existing cluster; with --observe its clients are watched while you change it");
+          "events cannot be applied to an existing cluster; use --observe to measure the impact on clients while you change it yourself");
     }
     if (experiment instanceof Experiment.Compare) {
       throw new RunRefusedException(
-          "clusters that take turns are started for the run; leave out --endpoints");
+          "comparing etcd versions or settings requires managed members; remove --endpoints");
     }
     if (experiment instanceof Experiment.Capacity capacity) {
       CapacityPlanner.requireLimit(capacity);
@@ -118,7 +118,7 @@ record ExistingMembers(
       listener.keysMayRemain(
           "keys may be left under "
               + settings.prefix()
-              + "; remove them with the following, and your authentication options: "
+              + "; to delete them, add your authentication options to this command: "
               + new RunPrefix(settings.prefix()).deletion(urls));
     }
     return new ExistingClusters(

@@ -76,7 +76,7 @@ final class ForkRunner {
           status = Status.INTERRUPTED;
         }
         if (status == Status.FAILED) {
-          failure = "process " + fork + " of " + plan.runs() + " failed with " + code;
+          failure = "process " + fork + " of " + plan.runs() + " failed with exit code " + code;
         }
         Optional<BenchResult> soFar = forks.result(Status.PARTIAL, time.now());
         if (soFar.isPresent()) {

@@ -77,7 +77,7 @@ public record GateRunner(
                 reasons::add)
             .find(baseline);
     reasons.forEach(skipped);
-    reasons.add(baseline + " is no result, has no good one before, and names none that is there");
+    reasons.add(baseline + " is not a result, a directory with a usable earlier result, or a pinned name of an existing result");
     return found
         .map(known -> judge(result, known))
         .orElseGet(() -> refuse(result, Kind.NOT_COMPARABLE, "no baseline", reasons));
@@ -100,14 +100,14 @@ public record GateRunner(
             .toList();
     if (!otherKinds.isEmpty()) {
       return refuse(
-          result, Kind.NOT_COMPARABLE, "another kind of result than the baseline", otherKinds);
+          result, Kind.NOT_COMPARABLE, "the result and the baseline are different kinds of result", otherKinds);
     }
     ResultGate gate = gate(result, baseline);
     if (!gate.ofAnotherProfile().isEmpty()) {
       return refuse(
           result,
           Kind.NOT_COMPARABLE,
-          "another profile than the baseline's",
+          "the result and the baseline use different profiles",
           gate.ofAnotherProfile());
     }
     if (!gate.invalid().isEmpty()) {
@@ -126,7 +126,7 @@ public record GateRunner(
       return refuse(
           result,
           Kind.NOT_COMPARABLE,
-          "not comparable with the baseline, or not without --ignore-fingerprint",
+          "not comparable with the baseline (use --ignore-fingerprint to compare anyway)",
           mismatches);
     }
     return new Answer.Decided(

@@ -42,10 +42,9 @@ final class GentleLoad {
   static Plan plan(RunProfile profile, int members, MemberNames names) {
     if (profile.sets("measurement.requests")) {
       throw new RunRefusedException(
-          "-p measurement.requests does not go with the "
+          "-p measurement.requests cannot be used with the limit of "
               + REQUESTS_PER_SEC
-              + " requests/s that a shipped profile offers to an existing cluster: give"
-              + " -p measurement.time, a load of your own with -p load or -p rate, or --saturate");
+              + " requests/s that applies to built-in profiles on an existing cluster; use -p measurement.time, set the load with -p load or -p rate, or use --saturate");
     }
     RunProfile gentle =
         profile

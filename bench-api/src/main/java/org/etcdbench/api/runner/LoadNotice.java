@@ -37,7 +37,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             + rate()
             + "; about "
             + time()
-            + " in all",
+            + " in total",
         stops());
   }
 
@@ -47,7 +47,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         + GentleLoad.REQUESTS_PER_SEC
         + " requests/s in each test; --saturate runs profile "
         + plan.source().name()
-        + " as written";
+        + " at its full load";
   }
 
   /** For a capacity search. */
@@ -64,7 +64,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
     String pauses =
         limits().isEmpty()
             ? "Does not pause when other clients are slow"
-            : "Pauses while a separate read is too slow (" + limits() + ")";
+            : "Pauses while the probe read is too slow (" + limits() + ")";
     return lines(
         "about "
             + count(footprint.peak().requestsPerSec())
@@ -163,9 +163,8 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             + count((double) footprint.raftEntries().getAsLong())
             + " under /etcd-bench/, including prefill, leases and cleanup; up to "
             + growth
-        : "Writes: as many as the cluster accepts, under /etcd-bench/; at an assumed rate "
-            + count(new BigDecimal(forecast.writes()).round(new MathContext(2)).doubleValue())
-            + ", and "
+        : "Writes: as many as the cluster accepts, under /etcd-bench/; estimated from an assumed rate: "
+            + count(new BigDecimal(forecast.writes()).round(new MathContext(2)).doubleValue()) + " writes and "
             + growth;
   }
 
@@ -177,10 +176,10 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
 
   private String stops() {
     return plan.stopRules().leaderChange()
-        ? "Stops if the leader changes, or a separate read is too slow: --stop-if '"
+        ? "Stops if the leader changes or the probe read is too slow: --stop-if '"
             + limits()
             + "'"
-        : "Does not stop when other clients have to wait: --stop-if never";
+        : "Does not stop when other clients are slow: --stop-if never";
   }
 
   private static String count(double value) {

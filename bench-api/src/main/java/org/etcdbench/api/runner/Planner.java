@@ -84,10 +84,10 @@ record Planner(
     requireNoEvents(plan);
     if (plan.forked() && existing.isPresent()) {
       throw new RunRefusedException(
-          "forks are for members started for the run; with --endpoints give runs");
+          "forks require managed members; with --endpoints, use runs instead");
     }
     if (plan.forked() && options.forkCommand().isEmpty()) {
-      throw new RunRefusedException("forks need the command line; set runs instead");
+      throw new RunRefusedException("forks are available only on the command line; set runs instead");
     }
     LoadFootprint footprint = LoadFootprint.of(plan);
     List<String> notice = new ArrayList<>(notice(plan, footprint, LoadNotice::ofRuns));
@@ -113,7 +113,7 @@ record Planner(
   private void requireNoEvents(Plan plan) {
     if (!plan.source().script().isEmpty()) {
       throw new RunRefusedException(
-          "this profile has events, which happen to members under load: etcd-bench disturb "
+          "this profile contains events; run it with: etcd-bench disturb "
               + plan.source().name());
     }
   }
@@ -136,7 +136,7 @@ record Planner(
   private Planned disturb(Experiment.Disturb asked) throws ClusterException, InterruptedException {
     if (!(options.site() instanceof Site.Local local)) {
       throw new RunRefusedException(
-          "only members that are started as processes on this machine are disturbed: leave out --cluster docker");
+          "disturb supports only members that run as local processes; remove --cluster docker");
     }
     Plan given = profile().plan(names());
     boolean cuts =
@@ -161,7 +161,7 @@ record Planner(
 
   private Planned observe(Duration length) throws InterruptedException {
     if (existing.isEmpty()) {
-      throw new RunRefusedException("--observe watches an existing cluster: give --endpoints");
+      throw new RunRefusedException("--observe requires an existing cluster; specify --endpoints");
     }
     // the estimate of its writes uses these keys
     Plan plan =
@@ -193,11 +193,11 @@ record Planner(
     Plan first = jobs.get(0).plan();
     if (first.drivers().contains(DriverKind.LOOPBACK)) {
       throw new RunRefusedException(
-          "driver loopback sends nothing to any member, so there is nothing that could take turns");
+          "the loopback driver sends no requests to etcd, so it cannot compare etcd versions or settings");
     }
     if (first.forked() || options.worker().isPresent()) {
       throw new RunRefusedException(
-          "clusters that take turns share a process: give runs, not forks or workers");
+          "comparing etcd versions or settings requires a single process; use runs instead of forks or workers");
     }
     if (jobs.stream()
             .map(job -> job.plan().scenarios().stream().map(Scenario::id).toList())
@@ -205,7 +205,7 @@ record Planner(
             .count()
         > 1) {
       throw new RunRefusedException(
-          "what takes turns must run the same tests; to compare tests with each other give -p several values, as in -p members=3,5");
+          "the compared configurations must run the same tests; to compare different tests, pass several values to -p, such as -p members=3,5");
     }
     return planned(
         jobs,

@@ -113,8 +113,8 @@ final class ResultCheckpointer implements RunListener {
     try {
       cluster.keepLogs(store.memberLogs(scenario.id() + ".r" + run));
     } catch (IOException | UncheckedIOException e) {
-      // what was measured is worth more than a log
-      warnings.accept("the members' logs could not be kept: " + e.getMessage());
+      // a missing log must not prevent saving the result
+      warnings.accept("cannot save the members' logs: " + e.getMessage());
     }
   }
 

@@ -37,7 +37,7 @@ public final class ResultFiles {
       errors =
           List.of(
               String.valueOf(e.getMessage()),
-              "The result itself is kept; etcd-bench report writes its formats again.");
+              "The result itself was saved; use etcd-bench report to regenerate the reports.");
     } finally {
       store.finish(result);
     }
@@ -45,7 +45,7 @@ public final class ResultFiles {
       try {
         new Summaries().load(store.directory());
       } catch (IOException e) {
-        warnings.accept("no summary for trend: " + e.getMessage());
+        warnings.accept("cannot save the summary used by trend: " + e.getMessage());
       }
     }
     return errors;
@@ -53,7 +53,7 @@ public final class ResultFiles {
 
   /** The message for a result that could not be saved. */
   public static String notSaved(IOException cause) {
-    return "the result could not be kept: " + cause.getMessage();
+    return "cannot save the result: " + cause.getMessage();
   }
 
   /**
@@ -68,7 +68,7 @@ public final class ResultFiles {
       if (result.scenarios().stream().map(ScenarioResult::keys).distinct().count()
           < result.scenarios().size()) {
         throw new RunRefusedException(
-            path + ": two of its rows have the same keys, and each may once");
+            path + ": two rows have the same keys; each row must be unique");
       }
       return result;
     } catch (IOException e) {

@@ -45,7 +45,7 @@ record WorkerCoordinator(
       if (seat.share().index() == 0) {
         return lead(crew, lead);
       }
-      listener.progress("All have come; worker 1 on " + crew.host(0) + " keeps the result");
+      listener.progress("All workers joined; worker 1 on " + crew.host(0) + " saves the result");
       new FurtherWorker(crew, urls, access, options.time()).run(job.plan());
       return List.of();
     }
@@ -61,9 +61,9 @@ record WorkerCoordinator(
             senders
                 + " of "
                 + workers
-                + " workers send "
+                + " workers generate load for "
                 + test.id()
-                + ": each needs a connection, a client and a watcher of its own, and locks and expiry take one clock");
+                + ": each worker needs at least one connection, client and watcher, and lock and expiry tests must be timed on a single machine");
       }
     }
     boolean complete = false;
@@ -75,7 +75,7 @@ record WorkerCoordinator(
       crew.dismiss(
           complete
               ? Optional.empty()
-              : Optional.of("worker 1 has ended the run early, and says why"));
+              : Optional.of("worker 1 stopped the run early; see its output for the reason"));
     }
   }
 
@@ -83,11 +83,11 @@ record WorkerCoordinator(
     Plan plan = job.plan();
     if (plan.forked() || plan.drivers().contains(DriverKind.LOOPBACK)) {
       throw new RunRefusedException(
-          "--worker goes with neither forks nor driver loopback; give --runs, and another driver");
+          "--worker cannot be used with forks or the loopback driver; use --runs and another driver");
     }
     if (existing.isEmpty() && seat.rendezvous().isEmpty()) {
       throw new RunRefusedException(
-          "--worker: workers meet at an etcd that runs already; give --endpoints, or --rendezvous");
+          "--worker: workers need a running etcd cluster to coordinate; specify --endpoints or --rendezvous");
     }
     boolean open =
         job.site() instanceof Site.Local local
@@ -95,8 +95,7 @@ record WorkerCoordinator(
             && plan.security().equals(EtcdSecurity.NONE);
     if (existing.isEmpty() && !open) {
       throw new RunRefusedException(
-          "--worker: other workers cannot get into members that the first starts in containers, or"
-              + " with --tls or --auth; start them before, and give --endpoints");
+          "--worker: other workers cannot connect to members that worker 1 starts in containers or with --tls or --auth; start the cluster first and specify --endpoints");
     }
   }
 
@@ -121,7 +120,7 @@ record WorkerCoordinator(
             + share.workers()
             + " of run "
             + name
-            + " waits for the others");
+            + " is waiting for the other workers");
     // another etcd does not get the password
     Board board =
         seat.rendezvous().isEmpty()

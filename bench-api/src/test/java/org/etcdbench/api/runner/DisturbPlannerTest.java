@@ -16,7 +16,7 @@ class DisturbPlannerTest {
   private static final DisturbEvent UPGRADE = DisturbEvent.parse("upgrade=3.6@1s");
 
   @ParameterizedTest
-  @CsvSource({"3.4.23, 3.6.1, one minor version at a time", "3.5.16, 3.4.23, cannot go back"})
+  @CsvSource({"3.4.23, 3.6.1, one minor version at a time", "3.5.16, 3.4.23, cannot be downgraded"})
   void refusesASkippedMinorVersionAndAMinorDowngrade(String from, String to, String why) {
     assertThatThrownBy(() -> DisturbPlanner.checkUpgrade(UPGRADE, from, to))
         .isInstanceOf(RunRefusedException.class)

@@ -57,12 +57,12 @@ class LoadNoticeTest {
     assertThat(notice(plan, 3, false))
         .containsExactly(
             "Cluster: 3 members, etcd 3.5.21, at http://etcd-1:2379, http://etcd-2:2379, http://etcd-3:2379",
-            "Load: 2 tests x 2 runs, 50 requests/s; about 63 s in all",
+            "Load: 2 tests x 2 runs, 50 requests/s; about 63 s in total",
             "Peak: 1 connection, about 12.9 KiB/s of data",
             "Prefill: 4,000 keys, 1.0 MiB, at up to 1,000 keys/s and 1.0 MiB/s",
             "Writes: at most 6,038 under /etcd-bench/, including prefill, leases and cleanup; up to 3.3 MiB in each member's database",
             "Cleanup: the keys are deleted after each run, at up to 5,000 keys/s",
-            "Stops if the leader changes, or a separate read is too slow: --stop-if 'p99>100ms'");
+            "Stops if the leader changes or the probe read is too slow: --stop-if 'p99>100ms'");
   }
 
   @Test
@@ -77,6 +77,6 @@ class LoadNoticeTest {
             "2 tests x 1 run, full speed with up to 100 clients; ",
             "Writes: as many as the cluster accepts",
             "the keys are kept")
-        .endsWith("Does not stop when other clients have to wait: --stop-if never");
+        .endsWith("Does not stop when other clients are slow: --stop-if never");
   }
 }

@@ -47,7 +47,7 @@ class ResultCheckpointerTest {
 
     assertThat(told).containsExactly(2);
     assertThat(warnings)
-        .containsExactly("the members' logs could not be kept: the log of m1 cannot be read");
+        .containsExactly("cannot save the members' logs: the log of m1 cannot be read");
   }
 
   @Test

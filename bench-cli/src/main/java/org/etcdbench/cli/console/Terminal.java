@@ -39,7 +39,7 @@ final class Terminal {
     } catch (InterruptedException e) {
       throw new PromptInterruptedException(e);
     } catch (ExecutionException e) {
-      throw new FailedException(what + " cannot be read: " + e.getCause(), e);
+      throw new FailedException("cannot read " + what + ": " + e.getCause(), e);
     }
   }
 

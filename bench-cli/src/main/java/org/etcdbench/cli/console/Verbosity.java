@@ -19,11 +19,11 @@ public final class Verbosity {
   public static void addTo(CommandSpec command) {
     command.addOption(
         OptionSpec.builder("-q", QUIET)
-            .description("Print no progress: only the answer, warnings and errors.")
+            .description("Suppress progress output. Results, warnings, errors and notices about what is done to an existing cluster are still printed.")
             .build());
     command.addOption(
         OptionSpec.builder("-v", VERBOSE)
-            .description("Print each step of a run, and the causes of a failure.")
+            .description("Print each step of a run, and the underlying causes of a failure.")
             .build());
     command.subcommands().values().forEach(below -> addTo(below.getCommandSpec()));
   }

@@ -1,5 +1,5 @@
 /**
- * Streams, prompts, exit codes and everything else that a command gets from its process.
+ * The process environment of a command: streams, prompts, exit codes and related helpers.
  *
  * <p>Internal.
  */

@@ -35,7 +35,7 @@ final class DockerCluster extends OwnCluster<MemberContainer> {
         access,
         control,
         snapshots,
-        "all members, in containers behind published ports, and the generator run on one machine");
+        "all members (in containers, with published ports) and the generator run on one machine");
     this.client = client;
     this.directory = directory;
     this.ownership = ownership;

@@ -147,9 +147,9 @@ public final class DockerClusters implements ClusterProvider {
       ResourceReaper.instance().registerLabelsFilterForCleanup(ownership.labels());
     } catch (RuntimeException e) {
       throw new ClusterException(
-          "Testcontainers' cleaner Ryuk does not start: "
+          "cannot start Ryuk, the Testcontainers cleanup container: "
               + EngineFailures.message(e)
-              + "; etcd-bench also works without "
+              + "; etcd-bench does not need Ryuk, so you can remove the setting "
               + RYUK_DISABLED
               + "=false",
           e);
@@ -217,7 +217,7 @@ public final class DockerClusters implements ClusterProvider {
     try {
       access.forget();
     } catch (IOException e) {
-      log.warn("cannot remove a password that opens nothing any more: {}", e.getMessage());
+      log.warn("cannot delete an obsolete password file: {}", e.getMessage());
     }
     try {
       ownership.removeAll(engine.client());

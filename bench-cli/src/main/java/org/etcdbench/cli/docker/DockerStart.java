@@ -131,7 +131,7 @@ final class DockerStart {
               .filter(quota -> quota.cpus() > wanted * (1 + ROUNDING))
               .isPresent()) {
         throw new ClusterException(
-            "the container engine did not hold member "
+            "the container engine did not limit member "
                 + member.endpoint().member()
                 + " to "
                 + cpus.memberCpus().label()
@@ -182,7 +182,7 @@ final class DockerStart {
           .getId();
     } catch (RuntimeException e) {
       throw new CompletionException(
-          new ClusterException("cannot make a network: " + EngineFailures.message(e), e));
+          new ClusterException("cannot create a container network: " + EngineFailures.message(e), e));
     }
   }
 
@@ -204,9 +204,9 @@ final class DockerStart {
   private static ClusterException failed(MemberSpec spec, Exception e) {
     return EngineFailures.portTaken(e)
         ? new PortTakenException(
-            "the port of member "
+            "cannot publish the port of member "
                 + spec.name()
-                + " could not be published: one that was free was taken by somebody else")
+                + ": the port is already in use")
         : new ClusterException(
             "member " + spec.name() + " did not start: " + EngineFailures.message(e), e);
   }

@@ -45,7 +45,7 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
     try {
       how.get(LIMIT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      throw new AssertionError("it only completes normally", e);
+      throw new AssertionError("the future never completes exceptionally", e);
     }
   }
 
@@ -58,15 +58,15 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
     try {
       return Boolean.TRUE.equals(client.inspectContainerCmd(id).exec().getState().getOOMKilled());
     } catch (RuntimeException e) {
-      log.debug("{} cannot be inspected any more", id, e);
+      log.debug("cannot inspect container {}", id, e);
       return false;
     }
   }
 
   static String sentence(@Nullable Integer exitCode, boolean outOfMemory) {
-    return "its container ended with exit code "
+    return "its container exited with code "
         + exitCode
-        + (outOfMemory ? ": the kernel killed it for want of memory" : "");
+        + (outOfMemory ? " (OOM-killed)" : "");
   }
 
   /** The engine that does not tell of a container any more is no engine to measure on. */
@@ -74,7 +74,7 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
   public void onError(Throwable failure) {
     super.onError(failure);
     how.complete(
-        "the engine does not tell of its container any more: " + EngineFailures.message(failure));
+        "the container engine stopped reporting the state of its container: " + EngineFailures.message(failure));
   }
 
   @Override

@@ -62,7 +62,7 @@ final class Engine implements AutoCloseable {
 
   private static ClusterException silent(
       EngineAddress where, String reason, @Nullable Exception cause) {
-    String message = "no Docker engine answers at " + where + ": " + reason;
+    String message = "cannot connect to the Docker engine at " + where + ": " + reason;
     return cause == null ? new ClusterException(message) : new ClusterException(message, cause);
   }
 
@@ -110,7 +110,7 @@ final class Engine implements AutoCloseable {
     try {
       client.close();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot leave the engine at " + address, e);
+      throw new UncheckedIOException("cannot close the connection to the Docker engine at " + address, e);
     }
   }
 }

@@ -55,19 +55,18 @@ record EngineAddress(URI uri) {
         return;
       }
     } catch (IOException e) {
-      throw new ClusterException("no Docker engine answers at " + uri + ": unknown host", e);
+      throw new ClusterException("cannot connect to the Docker engine at " + uri + ": unknown host", e);
     }
     throw new ClusterException(
         "the Docker engine at "
             + uri
-            + " is on another machine; its members' ports could not be reached, as they are"
-            + " published on loopback only");
+            + " is on another machine; use a local engine, because member ports are published on loopback only");
   }
 
   /** Why nobody can be reached there; empty if somebody listens. */
   Optional<String> unreachable() {
     try (SocketChannel channel = connected()) {
-      return channel.isConnected() ? Optional.empty() : Optional.of("nobody listens");
+      return channel.isConnected() ? Optional.empty() : Optional.of("connection refused");
     } catch (IOException | IllegalArgumentException e) {
       return Optional.of(String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT));
     }

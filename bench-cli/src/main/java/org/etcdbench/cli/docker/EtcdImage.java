@@ -24,7 +24,7 @@ public record EtcdImage(String name) {
   public EtcdImage {
     if (!FORM.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "--image must be the name of an image as in "
+          "--image must be an image name such as "
               + of(DEFAULT_VERSION)
               + ", got: '"
               + name
@@ -42,7 +42,7 @@ public record EtcdImage(String name) {
     String full = version.isEmpty() ? DEFAULT_VERSION : version;
     if (!FULL_VERSION.matcher(full).matches()) {
       throw new IllegalArgumentException(
-          "members in containers need a full etcd version as in "
+          "members in containers need a full etcd version such as "
               + DEFAULT_VERSION
               + ", or --image, got: '"
               + version

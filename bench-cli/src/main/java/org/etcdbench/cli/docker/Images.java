@@ -40,9 +40,9 @@ final class Images {
         throw new ClusterException(
             "pulling image "
                 + image.name()
-                + " takes longer than "
+                + " timed out after "
                 + PULL_LIMIT.toMinutes()
-                + " minutes; pull it before");
+                + " minutes; pull the image first, then try again");
       }
       return id(image);
     } catch (IOException | RuntimeException e) {
@@ -63,11 +63,11 @@ final class Images {
 
   private static ClusterException absent(EtcdImage image, String reason, Exception cause) {
     return new ClusterException(
-        "the engine does not have image "
+        "the container engine does not have image "
             + image.name()
             + " and cannot pull it: "
             + reason
-            + "; --image names another one",
+            + "; use --image to choose another image",
         cause);
   }
 }

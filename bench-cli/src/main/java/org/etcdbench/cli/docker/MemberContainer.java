@@ -79,7 +79,7 @@ final class MemberContainer implements OwnMember, AutoCloseable {
       try {
         ending.await();
       } catch (TimeoutException e) {
-        throw new ClusterException("member " + endpoint.member() + " was killed, but lives on", e);
+        throw new ClusterException("member " + endpoint.member() + " is still running after it was killed", e);
       }
     }
   }
@@ -99,7 +99,7 @@ final class MemberContainer implements OwnMember, AutoCloseable {
       LogFile.write(client, id, file);
     } catch (RuntimeException e) {
       throw new IOException(
-          "the log of " + endpoint.member() + " cannot be read: " + EngineFailures.message(e), e);
+          "cannot read the log of " + endpoint.member() + ": " + EngineFailures.message(e), e);
     }
   }
 

@@ -1,11 +1,9 @@
 /**
- * Clusters of our own in containers: each cluster on a network of its own, fresh from one image,
- * its client ports published on loopback. The only place that knows Testcontainers, which finds the
- * engine and speaks to it; containers are made and removed here, see {@code Engine}.
+ * Managed clusters in containers. Each cluster has its own network, starts fresh from one image, and publishes its client ports on loopback. This is the only package that uses Testcontainers, which locates the container engine and communicates with it. This package creates and removes the containers itself; see {@code Engine}.
  *
- * <p>Must not know commands, options, the load or the result.
+ * <p>Must not depend on commands, options, the load or the result.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; classes that have already been released remain available.
  */
 @NullMarked
 package org.etcdbench.cli.docker;

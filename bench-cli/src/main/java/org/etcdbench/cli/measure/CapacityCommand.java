@@ -43,8 +43,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Finds the highest rate that holds a latency target, and what limits it there, for each test"
-            + " and cluster size of a profile.",
+        "Find the highest request rate that meets a latency target, and the bottleneck at that rate, for each test and cluster size in a profile.",
     footer = {
       "",
       "Examples:",
@@ -52,9 +51,7 @@ import picocli.CommandLine.Spec;
       "  etcd-bench capacity quick --slo 'put.p99<20ms' --slo 'errors<0.1%%' --cluster local:3,5",
       "  etcd-bench capacity quick --slo 'put.p99<50ms' --at-least 4000",
       "",
-      "Exit codes: 0 found, or --at-least holds; 1 failed; 2 usage; 10 no rate holds, or that of"
-          + " --at-least does not; 11 undecided; 13 the load generator was the limit; 130"
-          + " interrupted."
+      "Exit codes: 0 a capacity was found, or the --at-least rate meets the targets; 1 the search failed; 2 usage error; 10 no rate meets the targets, or the --at-least rate misses them; 11 inconclusive; 13 the load generator was the bottleneck; 130 interrupted."
     })
 public final class CapacityCommand implements Callable<Integer> {
   private static final String JUNIT = "--junit";
@@ -70,15 +67,14 @@ public final class CapacityCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "PROFILE",
       completionCandidates = ShippedProfiles.Names.class,
-      description = "A YAML file, or a built-in profile; of its loads only the connections count.")
+      description = "Profile to run: a YAML file or the name of a built-in profile. Only the connection counts of its load settings are used.")
   private Path profile;
 
   @Option(
       names = SloOption.NAME,
       paramLabel = SloOption.LABEL,
       description =
-          "The target to hold, like 'put.p99<20ms' or 'errors<0.1%%': p50, p90, p99, p99.9 or errors."
-              + " May be repeated; all must hold.")
+          "Target to meet, such as 'put.p99<20ms' or 'errors<0.1%%'. Supported metrics: p50, p90, p99, p99.9 and errors. May be repeated; all targets must be met.")
   private List<String> slo = new ArrayList<>();
 
   @Mixin private JsonOption json;
@@ -87,14 +83,14 @@ public final class CapacityCommand implements Callable<Integer> {
   @Option(
       names = JUNIT,
       paramLabel = "FILE",
-      description = "Write the answer as JUnit's XML: a test case for each test and size.")
+      description = "Write the result as JUnit XML, with one test case per test and cluster size.")
   private @Nullable Path junit;
 
   @Heading(Heading.Group.OUTPUT)
   @Option(
       names = MARKDOWN,
       paramLabel = "FILE",
-      description = "Append the answer as Markdown, such as to $GITHUB_STEP_SUMMARY.")
+      description = "Append the result as Markdown to a file, such as $GITHUB_STEP_SUMMARY.")
   private @Nullable Path markdown;
 
   public CapacityCommand(Surroundings surroundings) {
@@ -121,7 +117,7 @@ public final class CapacityCommand implements Callable<Integer> {
             + (searches == 1 ? " search" : " searches")
             + (search.atLeastPerSec() != null ? ", about " : ", at most ")
             + Clock.text(runner.preview().expected())
-            + " in all");
+            + " in total");
     session.confirm(runner);
     CapacityProgress progress = new CapacityProgress(session.err());
     List<RunOutcome> outcomes =

@@ -15,30 +15,29 @@ final class CapacityOptions {
       names = AT_LEAST,
       paramLabel = "RATE",
       description =
-          "Ask only whether this many requests/s hold: exits with 0 if so, with 10 if not, with 11 if"
-              + " that cannot be told.")
+          "Check only whether this rate, in requests/s (1..200000), meets the targets. Exit with 0 if it does, 10 if it does not, and 11 if the check is inconclusive.")
   private @Nullable Double atLeast;
 
   @Option(
       names = MAX_RATE,
       paramLabel = "RATE",
-      description = "Never send more requests/s than this. With --endpoints it must be given.")
+      description = "Maximum rate to send, in requests/s (1..200000). With --endpoints, this option or --at-least is required.")
   private @Nullable Double maxRate;
 
   @Option(
       names = "--quick",
-      description = "Take 3 minutes for each test and size, not 15; the answer is not confirmed.")
+      description = "Search for up to 3 minutes per test and cluster size instead of 15. The capacity is then not confirmed by long trials.")
   private boolean quick;
 
   @Option(
       names = "--thorough",
-      description = "Search five times from the beginning, to say how much the answer varies.")
+      description = "Run five independent searches to show how much the capacity varies.")
   private boolean thorough;
 
   /** The search that the options ask for. */
   Experiment.Capacity experiment() {
     if (quick && thorough) {
-      throw new UsageException("--quick and --thorough exclude each other");
+      throw new UsageException("--quick and --thorough are mutually exclusive");
     }
     return new Experiment.Capacity(
         quick ? Effort.QUICK : thorough ? Effort.THOROUGH : Effort.STANDARD, atLeast, maxRate);

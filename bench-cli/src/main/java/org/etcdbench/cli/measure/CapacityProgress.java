@@ -63,9 +63,9 @@ final class CapacityProgress implements CapacityListener, RunListener {
             + CapacityWords.verdict(trial)
             + String.format(Locale.ROOT, " after %.0f s", trial.seconds())
             + trial.p99().map(ms -> ", p99 " + Amounts.time(ms)).orElse("")
-            + (known.lower().isPresent() || known.upper().isPresent() ? "; before that" : "")
-            + rate(" held ", known.lower())
-            + rate(" failed ", known.upper()));
+            + (known.lower().isPresent() || known.upper().isPresent() ? "; earlier trials:" : "")
+            + rate(" passed at ", known.lower())
+            + rate(" failed at ", known.upper()));
   }
 
   private static String rate(String what, Optional<RateEvidence> rate) {
@@ -74,13 +74,13 @@ final class CapacityProgress implements CapacityListener, RunListener {
 
   @Override
   public void recovering() {
-    say("  overloaded; waiting until the cluster is as fast as before");
+    say("  overloaded; waiting for the cluster to recover");
   }
 
   @Override
   public void searchEnded(CapacityResult result) {
     if (!result.why().isEmpty()) {
-      say("Ended: " + result.why());
+      say("Search ended: " + result.why());
     }
   }
 

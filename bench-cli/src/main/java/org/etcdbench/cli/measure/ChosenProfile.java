@@ -39,7 +39,7 @@ final class ChosenProfile {
   private void refuse(String key, String option) {
     if (overrides.stream().anyMatch(override -> override.startsWith(key + "="))) {
       throw new UsageException(
-          "-p " + key + " and " + option + " both say " + key + "; leave one out");
+          "-p " + key + " and " + option + " both set " + key + "; use only one of them");
     }
   }
 

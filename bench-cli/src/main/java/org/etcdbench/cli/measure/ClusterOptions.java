@@ -33,8 +33,7 @@ final class ClusterOptions {
       names = "--cluster",
       paramLabel = "KIND[:SIZE,...]",
       description =
-          "Start members as processes (local) or in containers (docker), of these sizes instead of"
-              + " the profile's.")
+          "Start managed members as processes (local) or in containers (docker). Optional cluster sizes, as in local:3,5,7, override those in the profile. Default: local.")
   private @Nullable String cluster;
 
   @Heading(Heading.Group.COMMON)
@@ -44,8 +43,7 @@ final class ClusterOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Measure an existing cluster at these client URLs; all keys are written under"
-              + " /etcd-bench/ and deleted afterwards.")
+          "Benchmark an existing cluster at these client URLs. List every member, because only the listed members get connections. All keys are written under /etcd-bench/ and deleted afterwards.")
   private List<String> endpoints = new ArrayList<>();
 
   @Mixin private AccessOptions access;
@@ -53,17 +51,16 @@ final class ClusterOptions {
   @Option(
       names = "--tls",
       description =
-          "Use TLS with client certificates on the members started for this run; the certificates"
-              + " are kept with the result.")
+          "Enable TLS with client certificates on managed members. The certificates are saved with the result.")
   private boolean tls;
 
   @Option(
       names = "--auth",
-      description = "Enable authentication on the members started for this run.")
+      description = "Enable authentication on managed members.")
   private boolean auth;
 
   @Heading(Heading.Group.EXISTING)
-  @Option(names = "--keep", description = "With --endpoints: do not delete the keys afterwards.")
+  @Option(names = "--keep", description = "With --endpoints: do not delete the benchmark keys after the run.")
   private boolean keep;
 
   @Mixin private LeftoverOptions leftovers = new LeftoverOptions();
@@ -77,7 +74,7 @@ final class ClusterOptions {
   @Option(
       names = "--image",
       paramLabel = "NAME",
-      description = "With --cluster docker: the image with etcd; pulled if need be.")
+      description = "With --cluster docker: etcd container image. It is pulled if necessary.")
   private @Nullable String image;
 
   @Heading(Heading.Group.METRICS)
@@ -87,14 +84,13 @@ final class ClusterOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Where the members' metrics are, if not at their client URLs: in the order of the"
-              + " members, or each as member=URL.")
+          "Metrics URLs of the members, in member order or as member=URL. Default: the client URLs.")
   private List<String> metricsUrls = new ArrayList<>();
 
   /** Checks what picocli cannot. */
   void check(List<DriverKind> drivers) {
     if (cluster != null && !endpoints.isEmpty()) {
-      throw new UsageException("--cluster and --endpoints exclude each other");
+      throw new UsageException("--cluster and --endpoints are mutually exclusive");
     }
     if (cluster != null && !SIZES.matcher(cluster).matches()) {
       throw new UsageException(
@@ -105,30 +101,28 @@ final class ClusterOptions {
     checkImage();
     if (!endpoints.isEmpty() && etcd.given()) {
       throw new UsageException(
-          "--etcd, --etcd-version and --work-dir are for local members, not for --endpoints");
+          "--etcd, --etcd-version and --work-dir apply only to local members and cannot be used with --endpoints");
     }
     if (existing() && (tls || auth)) {
       throw new UsageException(
-          "--tls and --auth are for members started for a run; for an existing cluster give --cacert,"
-              + " --cert and --key, or --user");
+          "--tls and --auth apply only to managed members; for an existing cluster, use --cacert, --cert and --key, or --user");
     }
     if (keep && endpoints.isEmpty()) {
-      throw new UsageException("--keep is for --endpoints: local members' data is always removed");
+      throw new UsageException("--keep requires --endpoints: the data of managed members is always deleted");
     }
     if (leftovers.remove() && endpoints.isEmpty()) {
       throw new UsageException(
-          LeftoverOptions.REMOVE + " is for --endpoints: local members are thrown away");
+          LeftoverOptions.REMOVE + " requires --endpoints: managed members always start without data");
     }
     access.check(urls());
     if (!existing() && access.given().isPresent()) {
-      throw new UsageException(access.given().get() + " is for --endpoints");
+      throw new UsageException(access.given().get() + " requires --endpoints");
     }
     safety.check(existing());
     if (drivers.contains(DriverKind.LOOPBACK)
         && (existing() || etcd.binaryGiven() || image != null || tls || auth)) {
       throw new UsageException(
-          "driver loopback sends nothing to any member; leave out --endpoints, --etcd,"
-              + " --etcd-version, --image, --tls and --auth");
+          "the loopback driver sends no requests to etcd; remove --endpoints, --etcd, --etcd-version, --image, --tls and --auth");
     }
   }
 
@@ -136,22 +130,21 @@ final class ClusterOptions {
   void check(MemberMachine machine) {
     if (docker() && !machine.peerDelay().none()) {
       throw new UsageException(
-          "peer-delay is for local members: those in containers reach each other on the engine's"
-              + " own network; leave out --cluster docker, or give -p peer-delay=0ms");
+          "peer-delay applies only to local members, because containers communicate over the container engine's network; remove --cluster docker, or set -p peer-delay=0ms");
     }
   }
 
   private void checkImage() {
     if (image != null && !docker()) {
-      throw new UsageException("--image is for --cluster docker");
+      throw new UsageException("--image requires --cluster docker");
     }
     if (docker() && (etcd.etcd().isPresent() || etcd.workDir().isPresent())) {
       throw new UsageException(
-          "--etcd and --work-dir are for local members; --cluster docker takes etcd from --image");
+          "--etcd and --work-dir apply only to local members; with --cluster docker, use --image to choose etcd");
     }
     if (image != null && etcd.etcdVersion().isPresent()) {
       throw new UsageException(
-          "--image and --etcd-version both say which etcd to take; leave one out");
+          "--image and --etcd-version both select the etcd version; use only one of them");
     }
   }
 

@@ -35,7 +35,7 @@ record ContainerClusters(
       throws ClusterException, InterruptedException {
     if (ContainerClusters.class.getResource("/org/testcontainers/Testcontainers.class") == null) {
       throw new UsageException(
-          "--cluster docker needs the module for containers: unpack etcd-bench-"
+          "--cluster docker requires the containers module: unpack etcd-bench-"
               + Version.text()
               + "-containers.tar.gz where you unpacked etcd-bench, or install the package etcd-bench-containers");
     }
@@ -44,7 +44,7 @@ record ContainerClusters(
           image
               .map(EtcdImage::new)
               .orElseGet(() -> EtcdImage.ofVersion(version.orElse(plan.etcdVersion())));
-      progress.accept("etcd of image " + etcd.name());
+      progress.accept("etcd from image " + etcd.name());
       return DockerClusters.prepare(
           new DockerSettings(
               etcd,

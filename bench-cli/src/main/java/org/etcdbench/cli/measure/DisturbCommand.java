@@ -43,13 +43,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Adds, stops, kills or upgrades members of a cluster under load, and says what clients"
-            + " notice, how long it takes, and whether a write is lost.",
+        "Add, stop, kill or upgrade members under load, and report the impact on clients, the recovery time and any lost writes.",
     footer = {
       "",
-      "Events: add-member, promote, remove, replace, move-leader, stop, kill, pause, resume, restart, cut-off,"
-          + " reconnect, upgrade, defragment, compact, snapshot; then to whom: leader, follower or a name; then when:"
-          + " after so long, so long after the event before (+10s), or caught-up.",
+      "Events: ACTION-MEMBER@TIME. The actions are add-member, promote, remove, replace, move-leader, stop, kill, pause, resume, restart, cut-off, reconnect, upgrade, defragment, compact and snapshot. MEMBER, for actions that take one, is leader, follower or a member name. TIME is a time since the start (30s), a delay after the previous event (+10s), or caught-up.",
       "",
       "Examples:",
       "  etcd-bench disturb scale-out",
@@ -57,7 +54,7 @@ import picocli.CommandLine.Spec;
       "  etcd-bench disturb observe --endpoints http://10.0.0.1:2379 --observe",
       "  etcd-bench disturb failures --etcd-version 3.4.23 --event upgrade=3.5.16@30s",
       "",
-      "Exit codes: 0 done, and no acknowledged write was lost; 1 the run, an event or the audit failed; 2 usage; 10 a write was lost, or a target missed; 11 a target is unknown; 13 invalid result; 130 interrupted."
+      "Exit codes: 0 completed, and no acknowledged write was lost; 1 the run, an event or the audit failed; 2 usage error; 10 a write was lost or a target was missed; 11 a target could not be evaluated; 13 invalid result; 130 interrupted."
     })
 public final class DisturbCommand implements Callable<Integer> {
   private static final String EVENT = "--event";
@@ -73,41 +70,39 @@ public final class DisturbCommand implements Callable<Integer> {
       paramLabel = "PROFILE",
       completionCandidates = ShippedProfiles.Names.class,
       description =
-          "A YAML file, or a built-in profile; all its loads run at once, each with a rate.")
+          "Profile to run: a YAML file or the name of a built-in profile. All its tests run concurrently, and each needs a rate.")
   private Path profile;
 
   @Option(
       names = EVENT,
       paramLabel = "WHAT@WHEN",
       description =
-          "What to do, instead of the profile's events, like kill-leader@30s; may be repeated.")
+          "Event to apply, such as kill-leader@30s. Replaces the profile's events. May be repeated.")
   private List<String> events = new ArrayList<>();
 
   @Option(
       names = "--observe",
       description =
-          "With --endpoints: do nothing to the members, and say what clients notice while somebody"
-              + " else does.")
+          "With --endpoints: apply no events, and report the impact on clients while you change the cluster yourself.")
   private boolean observe;
 
   @Option(
       names = TIME,
       paramLabel = "DURATION",
       defaultValue = "10m",
-      description = "With --observe: for how long, unless Ctrl-C ends it. Default: 10m.")
+      description = "With --observe: how long to observe. Ctrl-C stops earlier. Default: 10m.")
   private String length;
 
   @Option(
       names = "--allow-quorum-loss",
-      description = "Allow events after which too few members are left to write.")
+      description = "Allow events that cause quorum loss.")
   private boolean allowQuorumLoss;
 
   @Option(
       names = SloOption.NAME,
       paramLabel = SloOption.LABEL,
       description =
-          "A target for the whole time, like 'put.p99<500ms'; exits with 10 if it is missed. May be"
-              + " repeated.")
+          "Target for the whole run, such as 'put.p99<500ms'. Exit with 10 if it is missed. May be repeated.")
   private List<String> slo = new ArrayList<>();
 
   @Mixin private JsonOption json;
@@ -120,7 +115,7 @@ public final class DisturbCommand implements Callable<Integer> {
   public Integer call() throws ClusterException, InterruptedException {
     cluster.check(List.of());
     if (observe && !events.isEmpty()) {
-      throw new UsageException("--observe does nothing to members: leave out " + EVENT);
+      throw new UsageException("--observe does not apply events; remove " + EVENT);
     }
     Duration watched = Options.read(TIME, () -> Durations.parse(length));
     ChosenProfile chosen =
@@ -143,7 +138,7 @@ public final class DisturbCommand implements Callable<Integer> {
           Decimals.count(runner.preview().plan().source().script().size(), "event")
               + ", about "
               + Clock.text(runner.preview().expected())
-              + " in all");
+              + " in total");
     }
     session.confirm(runner);
     DisturbProgress progress = new DisturbProgress(session);

@@ -13,7 +13,7 @@ record DisturbProgress(RunSession session) implements DisturbListener, RunListen
 
   @Override
   public void loadStarted() {
-    session.say("      the load runs");
+    session.say("      load started");
   }
 
   @Override
@@ -23,7 +23,7 @@ record DisturbProgress(RunSession session) implements DisturbListener, RunListen
 
   @Override
   public void paused(String why) {
-    session.say("      the load is paused, to spare other clients: " + why);
+    session.say("      load paused to protect other clients: " + why);
   }
 
   @Override
@@ -36,12 +36,12 @@ record DisturbProgress(RunSession session) implements DisturbListener, RunListen
 
   @Override
   public void calm(Duration length) {
-    session.say("      the load goes on for " + length.toSeconds() + " s");
+    session.say("      load continues for " + length.toSeconds() + " s");
   }
 
   @Override
   public void auditStarted() {
-    session.say("Asking members for the writes that they had acknowledged");
+    session.say("Verifying acknowledged writes on the members");
   }
 
   @Override

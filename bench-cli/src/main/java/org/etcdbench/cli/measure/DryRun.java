@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Consistency;
@@ -32,7 +33,7 @@ final class DryRun {
           "value",
           "warm-up",
           "measurement",
-          "each run");
+          "time per run");
 
   /** Columns of numbers, and those that stand before one. */
   private static final Set<Integer> FLUSH_RIGHT = Set.of(0, 5, 6, 7);
@@ -42,11 +43,7 @@ final class DryRun {
   static void print(Plan plan, Duration expected, PrintWriter out) {
     out.printf(
         Locale.ROOT,
-        "%s: %d scenarios x %d runs = %d runs, about %s%n%n",
-        plan.source().name(),
-        plan.scenarios().size(),
-        plan.runs(),
-        plan.scenarios().size() * plan.runs(),
+        "%s: %s x %s = %s, about %s%n%n", plan.source().name(), Decimals.count(plan.scenarios().size(), "test"), Decimals.count(plan.runs(), "run"), Decimals.count(plan.scenarios().size() * plan.runs(), "run"),
         Clock.text(expected));
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));
@@ -120,16 +117,15 @@ final class DryRun {
   private static void printAssumptions(Plan plan, PrintWriter out) {
     List<String> lines = new ArrayList<>();
     if (plan.forked()) {
-      lines.add("Each repetition has a process of its own, warmed up anew; --runs N does without.");
+      lines.add("Each repetition runs in a separate process with its own warm-up; use --runs N to run them all in one process.");
     }
     if (uses(plan, IterationLength.Requests.class)) {
       lines.add(
-          "Iterations by requests take as long as they take: their time rests on an assumed rate.");
+          "The duration of iterations with a fixed request count is estimated from an assumed rate.");
     }
     if (uses(plan, IterationLength.Steady.class)) {
       lines.add(
-          "A warm-up until it is steady takes as long as it takes: one and a half windows are"
-              + " assumed.");
+          "The duration of a warm-up that waits for steady state is estimated as one and a half windows.");
     }
     if (!lines.isEmpty()) {
       out.println();

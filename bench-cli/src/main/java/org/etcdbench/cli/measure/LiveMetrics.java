@@ -50,7 +50,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
   private final Counter requests =
       Counter.builder()
           .name("etcd_bench_requests_total")
-          .help("Requests that have ended.")
+          .help("Total number of completed requests.")
           .labelNames("test", "operation", "phase", "outcome")
           .withoutExemplars()
           .register(registry);
@@ -59,7 +59,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
   private final Histogram response =
       Histogram.builder()
           .name("etcd_bench_response_seconds")
-          .help("Time from when a request was due until it had succeeded.")
+          .help("Time from a request's scheduled start to its successful response.")
           .labelNames("test", "operation", "phase")
           .classicOnly()
           .classicExponentialUpperBounds(50e-6, Math.sqrt(2), 37)
@@ -69,7 +69,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
   private final Gauge progress =
       Gauge.builder()
           .name("etcd_bench_progress_ratio")
-          .help("Share of all runs that are over.")
+          .help("Fraction of all runs that have finished.")
           .withoutExemplars()
           .register(registry);
   private final HTTPServer server;
@@ -96,7 +96,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
     this.say = say;
     GaugeWithCallback.builder()
         .name("etcd_bench_phase")
-        .help("1 for what the run is doing.")
+        .help("Current phase of the run: 1 for the active phase.")
         .labelNames("phase")
         .callback(this::scraped)
         .register(registry);
@@ -119,14 +119,14 @@ final class LiveMetrics implements RunListener, AutoCloseable {
     Matcher parts = ADDRESS.matcher(text.strip());
     if (!parts.matches() || Integer.parseInt(parts.group(2)) > LAST_PORT) {
       throw new UsageException(
-          OPTION + " must be like :9464 or 127.0.0.1:9464, got: '" + text + "'");
+          OPTION + " must be an address such as :9464 or 127.0.0.1:9464, got: '" + text + "'");
     }
     String host = Objects.requireNonNullElse(parts.group(1), "");
     int port = Integer.parseInt(parts.group(2));
     InetSocketAddress address =
         host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
     if (address.isUnresolved()) {
-      throw new UsageException(OPTION + ": there is no host '" + host + "'");
+      throw new UsageException(OPTION + ": cannot resolve host '" + host + "'");
     }
     return address;
   }
@@ -191,7 +191,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
     if (before.count() == 0) {
       return;
     }
-    say.accept("Waiting for Prometheus to read the last counts");
+    say.accept("Waiting for Prometheus to scrape the final values");
     try {
       while (scrapes.count() == before.count()
           && time.nanoTime() - before.lastNs() < before.patienceNs()) {
@@ -200,7 +200,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
       // its answer is still being written
       time.sleep(Duration.ofMillis(500));
     } catch (InterruptedException e) {
-      say.accept("Not waited for");
+      say.accept("Interrupted before the final scrape");
     }
   }
 

@@ -51,11 +51,11 @@ final class Progress implements RunListener {
   @Override
   public void generatorWarmup(Duration duration) {
     // each driver is given the whole time
-    String each = drivers == 1 ? "" : ", each of " + drivers + " drivers";
-    String where = existing ? "; the cluster gets nothing of it" : "";
+    String each = drivers == 1 ? "" : " for each of " + drivers + " drivers";
+    String where = existing ? "; no requests are sent to the cluster" : "";
     String length =
         plan.warmUntilSteady()
-            ? " until it is steady, at most " + Clock.text(duration)
+            ? " until steady, at most " + Clock.text(duration)
             : ", " + Clock.text(duration);
     err.println("# Warming up the generator" + length + each + where);
   }
@@ -116,11 +116,11 @@ final class Progress implements RunListener {
     if (kind == IterationResult.Kind.WARMUP) {
       if (scenario.warmup().length() instanceof IterationLength.Steady steady) {
         err.println(
-            "# Warming up until it is "
+            "# Warming up until "
                 + steady
-                + "; going on after "
+                + "; continuing after "
                 + Durations.format(steady.limit())
-                + " all the same");
+                + " at the latest");
       }
     } else if (!scenario.phases().isEmpty()) {
       err.println(
@@ -128,7 +128,7 @@ final class Progress implements RunListener {
               + scenario.phases().size()
               + " phases, "
               + scenario.measurement().length()
-              + " in all; their figures come at the end");
+              + " in total; per-phase results are printed at the end");
       err.flush();
     }
   }

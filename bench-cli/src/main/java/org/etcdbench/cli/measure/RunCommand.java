@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
     name = "run",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Runs a profile, prints what came of it and keeps its result.",
+    description = "Run a profile, print a summary and save the result.",
     footer = {
       "",
       "Examples:",
@@ -60,8 +60,7 @@ import picocli.CommandLine.Spec;
       "  etcd-bench run cluster-size -p members=3,5,7",
       "  etcd-bench run quick --endpoints http://10.0.0.1:2379 --slo 'put.p99<50ms'",
       "",
-      "Exit codes: 0 done and valid, 1 the run failed, 2 usage, 10 a target of --slo was missed, 11 it"
-          + " cannot be told whether one was met, 13 invalid result, 130 interrupted."
+      "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 10 an --slo target was missed; 11 an --slo target could not be evaluated; 13 invalid result; 130 interrupted."
     })
 public final class RunCommand implements Callable<Integer> {
   private final Surroundings surroundings;
@@ -76,19 +75,19 @@ public final class RunCommand implements Callable<Integer> {
       paramLabel = "PROFILE",
       completionCandidates = ShippedProfiles.Names.class,
       description =
-          "A YAML file, or a built-in profile such as quick; the command profiles lists them.")
+          "Profile to run: a YAML file or the name of a built-in profile, such as quick. 'etcd-bench profiles' lists the built-in profiles.")
   private Path profile;
 
   @Option(names = SloOption.NAME, paramLabel = SloOption.LABEL, description = SloOption.DESCRIPTION)
   private List<String> slo = new ArrayList<>();
 
-  @Option(names = "--runs", paramLabel = "N", description = "Repetitions of each scenario.")
+  @Option(names = "--runs", paramLabel = "N", description = "Number of repetitions of each test. Same as -p runs=N. Default: from the profile.")
   private @Nullable Integer runs;
 
   @Option(
       names = "--forks",
       paramLabel = "N",
-      description = "Repetitions of each scenario, each in a process of its own, warmed up anew.")
+      description = "Like --runs, but run each repetition in a separate process with its own warm-up. Cannot be used with --endpoints.")
   private @Nullable Integer forks;
 
   @Option(
@@ -97,12 +96,11 @@ public final class RunCommand implements Callable<Integer> {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "What sends the requests, instead of the profile's: lean, jetcd, loopback; several take"
-              + " turns, and unless --runs is given each repetition has a process of its own.")
+          "Client that sends the requests: lean (uses the least CPU), jetcd (used by Java applications) or loopback (sends nothing, to measure the generator's own limit). Several drivers alternate and are compared; each repetition then runs in a separate process unless --runs is set. Default: from the profile, otherwise lean.")
   private List<String> drivers = new ArrayList<>();
 
   @Heading(Heading.Group.METRICS)
-  @Option(names = "--no-metrics", description = "Do not read the members' metrics.")
+  @Option(names = "--no-metrics", description = "Do not read the members' metrics. Bottlenecks are then reported as unknown.")
   private boolean noMetrics;
 
   @Heading(Heading.Group.METRICS)
@@ -110,12 +108,12 @@ public final class RunCommand implements Callable<Integer> {
       names = LiveMetrics.OPTION,
       paramLabel = "[HOST]:PORT",
       description =
-          "Serve rate, latency, errors and phase to Prometheus while it runs, as at :9464.")
+          "Expose request rate, latency, errors and phase to Prometheus during the run, at an address such as :9464.")
   private @Nullable String prometheus;
 
   @Option(
       names = "--dry-run",
-      description = "Print what would run and for how long, and run nothing.")
+      description = "Print the tests and their estimated duration without running them.")
   private boolean dryRun;
 
   @Mixin private JsonOption json;
@@ -137,7 +135,7 @@ public final class RunCommand implements Callable<Integer> {
     if (variants.size() > 1) {
       if (served.isPresent() || cluster.workers().given()) {
         throw new UsageException(
-            LiveMetrics.OPTION + " and --worker are not for versions or settings that take turns");
+            LiveMetrics.OPTION + " and --worker cannot be used when comparing etcd versions or settings");
       }
       return new TurnsRun(session, json.asked()).run(variants, this::profile, dryRun);
     }
@@ -200,7 +198,7 @@ public final class RunCommand implements Callable<Integer> {
               .toList();
       if (kinds.size() > 1 && kinds.contains(DriverKind.LOOPBACK)) {
         throw new UsageException(
-            "--driver: loopback sends nothing to any member, so it can only run alone");
+            "--driver: loopback sends no requests to etcd, so it cannot be combined with other drivers");
       }
       return kinds;
     } catch (IllegalArgumentException e) {

@@ -87,7 +87,7 @@ record RunSession(
     if (!runner.preview().notice().isEmpty()
         && !cluster.safety().yes()
         && !surroundings.confirmation().ask("Start?")) {
-      throw new FailedException("not started; nothing was written", null);
+      throw new FailedException("cancelled; nothing was written to the cluster", null);
     }
   }
 

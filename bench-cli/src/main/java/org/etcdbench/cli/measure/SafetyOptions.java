@@ -25,8 +25,7 @@ final class SafetyOptions {
   @Option(
       names = "--saturate",
       description =
-          "With --endpoints: run a profile that comes with etcd-bench as it is written, not at 50"
-              + " requests/s.")
+          "With --endpoints: run a built-in profile at its full load instead of limiting it to 50 requests/s.")
   private boolean saturate;
 
   @Option(
@@ -35,34 +34,30 @@ final class SafetyOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "With --endpoints: stop when other clients have to wait: when a separate read takes longer"
-              + " than this, or the leader changes. Default: p99>100ms; never: do not stop.")
+          "With --endpoints: protect other clients by stopping when a probe (a separate read) exceeds this latency limit or the leader changes. Use 'never' to disable both checks. Default: p99>100ms.")
   private List<String> stopIf = new ArrayList<>();
 
-  @Option(names = "--yes", description = "With --endpoints: start without asking.")
+  @Option(names = "--yes", description = "With --endpoints: start without asking for confirmation.")
   private boolean yes;
 
   @Option(
       names = "--hash-up-to",
       paramLabel = "SIZE",
       description =
-          "With --endpoints: compare members' data by hashes, before and after each run, if no"
-              + " database is larger; members read all their data for it. Default: 256MiB; 0B:"
-              + " never.")
+          "With --endpoints: largest database size for which the members' data hashes are compared before and after each run. Hashing makes each member read all its data. Use 0B to disable it. Default: 256MiB.")
   private @Nullable String hashUpTo;
 
   @Option(
       names = "--quota",
       paramLabel = "SIZE",
       description =
-          "With --endpoints: the members' --quota-backend-bytes, such as 8GiB, if they do not report it. Without it a database may grow by only 8 MiB or 5%%.")
+          "With --endpoints: the members' --quota-backend-bytes, such as 8GiB (at least 1MiB), for members that do not report it. If the quota is unknown, a database may grow by only 8 MiB or 5%%, whichever is more.")
   private @Nullable String quota;
 
   @Option(
       names = "--allow-unreachable",
       description =
-          "With --endpoints: start even if a member cannot be reached, and no other reports that it is"
-              + " there.")
+          "With --endpoints: start even if a member is unreachable and no other member reports it as active.")
   private boolean unreachable;
 
   @Option(
@@ -73,25 +68,23 @@ final class SafetyOptions {
   @Option(
       names = "--allow-growth",
       description =
-          "With --endpoints: start even if the writes could fill a database up to 95%%"
-              + " of its quota.")
+          "With --endpoints: start even if the writes could fill a database to 95%% of its quota.")
   private boolean growth;
 
   @Option(
       names = "--allow-compact",
       description =
-          "With --endpoints: when a run leaves a database full, or above 80%% of its quota, compact"
-              + " the history of all keys.")
+          "With --endpoints: if a run leaves a database full or above 80%% of its quota, compact the history of all keys.")
   private boolean compact;
 
   @Option(
       names = "--allow-defrag",
-      description = "With --endpoints: then defragment the members, the leader last.")
+      description = "With --endpoints: if a run leaves a database full or above 80%% of its quota, defragment the members, the leader last.")
   private boolean defrag;
 
   @Option(
       names = "--allow-disarm",
-      description = "With --endpoints: then disarm the alarm NOSPACE, if there is space again.")
+      description = "With --endpoints: if a run fills a database, disarm the NOSPACE alarm, provided that no database is still above 95%% of its quota and no other alarm is active.")
   private boolean disarm;
 
   /** Checks what picocli cannot. */
@@ -99,16 +92,16 @@ final class SafetyOptions {
     hashUpToBytes();
     checkLoad(existing);
     if (!existing && hashUpTo != null) {
-      throw new UsageException("--hash-up-to is for --endpoints: local members are always asked");
+      throw new UsageException("--hash-up-to requires --endpoints: the data hashes of managed members are always compared");
     }
     if (quotaBytes().isPresent() && !existing) {
       throw new UsageException(
-          "--quota is for --endpoints; set the quota of managed members with -p etcd.args=--quota-backend-bytes=N");
+          "--quota requires --endpoints; set the quota of managed members with -p etcd.args=--quota-backend-bytes=N");
     }
     Set<Allowance> allowed = allowed();
     if (!existing && !allowed.isEmpty()) {
       throw new UsageException(
-          allowed.iterator().next().option() + " is for --endpoints: local members are ours");
+          allowed.iterator().next().option() + " requires --endpoints: managed members need no such permission");
     }
   }
 
@@ -125,15 +118,15 @@ final class SafetyOptions {
     }
     if (saturate) {
       throw new UsageException(
-          "--saturate is for --endpoints: on members started for a run a profile runs as written");
+          "--saturate requires --endpoints: managed members always get the profile's full load");
     }
     if (!stopIf.isEmpty()) {
       throw new UsageException(
-          "--stop-if is for --endpoints: members started for a run have no other clients");
+          "--stop-if requires --endpoints: managed members have no other clients");
     }
     if (yes) {
       throw new UsageException(
-          "--yes is for --endpoints: nothing is asked before members are started");
+          "--yes requires --endpoints: runs on managed members never ask for confirmation");
     }
   }
 
@@ -192,7 +185,7 @@ final class SafetyOptions {
     long bytes = Options.read("--quota", () -> ByteSizes.parse(text));
     if (bytes < MIN_QUOTA_BYTES) {
       throw new UsageException(
-          "--quota must be at least 1MiB; give a size with its unit, such as 8GiB, got: '"
+          "--quota must be at least 1MiB and include a unit, such as 8GiB, got: '"
               + text
               + "'");
     }

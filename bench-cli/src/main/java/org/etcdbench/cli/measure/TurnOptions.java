@@ -20,8 +20,7 @@ final class TurnOptions {
       names = AGAINST,
       paramLabel = "NAME=VALUE,...",
       description =
-          "Run the same once more with this key of the profile changed, taking turns, and say"
-              + " whether that is worse; several are changed together.")
+          "Also run the tests with this profile key changed, alternating between the two configurations, and report whether the change is a regression. If repeated, all changes apply together.")
   private List<String> against = new ArrayList<>();
 
   /**
@@ -66,9 +65,9 @@ final class TurnOptions {
   private static void requireFirst(List<Variant> variants) {
     if (!variants.isEmpty()) {
       throw new UsageException(
-          "several versions or binaries of etcd, and "
+          "cannot combine several etcd versions or binaries with "
               + AGAINST
-              + ", are different things to compare; give one of them");
+              + "; compare one thing at a time");
     }
   }
 

@@ -120,7 +120,7 @@ final class TurnsRun {
             .distinct()
             .toList();
     if (!lacking.isEmpty()) {
-      err.println("cannot be compared:");
+      err.println("cannot compare the results:");
       lacking.forEach(reason -> err.println("  " + reason));
       code = ExitCode.INVALID;
     }

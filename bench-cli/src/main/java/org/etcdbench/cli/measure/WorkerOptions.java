@@ -43,8 +43,7 @@ public final class WorkerOptions {
       names = "--worker",
       paramLabel = "I/N",
       description =
-          "Be one of several that send the load together: 2/4, or auto to ask Kubernetes, Slurm or"
-              + " Open MPI. The first keeps the result.")
+          "Run as one of several workers that share the load. Specify the worker number and count, such as 2/4, or auto to read them from Kubernetes, Slurm or Open MPI. Worker 1 saves the result.")
   private @Nullable String seat;
 
   @Option(
@@ -52,19 +51,19 @@ public final class WorkerOptions {
       paramLabel = "URL",
       split = Options.COMMA,
       splitSynopsisLabel = ",",
-      description = "Another etcd where the workers meet. Default: that of --endpoints.")
+      description = "Client URLs of a separate etcd cluster that the workers use to coordinate. Default: the cluster at --endpoints.")
   private List<String> rendezvous = new ArrayList<>();
 
   @Option(
       names = "--run-name",
       paramLabel = "NAME",
-      description = "By which they find each other. Default: Slurm's job, else the profile's name.")
+      description = "Run name shared by all workers. Default: derived from the Slurm job, otherwise the profile name.")
   private @Nullable String name;
 
   @Option(
       names = "--wait",
       paramLabel = "DURATION",
-      description = "How long each waits for the others. Default: 5m.")
+      description = "How long each worker waits for the others to join. Default: 5m.")
   private String patience = "5m";
 
   boolean given() {
@@ -79,13 +78,13 @@ public final class WorkerOptions {
   public Optional<WorkerShare> seat(Map<String, String> environment) {
     if (seat == null) {
       if (name != null || !rendezvous.isEmpty()) {
-        throw new UsageException("--rendezvous and --run-name are for --worker");
+        throw new UsageException("--rendezvous and --run-name require --worker");
       }
       return Optional.empty();
     }
     Matcher parts = SEAT.matcher(seat.strip());
     if (!parts.matches() || (parts.group(2) == null && !parts.group(1).equals("auto"))) {
-      throw new UsageException("--worker must be like 2/4, auto or auto/4, got: '" + seat + "'");
+      throw new UsageException("--worker must have the form 2/4, auto or auto/4, got: '" + seat + "'");
     }
     int number =
         parts.group(1).equals("auto")
@@ -101,7 +100,7 @@ public final class WorkerOptions {
               + number
               + " of "
               + count
-              + "; they are counted from 1, and at most "
+              + "; workers are numbered from 1, and the maximum is "
               + Crew.MOST);
     }
     return Optional.of(new WorkerShare(number - 1, count));
@@ -136,7 +135,7 @@ public final class WorkerOptions {
                     new UsageException(
                         "--worker auto: none of "
                             + ENGINES.stream().map(Engine::index).toList()
-                            + " is set; say which it is, like --worker 2/4"));
+                            + " is set; specify the worker explicitly, such as --worker 2/4"));
     String value = environment.getOrDefault(variable, "");
     if (!value.matches("\\d{1,9}")) {
       throw new UsageException(
@@ -162,7 +161,7 @@ public final class WorkerOptions {
     }
     if (!name.matches("[A-Za-z0-9_.-]{1,100}")) {
       throw new UsageException(
-          "--run-name must be letters, digits, '.', '-' and '_', got: '" + name + "'");
+          "--run-name must contain only letters, digits, '.', '-' and '_', got: '" + name + "'");
     }
     return Optional.of(name);
   }

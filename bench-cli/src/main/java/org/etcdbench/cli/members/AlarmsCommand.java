@@ -15,9 +15,9 @@ import picocli.CommandLine.Option;
     name = "alarms",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Shows the alarms that are raised; 1 if there is one.")
+    description = "List active alarms. Exit with 1 if there are any.")
 public final class AlarmsCommand extends MemberCommand {
-  @Option(names = "--disarm", description = "Take all alarms back, and show which they were.")
+  @Option(names = "--disarm", description = "Disarm and list all alarms.")
   private boolean disarm;
 
   public AlarmsCommand(Surroundings surroundings) {

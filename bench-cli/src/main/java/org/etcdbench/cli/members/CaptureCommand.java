@@ -35,16 +35,14 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Watches what the clients of a running cluster do, and writes a profile with a load like it."
-            + " Writes nothing to the cluster.",
+        "Observe the client traffic of a running cluster and write a profile with a similar load. Nothing is written to the cluster.",
     footer = {
       "",
       "Examples:",
       "  etcd-bench capture --endpoints 10.0.0.1:2379 --cluster-members --out mine.yaml",
       "  etcd-bench run mine.yaml",
       "",
-      "Exit codes: 0 done; 1 failed, or there was no load; 2 usage; 130 interrupted, with a profile"
-          + " of what was seen until then."
+      "Exit codes: 0 completed; 1 the capture failed, or no load was observed; 2 usage error; 130 interrupted (the profile covers the traffic observed until then)."
     })
 public final class CaptureCommand implements Callable<Integer> {
   private static final String OUT = "--out";
@@ -66,7 +64,7 @@ public final class CaptureCommand implements Callable<Integer> {
       names = TIME,
       paramLabel = "DURATION",
       defaultValue = "60s",
-      description = "How long to watch. Default: ${DEFAULT-VALUE}.")
+      description = "How long to observe the cluster (1s..24h). Default: ${DEFAULT-VALUE}.")
   private String length;
 
   @Option(
@@ -74,8 +72,7 @@ public final class CaptureCommand implements Callable<Integer> {
       paramLabel = "SIZE",
       defaultValue = "100MB",
       description =
-          "End the watch when clients have written so much: one member sends all of it."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Stop watching writes once clients have written this much data. A single member sends all of it to etcd-bench. Default: ${DEFAULT-VALUE}.")
   private String maxBytes;
 
   @Option(
@@ -84,14 +81,13 @@ public final class CaptureCommand implements Callable<Integer> {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Where the members' metrics are, if not at their client URLs: in the order of the"
-              + " members, or each as member=URL.")
+          "Metrics URLs of the members, in member order or as member=URL. Default: the client URLs.")
   private List<String> metricsUrls = new ArrayList<>();
 
   @Option(
       names = OUT,
       paramLabel = "FILE",
-      description = "Write the profile there instead of printing it.")
+      description = "Write the profile to this file instead of printing it.")
   private @Nullable Path file;
 
   public CaptureCommand(Surroundings surroundings) {
@@ -155,9 +151,9 @@ public final class CaptureCommand implements Callable<Integer> {
     int code = files.code(ExitCode.OK);
     if (code == ExitCode.OK) {
       tell(
-          "written to "
+          "profile written to "
               + file
-              + "; to see what it would do: etcd-bench run "
+              + "; preview it with: etcd-bench run "
               + file
               + " --dry-run");
     } else {
@@ -168,7 +164,7 @@ public final class CaptureCommand implements Callable<Integer> {
 
   private int noLoad(Captured captured) {
     captured.keys().forEach(line -> print(line + "\n"));
-    tell("no load was seen, so there is no profile: watch for longer, or at a busier time");
+    tell("no load was observed, so no profile was written; capture for longer or at a busier time");
     return ExitCode.FAILED;
   }
 

@@ -11,14 +11,14 @@ import picocli.CommandLine.Spec;
     name = "cluster",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Start a local test cluster, or show the members of any cluster.",
+    description = "Start a local test cluster, or inspect the members of any cluster.",
     footer = {
       "",
       "Examples:",
       "  etcd-bench cluster up --members 5",
       "  etcd-bench cluster status --endpoints 10.0.0.1:2379 --cluster-members",
       "",
-      "Exit codes: 0 all is well, 1 something is not or failed, 2 usage."
+      "Exit codes: 0 success; 1 the command failed or found a problem; 2 usage error."
     })
 public final class ClusterCommand implements Runnable {
   @Spec private CommandSpec spec;

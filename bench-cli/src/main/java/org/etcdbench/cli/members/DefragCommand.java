@@ -18,12 +18,11 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Defragments the members one at a time, the leader last; stops at the first that is not"
-            + " healthy. A member does not serve meanwhile.")
+        "Defragment the members one at a time, the leader last, and stop if a member is unhealthy. A member does not serve requests while it is being defragmented.")
 public final class DefragCommand extends MemberCommand {
   @Option(
       names = "--allow-defrag",
-      description = "Do it also where 'cluster up' did not start the members.")
+      description = "Allow defragmenting members that were not started by 'cluster up'.")
   private boolean allowed;
 
   public DefragCommand(Surroundings surroundings) {
@@ -34,8 +33,7 @@ public final class DefragCommand extends MemberCommand {
   Outcome ask(Operator operator) throws ClusterException, InterruptedException {
     if (!allowed && !Standing.ownsAll(surroundings(), operator.urls())) {
       throw new UsageException(
-          "members do not serve while they are defragmented, and not all of these were started by"
-              + " 'cluster up' and still run; give --allow-defrag to do it nevertheless");
+          "members do not serve requests during defragmentation, and not all of these are running members started by 'cluster up'; use --allow-defrag to defragment them anyway");
     }
     DefragReport report = operator.defragment(new Told());
     return new Outcome(OperatorTables.defrag(report), report.complete());
@@ -45,7 +43,7 @@ public final class DefragCommand extends MemberCommand {
   private final class Told implements DefragListener {
     @Override
     public void begins(String endpoint, boolean leader, long sizeBytes) {
-      err().println("# defragmenting " + endpoint + (leader ? ", the leader" : ", no leader"));
+      err().println("# defragmenting " + endpoint + (leader ? " (leader)" : " (not the leader)"));
       err().flush();
     }
 

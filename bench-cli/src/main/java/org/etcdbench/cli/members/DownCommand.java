@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "down",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Stop the cluster that 'cluster up' started, and delete its data.")
+    description = "Stop the cluster started by 'cluster up' and delete its data.")
 public final class DownCommand implements Callable<Integer> {
   private final Surroundings surroundings;
 
@@ -33,7 +33,7 @@ public final class DownCommand implements Callable<Integer> {
       names = "--name",
       paramLabel = "NAME",
       defaultValue = Standing.DEFAULT_NAME,
-      description = "Which cluster. Default: ${DEFAULT-VALUE}.")
+      description = "Name of the cluster to stop. Default: ${DEFAULT-VALUE}.")
   private String name = Standing.DEFAULT_NAME;
 
   public DownCommand(Surroundings surroundings) {
@@ -54,7 +54,7 @@ public final class DownCommand implements Callable<Integer> {
           .println(
               ended.isPresent()
                   ? "Stopped cluster \"" + name + "\" and deleted its data."
-                  : "No cluster named " + name + " is there; nothing was done.");
+                  : "No cluster named " + name + " exists; nothing to stop.");
       return ExitCode.OK;
     } catch (IllegalArgumentException e) {
       throw new UsageException("--" + e.getMessage());

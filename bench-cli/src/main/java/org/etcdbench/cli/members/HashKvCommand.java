@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Shows whether all members hold the same data at one revision; 1 if not, or not known.")
+        "Check that all members have the same data at one revision. Exit with 1 if the data differs or cannot be compared.")
 public final class HashKvCommand extends MemberCommand {
 
   public HashKvCommand(Surroundings surroundings) {

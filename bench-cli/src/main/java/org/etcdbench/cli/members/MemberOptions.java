@@ -24,8 +24,7 @@ final class MemberOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "The members' client URLs. Default: those of the cluster that 'cluster up' started, else"
-              + " http://127.0.0.1:2379.")
+          "Client URLs of the members. Default: the cluster started by 'cluster up', otherwise http://127.0.0.1:2379.")
   private List<String> endpoints = new ArrayList<>();
 
   /** The members that are to be asked; those of them that cannot be are named on stderr. */

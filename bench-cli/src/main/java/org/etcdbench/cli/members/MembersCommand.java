@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
     name = "members",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Shows the member list.")
+    description = "List the members of the cluster.")
 public final class MembersCommand extends MemberCommand {
 
   public MembersCommand(Surroundings surroundings) {

@@ -16,7 +16,7 @@ final class OutputOption {
       names = {"-o", "--output", "-w", "--write-out"},
       paramLabel = "FORMAT",
       defaultValue = "table",
-      description = "table, json or simple. Default: ${DEFAULT-VALUE}.")
+      description = "Output format: table, json or simple. Default: ${DEFAULT-VALUE}.")
   private String format = "table";
 
   OperatorFormat format() {

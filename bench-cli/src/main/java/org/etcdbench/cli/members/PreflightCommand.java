@@ -41,9 +41,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Check that cluster, disk, network and this machine are ready for a benchmark; exits with"
-            + " 1 if not. Writes nothing to a cluster, and deletes nothing without"
-            + " --remove-leftovers.",
+        "Check that the cluster, disk, network and this machine are ready for a benchmark. Exit with 1 if a check fails. Nothing is written to the cluster, and nothing is deleted without --remove-leftovers.",
     footer = {
       "",
       "Examples:",
@@ -69,35 +67,33 @@ public final class PreflightCommand implements Callable<Integer> {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "The members' client URLs. Default: those of the cluster that 'cluster up' started, else"
-              + " none: only the generator is checked.")
+          "Client URLs of the members. Default: the cluster started by 'cluster up'; if there is none, only the load generator is checked.")
   private List<String> endpoints = new ArrayList<>();
 
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description = "Measure how fast this directory's disk syncs: one on the disk of etcd's data.")
+      description = "Measure fsync latency by writing 22 MiB to this directory. Choose a directory on the same disk as etcd's data.")
   private @Nullable Path directory;
 
   @Option(
       names = "--conns",
       paramLabel = "N",
       defaultValue = "100",
-      description = "Connections that a run will open. Default: ${DEFAULT-VALUE}.")
+      description = "Number of connections that the benchmark will open (1..100000), to check against the open-file limits. Default: ${DEFAULT-VALUE}.")
   private int conns;
 
   @Option(
       names = "--watch",
       paramLabel = "DURATION",
       defaultValue = "5s",
-      description = "How long to watch whether the leader stays. Default: ${DEFAULT-VALUE}.")
+      description = "How long to watch for leader changes (at most 1h). Default: ${DEFAULT-VALUE}.")
   private String watch;
 
   @Option(
       names = "--for-join",
       description =
-          "Also reckon how long a new member would take to get all data: a follower sends its"
-              + " database once, as for a backup.")
+          "Also estimate how long a new member would take to receive all data. This downloads one snapshot from a follower, as a backup does.")
   private boolean forJoin;
 
   public PreflightCommand(Surroundings surroundings) {
@@ -149,7 +145,7 @@ public final class PreflightCommand implements Callable<Integer> {
     fsync(machine, target).ifPresent(checks::add);
     if (target.isPresent()) {
       Target cluster = target.get();
-      tell("looking for keys of other runs");
+      tell("looking for keys left by other runs");
       checks.add(
           0,
           LeftoversCheck.of(
@@ -167,8 +163,8 @@ public final class PreflightCommand implements Callable<Integer> {
 
   private Check join(Optional<Target> target) throws InterruptedException {
     Target cluster =
-        target.orElseThrow(() -> new UsageException("--for-join is for members: give --endpoints"));
-    tell("reading all data of a follower");
+        target.orElseThrow(() -> new UsageException("--for-join requires a cluster; specify --endpoints"));
+    tell("downloading a snapshot from a follower");
     return JoinCheck.of(cluster.urls(), cluster.access(), cluster.time());
   }
 
@@ -181,18 +177,17 @@ public final class PreflightCommand implements Callable<Integer> {
         leftovers.remove() ? Optional.of(LeftoverOptions.REMOVE) : options.given();
     if (given.isPresent()) {
       throw new UsageException(
-          given.get() + " is for members: give --endpoints, or start some with 'cluster up'");
+          given.get() + " requires a cluster; specify --endpoints, or start one with 'cluster up'");
     }
     tell(
-        "no members are named with --endpoints, and none run of 'cluster up':"
-            + " only the generator is checked");
+        "no --endpoints specified and no cluster started by 'cluster up' is running; only the load generator is checked");
     return target;
   }
 
   private Optional<Check> fsync(MachineChecks machine, Optional<Target> target)
       throws InterruptedException {
     if (directory != null) {
-      tell("measuring how fast " + directory + " syncs");
+      tell("measuring fsync latency in " + directory);
       return Optional.of(machine.fsync(directory));
     }
     return target.isPresent() && target.get().urls().stream().anyMatch(PreflightCommand::isHere)

@@ -72,7 +72,7 @@ record Target(List<MemberAddress> members, Access access, Time time, List<String
       throws ClusterException {
     if (!endpoints.isEmpty()) {
       if (name != null) {
-        throw new UsageException("--endpoints and --name exclude each other");
+        throw new UsageException("--endpoints and --name are mutually exclusive");
       }
       return Optional.of(
           given(

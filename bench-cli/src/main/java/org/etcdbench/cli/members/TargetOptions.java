@@ -18,13 +18,13 @@ final class TargetOptions {
 
   @Option(
       names = "--cluster-members",
-      description = "Ask all members of the member list, not only those of --endpoints.")
+      description = "Use all members in the cluster's member list, not only those in --endpoints.")
   private boolean clusterMembers;
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "The cluster that 'cluster up --name NAME' started.")
+      description = "Use the cluster started by 'cluster up --name NAME'.")
   private @Nullable String name;
 
   /**
@@ -43,7 +43,7 @@ final class TargetOptions {
   Target at(String address, Surroundings surroundings, Consumer<String> tell)
       throws ClusterException, InterruptedException {
     URI url = ClientUrls.parse(address, access.secured());
-    tell.accept("no cluster was started with 'cluster up'; asking " + url);
+    tell.accept("no cluster was started with 'cluster up'; using " + url);
     return whole(Target.given(List.of(url), access, surroundings), tell);
   }
 

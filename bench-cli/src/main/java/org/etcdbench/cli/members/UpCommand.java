@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Start a local test cluster, which runs until 'cluster down', and print how to connect.")
+        "Start a local test cluster and print how to connect to it. The cluster runs until 'cluster down'.")
 public final class UpCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(500);
 
@@ -59,7 +59,7 @@ public final class UpCommand implements Callable<Integer> {
       names = "--members",
       paramLabel = "N",
       defaultValue = "3",
-      description = "How many members. Default: ${DEFAULT-VALUE}.")
+      description = "Number of members (1..9). Default: ${DEFAULT-VALUE}.")
   private int members = 3;
 
   @Option(
@@ -72,22 +72,22 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--etcd-arg",
       paramLabel = "ARG",
-      description = "A further argument for every member; may be repeated.")
+      description = "Additional etcd argument for every member. May be repeated.")
   private List<String> etcdArgs = new ArrayList<>();
 
   @Option(
       names = "--tls",
-      description = "Use TLS with client certificates; all of them are generated.")
+      description = "Enable TLS with client certificates. All certificates are generated.")
   private boolean tls;
 
   @Option(
       names = "--auth",
-      description = "Enable authentication; the only user is root, with a generated password.")
+      description = "Enable authentication. The only user is root, with a generated password.")
   private boolean auth;
 
   @Option(
       names = "--foreground",
-      description = "Stay until Ctrl-C; the members end with this command, however it ends.")
+      description = "Run in the foreground until Ctrl-C. The members stop whenever this command exits.")
   private boolean foreground;
 
   public UpCommand(Surroundings surroundings) {
@@ -118,11 +118,11 @@ public final class UpCommand implements Callable<Integer> {
       throw new FailedException(
           "a cluster named "
               + name
-              + " exists already; stop it with '"
+              + " already exists; stop it with '"
               + launcher()
               + " cluster down"
               + nameOption()
-              + "', or give this one another --name",
+              + "', or choose another --name",
           null);
     }
     LocalEtcd local = etcdOptions.local();
@@ -198,8 +198,8 @@ public final class UpCommand implements Callable<Integer> {
         "  " + launcher() + " cluster status" + nameOption(),
         "  " + launcher() + " run quick --endpoints " + String.join(",", urls) + options,
         foreground
-            ? "Ctrl-C ends it."
-            : "To end it:\n  " + launcher() + " cluster down" + nameOption());
+            ? "Press Ctrl-C to stop it."
+            : "To stop it:\n  " + launcher() + " cluster down" + nameOption());
   }
 
   private String nameOption() {
@@ -232,7 +232,7 @@ public final class UpCommand implements Callable<Integer> {
     } finally {
       told |= clusters.find(name).isEmpty() || clusters.down(name).isEmpty();
     }
-    progress(told ? "the cluster " + name + " is ended" : "all members have ended");
+    progress(told ? "cluster " + name + " stopped" : "all members have exited");
     return told ? ExitCode.OK : ExitCode.FAILED;
   }
 }

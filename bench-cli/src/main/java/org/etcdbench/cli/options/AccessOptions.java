@@ -24,7 +24,7 @@ public final class AccessOptions {
       names = "--cacert",
       paramLabel = "FILE",
       description =
-          "CA certificates (PEM) to verify the members with. Default: those that Java trusts.")
+          "CA certificates (PEM) used to verify the members. Default: Java's trust store.")
   private @Nullable Path caCert;
 
   @Option(
@@ -36,7 +36,7 @@ public final class AccessOptions {
   @Option(
       names = "--key",
       paramLabel = "FILE",
-      description = "Private key (PEM) of --cert: PKCS#1, PKCS#8 or SEC1.")
+      description = "Private key (PEM) for --cert, in PKCS#1, PKCS#8 or SEC1 format.")
   private @Nullable Path key;
 
   @Option(
@@ -48,21 +48,20 @@ public final class AccessOptions {
       names = "--server-name",
       paramLabel = "NAME",
       description =
-          "Server name to expect in the members' certificates. Default: the host of their URL.")
+          "Server name to expect in the members' certificates. Default: the host in each member's URL.")
   private @Nullable String serverName;
 
   @Option(
       names = "--user",
       paramLabel = "NAME",
       description =
-          "The etcd user. The password comes from --password-file, from ETCD_BENCH_PASSWORD in the"
-              + " environment, or is asked for.")
+          "User name for etcd authentication. The password is read from --password-file, the ETCD_BENCH_PASSWORD environment variable or a prompt.")
   private @Nullable String user;
 
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
-      description = "File that holds the password of --user.")
+      description = "File that contains the password for --user.")
   private @Nullable Path passwordFile;
 
   private AccessSettings ofProfile = AccessSettings.NONE;
@@ -102,8 +101,8 @@ public final class AccessOptions {
     Optional<URI> open = urls.stream().filter(url -> !"https".equals(url.getScheme())).findFirst();
     if (secured() && open.isPresent()) {
       throw new UsageException(
-          tlsOption().orElse("access: of the profile")
-              + " is for https:// endpoints, got: "
+          tlsOption().orElse("the profile's access section")
+              + " requires https:// endpoints, got: "
               + open.get());
     }
   }
@@ -151,7 +150,7 @@ public final class AccessOptions {
     } catch (IllegalArgumentException e) {
       throw new UsageException(
           e.getMessage()
-              + ", and there is no terminal to ask for it: give --password-file, or "
+              + ", and there is no terminal to prompt for it; use --password-file, or set "
               + PASSWORD
               + " in the environment");
     }
@@ -159,6 +158,6 @@ public final class AccessOptions {
 
   private static Optional<String> password(String name, Surroundings surroundings) {
     return Optional.ofNullable(surroundings.environment().get(PASSWORD))
-        .or(() -> surroundings.prompt().ask("Password of etcd user " + name + ": "));
+        .or(() -> surroundings.prompt().ask("Password for etcd user " + name + ": "));
   }
 }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 public final class Detail {
   @Option(
       names = "--full",
-      description = "Print everything: all tables, bottlenecks with their evidence, and notes.")
+      description = "Print all tables, bottlenecks with their evidence, and notes instead of the short summary.")
   private boolean full;
 
   public boolean full() {

@@ -19,21 +19,20 @@ public final class EtcdOptions {
   @Option(
       names = "--etcd",
       paramLabel = "PATH",
-      description = "The etcd binary for local members; of run several as A,B, which take turns.")
+      description = "Path of the etcd binary for local members. The run command accepts several paths (A,B), alternates between them and compares them with the first.")
   private @Nullable Path etcd;
 
   @Option(
       names = "--etcd-version",
       paramLabel = "VERSION",
       description =
-          "The version it must have, as 3.5 or 3.5.16; fetched if need be; of run several as"
-              + " 3.4.23,3.5.16, which take turns.")
+          "Version of etcd, such as 3.5 or 3.5.16. It is downloaded if necessary. The run command accepts several versions (3.4.23,3.5.16), alternates between them and compares them with the first.")
   private @Nullable String etcdVersion;
 
   @Option(
       names = "--work-dir",
       paramLabel = "DIR",
-      description = "Where local members keep their data while they run.")
+      description = "Directory for the data of local members. Set it to benchmark another disk. Default: ~/.cache/etcd-bench/work.")
   private @Nullable Path workDir;
 
   /** Whether any of them is given. */
@@ -63,7 +62,7 @@ public final class EtcdOptions {
   public LocalEtcd local() {
     if (each().size() > 1) {
       throw new UsageException(
-          "several of --etcd or --etcd-version are for run, where they take turns");
+          "only the run command accepts several values for --etcd or --etcd-version");
     }
     return new LocalEtcd(etcd, etcdVersion().orElse(null), workDir);
   }

@@ -14,11 +14,11 @@ public @interface Heading {
   enum Group {
     COMMON("Options"),
     OUTPUT("Output"),
-    MANAGED("Members that are started"),
-    EXISTING("An existing cluster"),
-    ACCESS("TLS and users"),
+    MANAGED("Managed members"),
+    EXISTING("Existing cluster"),
+    ACCESS("TLS and authentication"),
     METRICS("Metrics"),
-    WORKERS("Several load machines"),
+    WORKERS("Distributed load"),
     GENERAL("General");
 
     private final String title;

@@ -12,10 +12,10 @@ public final class JsonOption {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
-      description = "text or json. Default: text.")
+      description = "Output format: text or json. Default: text.")
   private Format format = Format.TEXT;
 
-  @Option(names = "--json", description = "The same as -o json.")
+  @Option(names = "--json", description = "Same as -o json.")
   private boolean json;
 
   /** What the option takes. */

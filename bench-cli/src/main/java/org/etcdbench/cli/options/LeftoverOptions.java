@@ -12,8 +12,7 @@ public final class LeftoverOptions {
   @Option(
       names = REMOVE,
       description =
-          "First delete the keys that earlier runs left under /etcd-bench/, if those runs are over"
-              + " and were not to keep them.")
+          "Before starting, delete the keys that earlier runs left under /etcd-bench/. Keys of active runs and of runs that used --keep are not deleted.")
   private boolean remove;
 
   public boolean remove() {

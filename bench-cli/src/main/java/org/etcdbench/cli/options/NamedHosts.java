@@ -35,7 +35,7 @@ final class NamedHosts {
       return URI.create(
           url.getScheme() + "://" + literal + ":" + named.group("port") + url.getPath());
     } catch (UnknownHostException e) {
-      throw new UsageException("--endpoints: no address is known of host '" + host + "'");
+      throw new UsageException("--endpoints: cannot resolve host '" + host + "'");
     }
   }
 }

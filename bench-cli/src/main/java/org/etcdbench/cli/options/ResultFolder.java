@@ -10,7 +10,7 @@ public final class ResultFolder {
       names = "--out",
       paramLabel = "DIR",
       defaultValue = "results",
-      description = "Where the result's directory is made. Default: ${DEFAULT-VALUE}.")
+      description = "Directory in which the result directory is created. Default: ${DEFAULT-VALUE}.")
   private Path out;
 
   public Path path() {

@@ -13,8 +13,7 @@ public final class SloOption {
   public static final String NAME = "--slo";
   public static final String LABEL = "TARGET";
   public static final String DESCRIPTION =
-      "A target for each cluster size, like 'put.p99<50ms', 'range.qps>1000' or 'p99.9<1s'; exits"
-          + " with 10 if one is missed. May be repeated.";
+      "Target to check for each cluster size, such as 'put.p99<50ms', 'range.qps>1000' or 'p99.9<1s'. The operation is optional. Supported metrics: mean, p50, p90, p99, p99.9 or max below a duration, qps above a number, and errors below a percentage. Exit with 10 if a target is missed. May be repeated.";
 
   private SloOption() {}
 

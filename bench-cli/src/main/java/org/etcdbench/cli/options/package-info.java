@@ -1,5 +1,5 @@
 /**
- * Options that several groups of commands share.
+ * Options that are shared by several groups of commands.
  *
  * <p>Internal.
  */

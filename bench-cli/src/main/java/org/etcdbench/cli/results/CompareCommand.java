@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Compares the scenarios of one result, or of several, that differ in one key, base first.",
+        "Compare tests that differ in one key, within one result or across several results.",
     footer = {
       "",
       "Examples:",
@@ -61,27 +61,25 @@ public final class CompareCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "DIR",
-      description = "A result's directory, or its run.json; the first of several is the base.")
+      description = "Result directory or its run.json. With several results, the first is the baseline.")
   private List<Path> paths = new ArrayList<>();
 
   @Option(
       names = "--by",
       paramLabel = "KEY",
       description =
-          "What to compare by: a scenario's key, such as members, driver or rate; something about"
-              + " where it was measured, such as etcd_version; or result. Default: of one result"
-              + " what the run itself compared by, of several the results.")
+          "Key to compare by. Test keys: members, operation, target, consistency, key_size, value_size, key_space, conns, clients, rate, arrival, driver, limit, mix, key_set, ttl, watchers, watcher. Environment keys: etcd_version, cluster, cpu_model, cpus, memory, os, arch, file_system, member_cpus, peer_delay, java, kernel, jvm, jvm_args, members_from, tool_version. Use result to compare whole results. Default: result for several results; for one result, the first of members, driver and rate that varies.")
   private @Nullable String by;
 
   @Option(
       names = "--base",
       paramLabel = "VALUE",
-      description = "The key's value that the others are compared with. Default: the first.")
+      description = "Value of the --by key to use as the baseline. Default: the first value.")
   private @Nullable String base;
 
   @Option(
       names = "--ignore-fingerprint",
-      description = "Compare results although more differs than what is compared.")
+      description = "Compare the results, with a warning, even if they differ in more than the --by key.")
   private boolean ignoreFingerprint;
 
   public CompareCommand(Surroundings surroundings) {
@@ -103,7 +101,7 @@ public final class CompareCommand implements Callable<Integer> {
     if (refused(
             "not comparable: the results have no test in common",
             nothingShared,
-            "Compare by what differs (--by); what a file of another tool does not say, import -p can.")
+            "Use --by with the key that differs. For imported results, set missing keys with import -p.")
         || !check(comparability)) {
       return ExitCode.NOT_COMPARABLE;
     }
@@ -132,7 +130,7 @@ public final class CompareCommand implements Callable<Integer> {
     if (changes.isEmpty()) {
       spec.commandLine()
           .getErr()
-          .println("not comparable: no capacity of the same test, size and target");
+          .println("not comparable: the results have no capacity search with the same test, cluster size and target");
       return ExitCode.NOT_COMPARABLE;
     }
     if (json.asked()) {
@@ -154,9 +152,9 @@ public final class CompareCommand implements Callable<Integer> {
     int alone = several ? comparison.alone().size() : 0;
     out.println();
     if (alone > 0) {
-      out.println("Not compared: " + Decimals.count(alone, "test") + " of one result only.");
+      out.println("Not compared: " + Decimals.count(alone, "test") + " found in only one result.");
     }
-    out.println("Details: the same command with --full");
+    out.println("Details: run the same command with --full");
   }
 
   private static ComparedKey telling(List<BenchResult> results) {
@@ -183,9 +181,9 @@ public final class CompareCommand implements Callable<Integer> {
       return true;
     }
     return !refused(
-        "not comparable: more differs than what is compared",
+        "not comparable: the results differ in more than the compared key",
         mismatches,
-        "Compare by what differs (--by), or anyway with --ignore-fingerprint.");
+        "Use --by with the key that differs, or --ignore-fingerprint to compare anyway.");
   }
 
   /** Whether there is a reason not to compare; if so it is said, and what to do about it. */

@@ -35,17 +35,14 @@ import picocli.CommandLine.Spec;
     name = "gate",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Compare a result with a baseline; exits with 10 on a regression.",
+    description = "Compare a result with a baseline. Exit with 10 on a regression.",
     footer = {
       "",
       "Examples:",
       "  etcd-bench gate --baseline results results/latest",
       "  etcd-bench gate --pin release results/latest",
       "",
-      "Exit codes: 0 nothing got worse, or it is inconclusive: see the first line, or use"
-          + " --fail-on-inconclusive; 10 regression, or too many errors; 11 inconclusive: with"
-          + " --fail-on-inconclusive, and always with too few runs for any difference to be"
-          + " significant; 12 not comparable, or no baseline; 13 invalid result."
+      "Exit codes: 0 no regression was found (the comparison may be inconclusive; see the first line of output, or use --fail-on-inconclusive); 10 regression or too many errors; 11 inconclusive, with --fail-on-inconclusive or when there are too few runs for any difference to be statistically significant; 12 not comparable, or no baseline; 13 invalid result."
     })
 public final class GateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -58,33 +55,31 @@ public final class GateCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "DIR",
       arity = "1..*",
-      description = "The result's directory, or its run.json; several with --pin.")
+      description = "Result directory or its run.json. Only --pin accepts several results.")
   private List<Path> paths = new ArrayList<>();
 
   @Option(
       names = "--baseline",
-      paramLabel = "WHAT",
+      paramLabel = "BASELINE",
       description =
-          "What to compare with: a folder of results, for the last good ones before this; a name"
-              + " that --pin gave; or a result's directory.")
+          "Baseline to compare with: a result directory, a name created with --pin, or a directory of results. From a directory of results, the most recent earlier ones that are complete, valid and have the same profile and fingerprint are used (see --last).")
   private @Nullable String baseline;
 
   @Option(
       names = "--pin",
       paramLabel = "NAME",
-      description = "Save these results as baseline NAME.")
+      description = "Save the specified results as baseline NAME, in baselines.json next to them. They must be valid and in the same directory.")
   private @Nullable String pin;
 
   @Option(
       names = "--fail-on-inconclusive",
       description =
-          "Exit with 11 if the comparison is inconclusive. With too few results to tell how much they"
-              + " differ anyway it always does so.")
+          "Exit with 11 instead of 0 if the comparison is inconclusive. If there are too few results to estimate their normal variation, the exit code is 11 even without this option.")
   private boolean failOnInconclusive;
 
   @Option(
       names = "--ignore-fingerprint",
-      description = "Compare although cluster, machine or workload differ.")
+      description = "Compare, with a warning, even if the cluster, machine or workload differs.")
   private boolean ignoreFingerprint;
 
   @Mixin private JsonOption json;
@@ -94,7 +89,7 @@ public final class GateCommand implements Callable<Integer> {
     GateRules asked = rules.rules();
     List<RowPattern> patterns = rows.patterns();
     if ((pin == null) == (baseline == null)) {
-      throw new UsageException("give either --baseline WHAT or --pin NAME");
+      throw new UsageException("specify either --baseline BASELINE or --pin NAME");
     }
     StartSpreads spreads = starts.spreads();
     int last = starts.last();
@@ -103,7 +98,7 @@ public final class GateCommand implements Callable<Integer> {
       return new Pinning(pin, paths, this::err).pin();
     }
     if (paths.size() > 1) {
-      throw new UsageException("give one result; several only with --pin, got: " + paths.size());
+      throw new UsageException("specify exactly one result (only --pin accepts several), got: " + paths.size());
     }
     Path path = paths.get(0);
     BenchResult result = ResultFiles.load(path);
@@ -113,7 +108,7 @@ public final class GateCommand implements Callable<Integer> {
                 result,
                 String.valueOf(baseline),
                 ResultPlace.of(path).folder(),
-                line -> err("# not the baseline: " + line));
+                line -> err("# excluded from the baseline: " + line));
     SideFiles side = new SideFiles(spec.commandLine().getErr());
     if (answer instanceof GateRunner.Answer.Decided decided) {
       decided.warnings().forEach(this::warn);

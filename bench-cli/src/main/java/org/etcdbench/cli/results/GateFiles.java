@@ -25,23 +25,21 @@ final class GateFiles {
       names = JUNIT,
       paramLabel = "FILE",
       description =
-          "Write the decision as JUnit's XML: a test case for each figure; one that is an error"
-              + " where nothing is decided.")
+          "Write the decision as JUnit XML, with one test case per test and metric. If no decision is possible, the file has a single test case with an error.")
   private @Nullable Path junit;
 
   @Option(
       names = MARKDOWN,
       paramLabel = "FILE",
       description =
-          "Append the decision as Markdown, such as to $GITHUB_STEP_SUMMARY; made if it is not"
-              + " there.")
+          "Append the decision as Markdown to a file, such as $GITHUB_STEP_SUMMARY. The file is created if necessary.")
   private @Nullable Path markdown;
 
   @Option(
       names = BENCHMARK_ACTION,
       paramLabel = "DIR",
       description =
-          "Write the result's figures for github-action-benchmark: two files, by direction.")
+          "Write two files for github-action-benchmark to this directory: one for metrics where bigger is better, and one for metrics where smaller is better.")
   private @Nullable Path benchmarkAction;
 
   /**

@@ -21,22 +21,21 @@ final class GateRuleOptions {
       paramLabel = "NAME",
       split = Options.COMMA,
       splitSynopsisLabel = ",",
-      description = "What is compared in each test. Default: qps,latency.p99.")
+      description = "Metrics to compare in each test. Default: qps,latency.p99.")
   private List<String> metrics = new ArrayList<>();
 
   @Option(
       names = "--tolerance",
       paramLabel = "SHARE",
       description =
-          "How much worse a figure may be: 5%% is 1.05 times the latency, or the throughput / 1.05;"
-              + " of one metric latency.p99=10%%; may be repeated. Default: 5%%.")
+          "How much worse a metric may be than the baseline: 5%% allows 1.05 times the latency, or the throughput divided by 1.05. Use the form latency.p99=10%% for a single metric. May be repeated. Default: 5%%.")
   private List<String> tolerances = new ArrayList<>();
 
   @Option(
       names = "--max-error-rate",
       paramLabel = "SHARE",
       defaultValue = "0.1%",
-      description = "Share of requests that may fail. Default: 0.1%%.")
+      description = "Maximum percentage of failed requests (0%%..100%%). Default: 0.1%%.")
   private String maxErrorRate = "0.1%";
 
   /**
@@ -59,7 +58,7 @@ final class GateRuleOptions {
     Matcher matcher = SHARE.matcher(text.strip());
     double share = matcher.matches() ? Double.parseDouble(matcher.group(1)) / PERCENT : -1;
     if (!(share >= 0 && share <= 1)) {
-      throw new IllegalArgumentException("must be a share from 0% to 100%, got: '" + text + "'");
+      throw new IllegalArgumentException("must be a percentage from 0% to 100%, got: '" + text + "'");
     }
     return share;
   }

@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
     name = "import",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Import results from another tool, or from a table.",
+    description = "Import results from another tool or from a table.",
     footer = {"", "Examples:", "  etcd-bench import table.md -p key_size=8,value_size=256"})
 public final class ImportCommand implements Callable<Integer> {
   /** The text is kept in the result, and no table or output of one run comes near it. */
@@ -62,15 +62,14 @@ public final class ImportCommand implements Callable<Integer> {
       arity = "1..*",
       paramLabel = "FILE",
       description =
-          "Output of etcd's benchmark, its perfdash JSON, or a Markdown or CSV table; all make one"
-              + " result.")
+          "Files to import: the output of etcd's benchmark tool, its perfdash JSON, or a Markdown or CSV table. All files are combined into one result.")
   private List<Path> files = new ArrayList<>();
 
   @Option(
       names = "--from",
       paramLabel = "NAME",
       description =
-          "What the files are: benchmark, perfdash, markdown, csv. Default: told by their content.")
+          "Input format: benchmark, perfdash, markdown or csv. Default: detected from the content.")
   private @Nullable String from;
 
   @Option(
@@ -79,14 +78,13 @@ public final class ImportCommand implements Callable<Integer> {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "What the files do not say: members, operation, target, consistency, conns, clients,"
-              + " key_size, value_size, etcd_version and the like; may be repeated.")
+          "Set values that the files do not contain, such as members, operation, target, consistency, conns, clients, key_size, value_size or etcd_version. May be repeated.")
   private List<String> settings = new ArrayList<>();
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "Name of the result. Default: that of the first file.")
+      description = "Name of the result. Default: the name of the first file.")
   private @Nullable String name;
 
   public ImportCommand(Surroundings surroundings) {
@@ -146,7 +144,7 @@ public final class ImportCommand implements Callable<Integer> {
   /** A setting that a blank parted from those before it. */
   private static String hint(Path file) {
     return file.toString().matches("\\w+=.*")
-        ? "; for a setting, leave out the blank before it, or write -p again"
+        ? "; if this is a setting, remove the space before it or repeat -p"
         : "";
   }
 
@@ -189,7 +187,7 @@ public final class ImportCommand implements Callable<Integer> {
     int all = result.scenarios().size();
     if (usable < all) {
       err.println(
-          "# " + (all - usable) + " of " + all + " tests are invalid as imported; see --full");
+          "# " + (all - usable) + " of " + all + " imported tests are invalid; use --full for details");
     }
     return errors.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }

@@ -34,12 +34,12 @@ record Pinning(String name, List<Path> paths, Consumer<String> tell) {
     List<String> bad =
         results.stream().filter(result -> !result.valid()).map(BenchResult::id).toList();
     if (!bad.isEmpty()) {
-      bad.forEach(id -> tell.accept(id + " is not complete and valid, so it can be no baseline"));
+      bad.forEach(id -> tell.accept(id + " is incomplete or invalid, so it cannot be a baseline"));
       return ExitCode.INVALID;
     }
     if (!Baselines.isName(name)) {
       throw new UsageException(
-          "--pin: a name must be letters, digits, '_', '.' and '-', got: '" + name + "'");
+          "--pin: the name must contain only letters, digits, '_', '.' and '-', got: '" + name + "'");
     }
     List<ResultPlace> places = paths.stream().map(ResultPlace::of).toList();
     for (int i = 0; i < places.size(); i++) {
@@ -49,7 +49,7 @@ record Pinning(String name, List<Path> paths, Consumer<String> tell) {
       }
     }
     if (places.stream().map(ResultPlace::folder).distinct().count() > 1) {
-      throw new UsageException("--pin: the results must be in one folder");
+      throw new UsageException("--pin: the results must be in the same directory");
     }
     List<String> names = places.stream().map(ResultPlace::name).distinct().sorted().toList();
     try {

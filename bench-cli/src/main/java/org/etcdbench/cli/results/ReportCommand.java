@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
     name = "report",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Prints what came of a run again, or writes it in other formats.",
+    description = "Print a saved result, or convert it to other formats.",
     footer = {
       "",
       "Examples:",
@@ -55,7 +55,7 @@ public final class ReportCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "DIR",
-      description = "A result's directory, or its run.json.")
+      description = "Result directory or its run.json.")
   private List<Path> results = new ArrayList<>();
 
   @Heading(Heading.Group.OUTPUT)
@@ -65,8 +65,7 @@ public final class ReportCommand implements Callable<Integer> {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "summary, text, md, html, jmh, json, csv, junit, perfdash, otava, benchmark-action; several"
-              + " are printed one after the other. Default: summary; text is what --full prints.")
+          "Output formats: summary, text (same as --full), md, html, jmh, json, csv, junit, perfdash, otava or benchmark-action. Several formats are printed one after another. Default: summary.")
   private List<String> formats = new ArrayList<>();
 
   @Option(names = SloOption.NAME, paramLabel = SloOption.LABEL, description = SloOption.DESCRIPTION)
@@ -77,15 +76,14 @@ public final class ReportCommand implements Callable<Integer> {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Write files into this directory instead of printing; of several results, into one named"
-              + " by the id of each.")
+          "Write files to this directory instead of printing. With several results, each gets a subdirectory named after its ID.")
   private @Nullable Path out;
 
   @Heading(Heading.Group.OUTPUT)
   @Option(
       names = "--title",
       paramLabel = "TEXT",
-      description = "Title of the page (--format html), instead of what was measured.")
+      description = "Title of the HTML report (--format html). Default: a description of what was measured.")
   private String title = "";
 
   public ReportCommand(Surroundings surroundings) {
@@ -95,7 +93,7 @@ public final class ReportCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (detail.full() && !formats.isEmpty()) {
-      throw new UsageException("--full prints format text, so leave it or --format out");
+      throw new UsageException("--full and --format are mutually exclusive; --full is the same as --format text");
     }
     List<Slo> slos = SloOption.parse(slo);
     Path directory = out;

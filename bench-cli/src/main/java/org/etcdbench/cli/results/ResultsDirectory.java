@@ -47,7 +47,7 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
     }
     if (Files.exists(directory.resolve(ResultStore.RUN_JSON))) {
       throw new UsageException(
-          directory + ": this is one result; a trend needs the directory that holds several");
+          directory + ": this is a single result; specify the directory that contains the results");
     }
 
     // reading is the CPU's work mostly, so it is shared among them
@@ -65,7 +65,7 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
                 if (ids.add(result.id())) {
                   results.add(result);
                 } else {
-                  problems.add(result.id() + ": passed over, as there is another of this id");
+                  problems.add(result.id() + ": skipped, because another result has the same id");
                 }
               });
     }
@@ -74,7 +74,7 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
           String.join("\n", problems)
               + (problems.isEmpty() ? "" : "\n")
               + directory
-              + ": no complete result in it");
+              + ": contains no complete result");
     }
     return new ResultsDirectory(results, problems);
   }
@@ -109,9 +109,9 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
         return new Entry(Optional.of(result), Optional.empty());
       }
       String status = result.status().name().toLowerCase(Locale.ROOT);
-      return Entry.of(path + ": passed over, as it is " + status + ": more was asked for");
+      return Entry.of(path + ": skipped, because the run did not complete (status: " + status + ")");
     } catch (IOException e) {
-      return Entry.of(String.valueOf(e.getMessage()) + " (passed over)");
+      return Entry.of(String.valueOf(e.getMessage()) + " (skipped)");
     }
   }
 
@@ -120,10 +120,10 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
       boolean holdsSome =
           directories(path).stream().anyMatch(p -> Files.exists(p.resolve(ResultStore.RUN_JSON)));
       return holdsSome
-          ? Entry.of(path + ": passed over, as it is no result but holds some")
+          ? Entry.of(path + ": skipped, because it is a directory of results and not a result")
           : Entry.NOTHING;
     } catch (IOException e) {
-      return Entry.of(path + ": passed over, as it cannot be read");
+      return Entry.of(path + ": skipped, because it cannot be read");
     }
   }
 

@@ -15,8 +15,7 @@ final class RowChoice {
       names = ROWS,
       paramLabel = "TEXT",
       description =
-          "Only tests whose label contains this text, or matches it with * and ?; may be"
-              + " repeated.")
+          "Include only tests whose label contains this text or matches it as a pattern with * and ?. May be repeated.")
   private List<String> rows = new ArrayList<>();
 
   /**

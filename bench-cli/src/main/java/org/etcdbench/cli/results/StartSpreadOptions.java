@@ -18,15 +18,14 @@ final class StartSpreadOptions {
       names = SPREAD,
       paramLabel = "SHARE",
       description =
-          "How much results differ from start to start (standard deviation), where there are no"
-              + " earlier ones to tell; of one metric latency.p99=15%%; may be repeated.")
+          "Expected variation between separate invocations of etcd-bench, as a standard deviation in percent. Used when there are fewer than 5 earlier results to estimate it from. Use the form latency.p99=15%% for a single metric. May be repeated.")
   private List<String> spreads = new ArrayList<>();
 
   @Option(
       names = LAST,
       paramLabel = "N",
       description =
-          "How many good results of a folder are the baseline, at most. Default: ${DEFAULT-VALUE}.")
+          "Maximum number of results from a directory to use as the baseline (at least 5). Default: ${DEFAULT-VALUE}.")
   private int last = GateRunner.DEFAULT_LAST;
 
   /**

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
     name = "trend",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Finds the results at which scores changed, in a directory of results.",
+    description = "Find lasting performance changes in a directory of results.",
     footer = {
       "",
       "Examples:",
@@ -53,7 +53,7 @@ public final class TrendCommand implements Callable<Integer> {
   @Mixin private RowChoice rows;
   @Mixin private Detail detail;
 
-  @Parameters(paramLabel = "DIR", description = "A directory that holds results' directories.")
+  @Parameters(paramLabel = "DIR", description = "Directory that contains the result directories.")
   private Path directory;
 
   @Option(
@@ -61,25 +61,25 @@ public final class TrendCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = Options.COMMA,
       splitSynopsisLabel = ",",
-      description = "What to look at. Default: qps,latency.p50,latency.p99.")
+      description = "Metrics to analyze: qps; latency.mean, latency.p50, latency.p90, latency.p99, latency.p99.9, latency.max; service.mean, service.p50, service.p99. Default: qps,latency.p50,latency.p99.")
   private List<String> metrics = new ArrayList<>();
 
   @Option(
       names = "--last",
       paramLabel = "N",
-      description = "Only the last N results. Default: all.")
+      description = "Analyze only the last N results. Default: all results.")
   private @Nullable Integer last;
 
   @Option(
       names = "--p-value",
       paramLabel = "P",
-      description = "How unlikely by chance a change must be. Default: 0.001.")
+      description = "Significance level for detecting a change. Default: 0.001.")
   private double pValue = TrendSettings.DEFAULT_P_VALUE;
 
   @Option(
       names = "--min-change",
       paramLabel = "PCT",
-      description = "How large a change must be, in percent. Default: 0.2.")
+      description = "Smallest change to report, in percent. Default: 0.2, the resolution of the histograms.")
   private double minChangePct = TrendSettings.DEFAULT_MIN_CHANGE_PCT;
 
   @Mixin private JsonOption json;
@@ -88,17 +88,16 @@ public final class TrendCommand implements Callable<Integer> {
       names = OTAVA,
       paramLabel = "FILE.csv",
       description =
-          "Also writes a CSV file for Apache Otava, and FILE.yaml, its configuration, beside it.")
+          "Also write a CSV file for Apache Otava, and its configuration as FILE.yaml next to it. The name must end in .csv.")
   private @Nullable Path otava;
 
-  @Option(names = HTML, paramLabel = "FILE", description = "Also writes a page for a browser.")
+  @Option(names = HTML, paramLabel = "FILE", description = "Also write an HTML report with a chart for each test.")
   private @Nullable Path html;
 
   @Option(
       names = "--fail-on-regression",
       description =
-          "Exits with 10 if the latest confirmed change of a test that is still measured is for the"
-              + " worse.")
+          "Exit with 10 if the latest confirmed change in any metric is a regression. Only tests that are in the newest result for their profile and machine count.")
   private boolean failOnRegression;
 
   @Override
@@ -121,7 +120,7 @@ public final class TrendCommand implements Callable<Integer> {
     List<ResultSummary> results = lastOf(read.results());
     if (results.stream().allMatch(result -> result.scenarios().isEmpty())) {
       throw new UsageException(
-          directory + ": no test in it that etcd-bench measured; imported figures make no trend");
+          directory + ": contains no tests measured by etcd-bench; imported results cannot be used for a trend");
     }
     Trend trend = Options.read(RowChoice.ROWS, () -> Trend.of(results, settings));
     print(trend);
@@ -181,7 +180,7 @@ public final class TrendCommand implements Callable<Integer> {
       spec.commandLine()
           .getErr()
           .println(
-              csv + ": without " + files.leftOut() + " results that lack a value of some column");
+              csv + ": omitted " + files.leftOut() + " results with a missing value in at least one column");
     }
   }
 }

@@ -154,7 +154,7 @@ class DockerClustersIT extends ClusterProviderContract {
       try (ClusterProvider clusters = provider(ports)) {
         assertThatThrownBy(() -> clusters.open(2, "never"))
             .isInstanceOf(PortTakenException.class)
-            .hasMessageStartingWith("the port of member m2 could not be published: ");
+            .hasMessageStartingWith("cannot publish the port of member m2: ");
         assertThat(counts).containsExactly(2, 2, 2);
         requireNothingLeft();
       }
@@ -171,7 +171,7 @@ class DockerClustersIT extends ClusterProviderContract {
       assertThatThrownBy(() -> clusters.open(1, "argument"))
           .isExactlyInstanceOf(ClusterException.class)
           .hasMessageStartingWith(
-              "member m1 did not start: its container ended with exit code 2; its log:\n")
+              "member m1 did not start: its container exited with code 2; its log:\n")
           .hasMessageContaining("flag provided but not defined: -no-such-flag")
           .hasMessageContaining("\nThe members' logs: " + directory.resolve("failed"));
       requireNothingLeft();
@@ -200,9 +200,9 @@ class DockerClustersIT extends ClusterProviderContract {
                     settings("127.0.0.1:1/none:1"), System.getenv(), Time.SYSTEM, progress::add))
         .isExactlyInstanceOf(ClusterException.class)
         .hasMessageStartingWith(
-            "the engine does not have image 127.0.0.1:1/none:1 and cannot pull it: ")
+            "the container engine does not have image 127.0.0.1:1/none:1 and cannot pull it: ")
         .hasMessageContaining("connection refused")
-        .hasMessageEndingWith("; --image names another one");
+        .hasMessageEndingWith("; use --image to choose another image");
     assertThat(progress).containsExactly("pulling image 127.0.0.1:1/none:1");
   }
 

@@ -28,28 +28,27 @@ class EngineTest {
   void namesTheSocketThatIsNotThere() {
     String socket = "unix://" + directory.resolve("none.sock");
 
-    refused(socket, "no Docker engine answers at " + socket + ": no such file or directory");
+    refused(socket, "cannot connect to the Docker engine at " + socket + ": no such file or directory");
   }
 
   @Test
   void namesTheSocketThatNobodyListensOn() throws Exception {
     String file = "unix://" + Files.createFile(directory.resolve("file.sock"));
 
-    refused(file, "no Docker engine answers at " + file + ": connection refused");
+    refused(file, "cannot connect to the Docker engine at " + file + ": connection refused");
   }
 
   @Test
   void namesThePortThatNobodyListensOn() {
     refused(
-        "tcp://127.0.0.1:1", "no Docker engine answers at tcp://127.0.0.1:1: connection refused");
+        "tcp://127.0.0.1:1", "cannot connect to the Docker engine at tcp://127.0.0.1:1: connection refused");
   }
 
   @Test
   void refusesAnEngineOnAnotherMachine() {
     refused(
         "tcp://192.0.2.1:2375",
-        "the Docker engine at tcp://192.0.2.1:2375 is on another machine; its members' ports could"
-            + " not be reached, as they are published on loopback only");
+        "the Docker engine at tcp://192.0.2.1:2375 is on another machine; use a local engine, because member ports are published on loopback only");
   }
 
   @Test
@@ -82,10 +81,10 @@ class EngineTest {
 
   @Test
   void saysHowAContainerEnded() {
-    assertThat(Ending.sentence(2, false)).isEqualTo("its container ended with exit code 2");
+    assertThat(Ending.sentence(2, false)).isEqualTo("its container exited with code 2");
     assertThat(Ending.sentence(137, true))
         .isEqualTo(
-            "its container ended with exit code 137: the kernel killed it for want of memory");
+            "its container exited with code 137 (OOM-killed)");
   }
 
   @ParameterizedTest
@@ -129,7 +128,7 @@ class EngineTest {
   void refusesWhatIsNoImagesName(String name) {
     assertThatThrownBy(() -> new EtcdImage(name))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("--image must be the name of an image as in ")
+        .hasMessageStartingWith("--image must be an image name such as ")
         .hasMessageEndingWith("'" + name + "'");
   }
 }

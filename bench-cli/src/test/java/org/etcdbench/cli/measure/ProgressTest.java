@@ -94,7 +94,7 @@ class ProgressTest {
 
     assertThat(err.toString().lines())
         .containsExactly(
-            "# Warming up the generator until it is steady, at most 00:00:20",
+            "# Warming up the generator until steady, at most 00:00:20",
             "# Warming up the generator, 00:00:06");
   }
 
@@ -169,7 +169,7 @@ class ProgressTest {
                           + " mean \\d\\.\\d{3} ms, p99 \\d\\.\\d{3} ms");
               assertThat(lines.get(1))
                   .startsWith("Iteration   2: offered 1000.0/s, 875.0 ops/s, mean ")
-                  .endsWith(" ms, 1000 waited for a slot, 200 not sent in time");
+                  .endsWith(" ms, 1000 waited for an in-flight slot, 200 not sent in time");
             });
   }
 
@@ -189,7 +189,7 @@ class ProgressTest {
             lines -> {
               assertThat(lines.get(0)).startsWith("# Warmup Iteration   1: offered 500.0/s, ");
               assertThat(lines.get(1))
-                  .isEqualTo("# 3 phases, 8s in all; their figures come at the end");
+                  .isEqualTo("# 3 phases, 8s in total; per-phase results are printed at the end");
               assertThat(lines.get(2)).startsWith("Iteration   1: 500/s for 2s: offered 500.0/s, ");
               assertThat(lines.get(3))
                   .startsWith("Iteration   2: 500..6000/s for 4s: offered 3250.0/s, ");
@@ -217,7 +217,7 @@ class ProgressTest {
             lines -> {
               assertThat(lines.get(0))
                   .isEqualTo(
-                      "# Warming up until it is steady over 30s; going on after 10m all the same");
+                      "# Warming up until steady over 30s; continuing after 10m at the latest");
               assertThat(lines.get(1)).matches("# Warmup Iteration   1: " + RATE);
               assertThat(lines.get(2)).matches("# Warmup Iteration   2: " + RATE);
             });
@@ -249,7 +249,7 @@ class ProgressTest {
         .containsExactly(
             "# Warming up the generator, 00:00:05",
             "# Warming up the generator, 00:00:05, each of 2 drivers",
-            "# Warming up the generator, 00:00:05; the cluster gets nothing of it");
+            "# Warming up the generator, 00:00:05; no requests are sent to the cluster");
   }
 
   @Test

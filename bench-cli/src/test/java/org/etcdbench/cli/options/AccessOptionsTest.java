@@ -47,7 +47,7 @@ class AccessOptionsTest {
   void asksOnceForAPasswordThatIsNowhere() {
     assertThat(read(Map.of(), "--user", "bench").user())
         .contains(new Credentials("bench", "of prompt"));
-    assertThat(asked).containsExactly("Password of etcd user bench: ");
+    assertThat(asked).containsExactly("Password for etcd user bench: ");
   }
 
   @Test

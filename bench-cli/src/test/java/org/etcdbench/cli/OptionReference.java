@@ -1,0 +1,175 @@
+package org.etcdbench.cli;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.etcdbench.cli.options.Heading;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Renders {@code docs/reference/options.md} from the picocli model. */
+final class OptionReference {
+  private static final String INTRODUCTION =
+      """
+      <!-- Generated from the code by OptionReferenceTest; do not edit. To update it, run: \
+      mvn test -pl bench-cli -am -Dtest=OptionReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.write -->
+
+      # Options
+
+      This page lists the options of every command. It is generated from the same text as \
+      `etcd-bench COMMAND --help`. Options that several commands accept are listed once, under \
+      [Shared options](#shared-options). For examples and exit codes, see [Commands](commands.md).
+      """;
+
+  private static final String TABLE = "\n| Option | Argument | Description |\n|---|---|---|\n";
+
+  /** Quoted text, flags, paths and variables, which Markdown should show as code. */
+  private static final Pattern CODE =
+      Pattern.compile(
+          "(?<![\\w'])'([^']+)'(?!\\w)|(?<=^|[ (])(-p \\S+=\\S*\\w|-o json|-p(?= )"
+              + "|--[a-z][a-z-]*|[~/$][\\w./-]*[\\w/]|\\*|\\?)");
+
+  /** An option as the page shows it. Options with equal rows count as the same option. */
+  private record Row(Heading.Group heading, String names, String argument, String description) {
+    String markdown() {
+      return "| " + names + " | " + argument + " | " + description + " |\n";
+    }
+  }
+
+  private final List<CommandSpec> commands;
+
+  /** The commands that accept each option. */
+  private final Map<Row, List<CommandSpec>> users = new LinkedHashMap<>();
+
+  OptionReference(CommandSpec root) {
+    commands = Manual.commands(root).toList();
+    for (CommandSpec command : commands) {
+      rows(command)
+          .forEach(row -> users.computeIfAbsent(row, key -> new ArrayList<>()).add(command));
+    }
+  }
+
+  String page() {
+    return INTRODUCTION
+        + commands.stream().map(this::section).collect(joining())
+        + "\n## Shared options\n"
+        + Stream.of(Heading.Group.values()).map(this::sharedSection).collect(joining());
+  }
+
+  private String section(CommandSpec command) {
+    String usage =
+        new Help(command, Help.defaultColorScheme(Help.Ansi.OFF))
+            .abbreviatedSynopsis()
+            .strip()
+            .replaceAll("\\s+", " ");
+    String own =
+        Stream.concat(
+                command.positionalParameters().stream()
+                    .map(
+                        one ->
+                            new Row(
+                                Heading.Group.COMMON,
+                                "(positional)",
+                                code(one.paramLabel()),
+                                prose(one.description()))),
+                rows(command).stream().filter(row -> !shared(row)))
+            .map(Row::markdown)
+            .collect(joining());
+    return "\n## "
+        + name(command)
+        + "\n\n"
+        + prose(command.usageMessage().description())
+        + "\n\n```text\n"
+        + usage
+        + "\n```\n"
+        + (own.isEmpty() ? "" : TABLE + own)
+        + "\nShared options:\n\n"
+        + Stream.of(Heading.Group.values())
+            .map(group -> reference(command, group))
+            .collect(joining());
+  }
+
+  /** Links to a group, and lists the options if the command accepts only part of the group. */
+  private String reference(CommandSpec command, Heading.Group group) {
+    List<Row> all = sharedRows(group);
+    List<Row> accepted = all.stream().filter(rows(command)::contains).toList();
+    if (accepted.isEmpty()) {
+      return "";
+    }
+    String anchor = title(group).toLowerCase(Locale.ROOT).replace(' ', '-');
+    String which = accepted.equals(all) ? "all" : accepted.stream().map(Row::names).collect(joining(", "));
+    return "- [" + title(group) + "](#" + anchor + "): " + which + "\n";
+  }
+
+  private String sharedSection(Heading.Group group) {
+    List<Row> rows = sharedRows(group);
+    if (rows.isEmpty()) {
+      return "";
+    }
+    return "\n### "
+        + title(group)
+        + "\n\n| Option | Argument | Description | Commands |\n|---|---|---|---|\n"
+        + rows.stream()
+            .map(row -> row.markdown().stripTrailing() + " " + usersOf(row) + " |\n")
+            .collect(joining());
+  }
+
+  private String usersOf(Row row) {
+    List<CommandSpec> accepting = users.getOrDefault(row, List.of());
+    return accepting.size() == commands.size()
+        ? "all"
+        : accepting.stream().map(OptionReference::name).collect(joining(", "));
+  }
+
+  private List<Row> sharedRows(Heading.Group group) {
+    return users.keySet().stream().filter(row -> row.heading() == group && shared(row)).toList();
+  }
+
+  private boolean shared(Row row) {
+    return users.getOrDefault(row, List.of()).size() > 1;
+  }
+
+  private static List<Row> rows(CommandSpec command) {
+    List<Row> rows = new ArrayList<>();
+    GroupedHelp.groups(command)
+        .forEach((group, options) -> options.forEach(option -> rows.add(row(group, option))));
+    return rows;
+  }
+
+  private static Row row(Heading.Group group, OptionSpec option) {
+    String list = option.splitRegex().isEmpty() || option.paramLabel().endsWith("...") ? "" : ",...";
+    return new Row(
+        group,
+        Stream.of(option.names())
+            .sorted(Comparator.comparingInt(String::length))
+            .map(OptionReference::code)
+            .collect(joining(" / ")),
+        option.arity().max() == 0 ? "" : code(option.paramLabel() + list),
+        prose(option.description()));
+  }
+
+  private static String name(CommandSpec command) {
+    return command.qualifiedName().replaceFirst("^etcd-bench ", "");
+  }
+
+  private static String title(Heading.Group group) {
+    return group == Heading.Group.COMMON ? "Common" : group.title();
+  }
+
+  private static String code(String text) {
+    return "`" + text.replace("|", "\\|") + "`";
+  }
+
+  private static String prose(String... lines) {
+    String text = String.join(" ", lines).replace("%%", "%").replace("|", "\\|");
+    return CODE.matcher(text).replaceAll("`$1$2`");
+  }
+}
