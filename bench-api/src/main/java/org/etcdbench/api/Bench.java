@@ -29,7 +29,9 @@ import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workload.WorkerShare;
 
 /**
- * An immutable description of a benchmark. Each configuration method returns a new instance. Unset values have the same defaults as in a profile: one client, and 5 runs of 15 s. Values are validated by {@link #run}, before anything is started.
+ * An immutable description of a benchmark. Each configuration method returns a new instance. Unset
+ * values have the same defaults as in a profile: one client, and 5 runs of 15 s. Values are
+ * validated by {@link #run}, before anything is started.
  */
 public final class Bench {
   private static final ProfileSource ONE_TEST =
@@ -58,8 +60,9 @@ public final class Bench {
   }
 
   /**
- * Adds a test for each operation. Operations have the same names as in profiles, such as {@code put}, {@code range} and {@code lock}.
- */
+   * Adds a test for each operation. Operations have the same names as in profiles, such as {@code
+   * put}, {@code range} and {@code lock}.
+   */
   public Bench measure(String... operations) {
     return set(
         "operation",
@@ -68,11 +71,14 @@ public final class Bench {
   }
 
   /**
- * Adds a test that runs a custom operation. It alternates with the other tests, under the same load.
- *
- * @param name letters, digits, {@code -} and {@code _}; must differ from all built-in operations and other tests
- * @throws IllegalArgumentException if the name is invalid, or if the members are restarted for each run, as with {@link EtcdBench#local}
- */
+   * Adds a test that runs a custom operation. It alternates with the other tests, under the same
+   * load.
+   *
+   * @param name letters, digits, {@code -} and {@code _}; must differ from all built-in operations
+   *     and other tests
+   * @throws IllegalArgumentException if the name is invalid, or if the members are restarted for
+   *     each run, as with {@link EtcdBench#local}
+   */
   public Bench measure(String name, OwnOperation operation) {
     if (placement.local()) {
       throw new IllegalArgumentException(
@@ -90,8 +96,9 @@ public final class Bench {
   }
 
   /**
- * Uses the tests of a built-in profile, such as {@code kubernetes}. All other settings of this benchmark override the profile.
- */
+   * Uses the tests of a built-in profile, such as {@code kubernetes}. All other settings of this
+   * benchmark override the profile.
+   */
   public Bench profile(String name) {
     return profile(
         name,
@@ -106,8 +113,8 @@ public final class Bench {
   }
 
   /**
- * Uses the tests of a profile file. All other settings of this benchmark override the profile.
- */
+   * Uses the tests of a profile file. All other settings of this benchmark override the profile.
+   */
   public Bench profile(Path file) {
     return profile(file.toString(), BenchException.unchecked(() -> TextFile.read(file, 1 << 20)));
   }
@@ -117,51 +124,46 @@ public final class Bench {
   }
 
   /**
- * Sets a closed-loop load: each of {@code count} clients sends its next request when the previous one completes.
- */
+   * Sets a closed-loop load: each of {@code count} clients sends its next request when the previous
+   * one completes.
+   */
   public Bench clients(int count) {
     return set("clients", count);
   }
 
   /**
- * Sets an open-loop load: requests are scheduled at this rate per second, regardless of how fast the cluster responds.
- */
+   * Sets an open-loop load: requests are scheduled at this rate per second, regardless of how fast
+   * the cluster responds.
+   */
   public Bench rate(double perSec) {
     return set("rate", BigDecimal.valueOf(perSec).stripTrailingZeros().toPlainString());
   }
 
-  /**
- * Sets the number of connections.
- */
+  /** Sets the number of connections. */
   public Bench conns(int count) {
     return set("conns", count);
   }
 
-  /**
- * Sets the measurement time of each run.
- */
+  /** Sets the measurement time of each run. */
   public Bench time(Duration length) {
     return set("measurement.iterations", 1).set("measurement.time", Durations.format(length));
   }
 
-  /**
- * Sets the warm-up time of each run, and of the load generator's one-time warm-up.
- */
+  /** Sets the warm-up time of each run, and of the load generator's one-time warm-up. */
   public Bench warmup(Duration length) {
     return set("warmup.time", Durations.format(length))
         .set("generator-warmup", Durations.format(length));
   }
 
-  /**
- * Sets the number of repetitions of each test. A {@link Ratio} requires at least 4.
- */
+  /** Sets the number of repetitions of each test. A {@link Ratio} requires at least 4. */
   public Bench runs(int count) {
     return set("runs", count);
   }
 
   /**
- * Sets any profile key, like {@code -p} on the command line: {@code set("value-size", "1KiB", "64KiB")}.
- */
+   * Sets any profile key, like {@code -p} on the command line: {@code set("value-size", "1KiB",
+   * "64KiB")}.
+   */
   public Bench set(String key, Object... values) {
     return new Bench(
         placement,
@@ -186,8 +188,8 @@ public final class Bench {
   }
 
   /**
- * On an existing cluster: sets the quota for members that do not report it, like {@code --quota}.
- */
+   * On an existing cluster: sets the quota for members that do not report it, like {@code --quota}.
+   */
   public Bench quota(long bytes) {
     if (bytes <= 0) {
       throw new IllegalArgumentException("the quota must be > 0 bytes, got: " + bytes);
@@ -197,15 +199,17 @@ public final class Bench {
   }
 
   /**
- * On an existing cluster: starts even if the writes could fill a database, like {@code --allow-growth}. The load still stops before the quota is reached.
- */
+   * On an existing cluster: starts even if the writes could fill a database, like {@code
+   * --allow-growth}. The load still stops before the quota is reached.
+   */
   public Bench allowGrowth() {
     return at(placement.protecting(placement.gentle(), true, placement.quotaBytes()));
   }
 
   /**
- * Saves the result to a new subdirectory of {@code folder} during the run. It has the same files as a result from the command line.
- */
+   * Saves the result to a new subdirectory of {@code folder} during the run. It has the same files
+   * as a result from the command line.
+   */
   public Bench saveTo(Path folder) {
     return at(placement.savingTo(folder));
   }
@@ -215,11 +219,11 @@ public final class Bench {
   }
 
   /**
- * Runs the tests. Returns after all members and threads that it started have stopped.
- *
- * @throws IllegalArgumentException if a setting is invalid; in that case nothing has been started
- * @throws BenchException if the run fails, or the thread is interrupted
- */
+   * Runs the tests. Returns after all members and threads that it started have stopped.
+   *
+   * @throws IllegalArgumentException if a setting is invalid; in that case nothing has been started
+   * @throws BenchException if the run fails, or the thread is interrupted
+   */
   public Result run() {
     return carryOut(new Experiment.Run()).get(0);
   }
@@ -236,12 +240,13 @@ public final class Bench {
   }
 
   /**
- * Applies events to local members while all tests run at their rates, and audits the writes. See {@link Result#lostWrites}.
- *
- * @param events such as {@code kill-leader@30s}; if empty, the profile's events are used
- * @throws IllegalArgumentException if a setting is invalid, or an event would cause quorum loss
- * @throws BenchException if the run fails, the audit cannot run, or the thread is interrupted
- */
+   * Applies events to local members while all tests run at their rates, and audits the writes. See
+   * {@link Result#lostWrites}.
+   *
+   * @param events such as {@code kill-leader@30s}; if empty, the profile's events are used
+   * @throws IllegalArgumentException if a setting is invalid, or an event would cause quorum loss
+   * @throws BenchException if the run fails, the audit cannot run, or the thread is interrupted
+   */
   public Result disturb(String... events) {
     return (events.length == 0 ? this : set("events", (Object[]) events))
         .carryOut(new Experiment.Disturb(false))
@@ -260,12 +265,13 @@ public final class Bench {
   }
 
   /**
- * Runs the tests on local members of several etcd versions, alternating between the versions. Compare the results with {@link Result#gate(Result)}.
- *
- * @return one result for each version, in the same order
- * @throws IllegalArgumentException if a setting is invalid
- * @throws BenchException if the run fails, or the thread is interrupted
- */
+   * Runs the tests on local members of several etcd versions, alternating between the versions.
+   * Compare the results with {@link Result#gate(Result)}.
+   *
+   * @return one result for each version, in the same order
+   * @throws IllegalArgumentException if a setting is invalid
+   * @throws BenchException if the run fails, or the thread is interrupted
+   */
   public List<Result> compareVersions(String baseline, String... others) {
     return carryOut(
         new Experiment.Compare(
@@ -278,14 +284,15 @@ public final class Bench {
   }
 
   /**
- * Runs the tests as one of several workers, which coordinate through the existing cluster and share the load. Every worker makes the same call with its own number.
- *
- * @param number this worker's number, from 1 to {@code workers}
- * @param runName a name that is shared by the workers of this run and unique to it
- * @return the combined result on worker 1; empty on the other workers
- * @throws IllegalArgumentException if a setting is invalid
- * @throws BenchException if the run fails, or a worker does not join within five minutes
- */
+   * Runs the tests as one of several workers, which coordinate through the existing cluster and
+   * share the load. Every worker makes the same call with its own number.
+   *
+   * @param number this worker's number, from 1 to {@code workers}
+   * @param runName a name that is shared by the workers of this run and unique to it
+   * @return the combined result on worker 1; empty on the other workers
+   * @throws IllegalArgumentException if a setting is invalid
+   * @throws BenchException if the run fails, or a worker does not join within five minutes
+   */
   public Optional<Result> runAsWorker(int number, int workers, String runName) {
     if (number < 1
         || number > workers

@@ -9,9 +9,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Thrown when a benchmark cannot be run, or when requests failed. The message gives the reason.
- */
+/** Thrown when a benchmark cannot be run, or when requests failed. The message gives the reason. */
 public final class BenchException extends RuntimeException {
   private final transient @Nullable Result partial;
 
@@ -24,9 +22,7 @@ public final class BenchException extends RuntimeException {
     this.partial = partial;
   }
 
-  /**
- * Returns the result up to the failure, or empty if nothing was measured.
- */
+  /** Returns the result up to the failure, or empty if nothing was measured. */
   public Optional<Result> partialResult() {
     return Optional.ofNullable(partial);
   }
@@ -53,16 +49,12 @@ public final class BenchException extends RuntimeException {
     }
   }
 
-  /**
- * An action that can fail with a cluster error, an I/O error or an interrupt.
- */
+  /** An action that can fail with a cluster error, an I/O error or an interrupt. */
   interface Work<T> {
     T get() throws ClusterException, IOException, InterruptedException;
   }
 
-  /**
- * Runs the action and wraps its checked exceptions. Preserves the thread's interrupt status.
- */
+  /** Runs the action and wraps its checked exceptions. Preserves the thread's interrupt status. */
   static <T> T unchecked(Work<T> work) {
     try {
       return work.get();

@@ -5,9 +5,7 @@ import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.capacity.Effort;
 
-/**
- * The settings for {@link Bench#capacity}. Immutable: each method returns a new search.
- */
+/** The settings for {@link Bench#capacity}. Immutable: each method returns a new search. */
 public final class CapacitySearch {
 
   private final List<String> targets;
@@ -19,10 +17,11 @@ public final class CapacitySearch {
   }
 
   /**
- * Creates a search for the highest rate that meets all targets. It takes up to 15 minutes per test.
- *
- * @param target such as {@code put.p99<20ms} or {@code errors<0.1%}
- */
+   * Creates a search for the highest rate that meets all targets. It takes up to 15 minutes per
+   * test.
+   *
+   * @param target such as {@code put.p99<20ms} or {@code errors<0.1%}
+   */
   public static CapacitySearch meeting(String target, String... more) {
     return new CapacitySearch(
         Stream.concat(Stream.of(target), Stream.of(more)).toList(),
@@ -30,8 +29,9 @@ public final class CapacitySearch {
   }
 
   /**
- * Sets the maximum rate, in requests per second. An existing cluster requires this or {@link #atLeast}.
- */
+   * Sets the maximum rate, in requests per second. An existing cluster requires this or {@link
+   * #atLeast}.
+   */
   public CapacitySearch upTo(double perSec) {
     return new CapacitySearch(
         targets, new Experiment.Capacity(experiment.effort(), experiment.atLeastPerSec(), perSec));
@@ -43,9 +43,7 @@ public final class CapacitySearch {
         targets, new Experiment.Capacity(experiment.effort(), perSec, experiment.maxPerSec()));
   }
 
-  /**
- * Shortens the search to at most 3 minutes per test. The rate is then accurate to within 10%.
- */
+  /** Shortens the search to at most 3 minutes per test. The rate is then accurate to within 10%. */
   public CapacitySearch quick() {
     return new CapacitySearch(
         targets,

@@ -22,8 +22,9 @@ public final class EtcdBench {
   private EtcdBench() {}
 
   /**
- * Creates a benchmark on managed members, which are started on this machine with fresh data for each run. Several cluster sizes alternate. The etcd binary is downloaded if none is found.
- */
+   * Creates a benchmark on managed members, which are started on this machine with fresh data for
+   * each run. Several cluster sizes alternate. The etcd binary is downloaded if none is found.
+   */
   public static Bench local(int members, int... otherSizes) {
     return new Bench(Placement.LOCAL)
         .set(
@@ -32,17 +33,20 @@ public final class EtcdBench {
   }
 
   /**
- * Creates a benchmark on an existing cluster, given the client URLs of all its members. Keys are written under {@code /etcd-bench/} and deleted afterwards. The load stops if it slows down other clients.
- */
+   * Creates a benchmark on an existing cluster, given the client URLs of all its members. Keys are
+   * written under {@code /etcd-bench/} and deleted afterwards. The load stops if it slows down
+   * other clients.
+   */
   public static Bench existing(String... endpoints) {
     return existing(Optional.empty(), endpoints);
   }
 
   /**
- * Like {@link #existing(String...)}, but with TLS or user credentials, as returned by {@link org.etcdbench.core.access.AccessSettings#read}.
- *
- * @throws IllegalArgumentException if an endpoint is not a URL with a port
- */
+   * Like {@link #existing(String...)}, but with TLS or user credentials, as returned by {@link
+   * org.etcdbench.core.access.AccessSettings#read}.
+   *
+   * @throws IllegalArgumentException if an endpoint is not a URL with a port
+   */
   public static Bench existing(Access access, String... endpoints) {
     return existing(Optional.of(access), endpoints);
   }
@@ -57,19 +61,21 @@ public final class EtcdBench {
   }
 
   /**
- * Starts members on this machine that keep running until they are closed, so that your own code can connect to them.
- *
- * @throws BenchException if the members do not start
- */
+   * Starts members on this machine that keep running until they are closed, so that your own code
+   * can connect to them.
+   *
+   * @throws BenchException if the members do not start
+   */
   public static Members start(int members) {
     return start(members, "");
   }
 
   /**
- * Like {@link #start(int)}, but with a specific etcd version.
- *
- * @param etcdVersion a full version or a prefix such as {@code 3.5}; empty for the default version
- */
+   * Like {@link #start(int)}, but with a specific etcd version.
+   *
+   * @param etcdVersion a full version or a prefix such as {@code 3.5}; empty for the default
+   *     version
+   */
   public static Members start(int members, String etcdVersion) {
     Bench bench = local(members).measure("put");
     Bench versioned = etcdVersion.isEmpty() ? bench : bench.set("etcd.version", etcdVersion);
@@ -80,10 +86,10 @@ public final class EtcdBench {
   }
 
   /**
- * Loads a saved result from its directory.
- *
- * @throws BenchException if the result cannot be read
- */
+   * Loads a saved result from its directory.
+   *
+   * @throws BenchException if the result cannot be read
+   */
   public static Result load(Path directory) {
     return new Result(
         BenchException.unchecked(() -> ResultStore.load(directory)), Optional.of(directory));

@@ -25,25 +25,22 @@ public final class GateDecision {
     throw new InconclusiveException(refusal.what() + ": " + String.join("; ", refusal.reasons()));
   }
 
-  /**
- * Returns whether a metric is more than 5% worse, with statistical significance.
- */
+  /** Returns whether a metric is more than 5% worse, with statistical significance. */
   public boolean regression() {
     return report.verdict() == GateVerdict.REGRESSION;
   }
 
-  /**
- * Returns whether there is too little data to confirm or rule out a regression.
- */
+  /** Returns whether there is too little data to confirm or rule out a regression. */
   public boolean inconclusive() {
     return report.verdict() == GateVerdict.INCONCLUSIVE;
   }
 
   /**
- * Fails the calling test if there is a regression.
- *
- * @throws InconclusiveException if the comparison is inconclusive; {@code bench-junit} then aborts the test
- */
+   * Fails the calling test if there is a regression.
+   *
+   * @throws InconclusiveException if the comparison is inconclusive; {@code bench-junit} then
+   *     aborts the test
+   */
   public void assertNoRegression() {
     if (regression()) {
       throw new AssertionError(toString());
@@ -53,9 +50,7 @@ public final class GateDecision {
     }
   }
 
-  /**
- * Returns the summary that {@code etcd-bench gate} prints.
- */
+  /** Returns the summary that {@code etcd-bench gate} prints. */
   @Override
   public String toString() {
     return BenchException.unchecked(

@@ -8,9 +8,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.driver.Endpoint;
 
-/**
- * A cluster on this machine that runs until it is closed or the process exits.
- */
+/** A cluster on this machine that runs until it is closed or the process exits. */
 public final class Members implements AutoCloseable {
   private final ClusterProvider provider;
   private final Cluster cluster;
@@ -25,24 +23,21 @@ public final class Members implements AutoCloseable {
     }
   }
 
-  /**
- * Returns the client URLs.
- */
+  /** Returns the client URLs. */
   public List<URI> endpoints() {
     return cluster.endpoints().stream().map(Endpoint::uri).toList();
   }
 
   /**
- * Creates a benchmark on these members. They have no other clients, so the load is never stopped to protect other clients.
- */
+   * Creates a benchmark on these members. They have no other clients, so the load is never stopped
+   * to protect other clients.
+   */
   public Bench bench() {
     return new Bench(Placement.of(endpoints(), Optional.of(cluster.access())))
         .set("stop-if", "never");
   }
 
-  /**
- * Stops the members and deletes their data.
- */
+  /** Stops the members and deletes their data. */
   @Override
   public void close() {
     try (provider) {

@@ -18,17 +18,13 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
 
-/**
- * A driver that calls a custom operation instead of sending a request, from a single thread.
- */
+/** A driver that calls a custom operation instead of sending a request, from a single thread. */
 final class OwnDriver implements Driver {
   private final OwnOperation operation;
   private final Duration timeout;
   private final AtomicLong calls = new AtomicLong();
 
-  /**
- * Completions that arrive after their run has ended are discarded.
- */
+  /** Completions that arrive after their run has ended are discarded. */
   private final ThreadPoolExecutor thread =
       new ThreadPoolExecutor(
           1,

@@ -9,21 +9,21 @@ import java.util.Locale;
  */
 public record Ratio(String what, double value, double low, double high) {
   /**
- * Asserts that the entire confidence interval is below the limit.
- *
- * @throws AssertionError if the entire interval is above the limit
- * @throws InconclusiveException if the interval contains the limit
- */
+   * Asserts that the entire confidence interval is below the limit.
+   *
+   * @throws AssertionError if the entire interval is above the limit
+   * @throws InconclusiveException if the interval contains the limit
+   */
   public void assertBelow(double limit) {
     decide(high < limit, low > limit, "below " + limit);
   }
 
   /**
- * Asserts that the entire confidence interval is above the limit.
- *
- * @throws AssertionError if the entire interval is below the limit
- * @throws InconclusiveException if the interval contains the limit
- */
+   * Asserts that the entire confidence interval is above the limit.
+   *
+   * @throws AssertionError if the entire interval is below the limit
+   * @throws InconclusiveException if the interval contains the limit
+   */
   public void assertAbove(double limit) {
     decide(low > limit, high < limit, "above " + limit);
   }

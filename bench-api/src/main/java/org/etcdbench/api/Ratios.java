@@ -8,7 +8,8 @@ import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
 
 /**
- * The ratios of one row to another, calculated run by run. Each method throws the same exceptions as {@link Row}, and an {@link InconclusiveException} if there are fewer than 4 runs.
+ * The ratios of one row to another, calculated run by run. Each method throws the same exceptions
+ * as {@link Row}, and an {@link InconclusiveException} if there are fewer than 4 runs.
  */
 public final class Ratios {
   private final Row row;
@@ -19,23 +20,17 @@ public final class Ratios {
     this.base = base;
   }
 
-  /**
- * Returns the ratio of successful requests per second.
- */
+  /** Returns the ratio of successful requests per second. */
   public Ratio throughput() {
     return of(Metrics.QPS);
   }
 
-  /**
- * Returns the ratio of median latencies.
- */
+  /** Returns the ratio of median latencies. */
   public Ratio p50() {
     return of(Metrics.LATENCY_P50);
   }
 
-  /**
- * Returns the ratio of 99th percentile latencies.
- */
+  /** Returns the ratio of 99th percentile latencies. */
   public Ratio p99() {
     return of(Metrics.LATENCY_P99);
   }

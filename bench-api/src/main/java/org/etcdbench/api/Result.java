@@ -18,9 +18,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.gate.GateBaseline;
 
-/**
- * The result of a benchmark.
- */
+/** The result of a benchmark. */
 public final class Result {
   private final BenchResult details;
 
@@ -31,32 +29,30 @@ public final class Result {
     this.directory = directory;
   }
 
-  /**
- * Returns all rows: one for each test, and one for each request type in a mix.
- */
+  /** Returns all rows: one for each test, and one for each request type in a mix. */
   public List<Row> rows() {
     return details.scenarios().stream().map(row -> new Row(details, row)).toList();
   }
 
   /**
- * Returns the row for a built-in or custom operation, by name.
- *
- * @throws IllegalArgumentException unless exactly one row matches; the message lists the available rows
- */
+   * Returns the row for a built-in or custom operation, by name.
+   *
+   * @throws IllegalArgumentException unless exactly one row matches; the message lists the
+   *     available rows
+   */
   public Row row(String name) {
     return row(name, Map.of());
   }
 
-  /**
- * Returns the row for an operation and a cluster size.
- */
+  /** Returns the row for an operation and a cluster size. */
   public Row row(String name, int members) {
     return row(name, Map.of("members", members));
   }
 
   /**
- * Returns the row for an operation and the given keys, which are named as in {@code results.csv}: {@code Map.of("value_size", 1024)}.
- */
+   * Returns the row for an operation and the given keys, which are named as in {@code results.csv}:
+   * {@code Map.of("value_size", 1024)}.
+   */
   public Row row(String name, Map<String, ?> keys) {
     List<Row> found =
         rows().stream().filter(row -> row.name().equals(name) && row.has(keys)).toList();
@@ -73,9 +69,7 @@ public final class Result {
     return found.get(0);
   }
 
-  /**
- * Returns whether all rows are valid and no acknowledged write was lost.
- */
+  /** Returns whether all rows are valid and no acknowledged write was lost. */
   public boolean valid() {
     return details.valid()
         && details
@@ -86,17 +80,19 @@ public final class Result {
   }
 
   /**
- * Returns the directory that this result was saved to or loaded from, or empty if there is none.
- */
+   * Returns the directory that this result was saved to or loaded from, or empty if there is none.
+   */
   public Optional<Path> directory() {
     return directory;
   }
 
   /**
- * Returns the highest rate that met the targets, in requests per second, or empty if no rate did. With several tests or searches, this is the lowest of their capacities; {@link #details} has each one.
- *
- * @throws IllegalStateException if this is not the result of {@link Bench#capacity}
- */
+   * Returns the highest rate that met the targets, in requests per second, or empty if no rate did.
+   * With several tests or searches, this is the lowest of their capacities; {@link #details} has
+   * each one.
+   *
+   * @throws IllegalStateException if this is not the result of {@link Bench#capacity}
+   */
   public OptionalDouble capacityPerSec() {
     List<CapacityResult> searches = details.searches();
     if (searches.isEmpty()) {
@@ -108,10 +104,11 @@ public final class Result {
   }
 
   /**
- * Returns the largest number of acknowledged writes that are missing on any one member.
- *
- * @throws InconclusiveException if no audit ran; only {@link Bench#disturb} and {@link Bench#observe} audit their writes
- */
+   * Returns the largest number of acknowledged writes that are missing on any one member.
+   *
+   * @throws InconclusiveException if no audit ran; only {@link Bench#disturb} and {@link
+   *     Bench#observe} audit their writes
+   */
   public long lostWrites() {
     WriteAudit audit =
         details
@@ -125,11 +122,12 @@ public final class Result {
   }
 
   /**
- * Compares this result with a baseline, as {@code etcd-bench gate} does.
- *
- * @param baseline a result directory, or a directory of results whose last ten comparable results are used
- * @throws InconclusiveException if there is no baseline, or the results cannot be compared
- */
+   * Compares this result with a baseline, as {@code etcd-bench gate} does.
+   *
+   * @param baseline a result directory, or a directory of results whose last ten comparable results
+   *     are used
+   * @throws InconclusiveException if there is no baseline, or the results cannot be compared
+   */
   public GateDecision gate(Path baseline) {
     Path folder =
         Files.exists(baseline.resolve(ResultStore.RUN_JSON))
@@ -141,27 +139,28 @@ public final class Result {
   }
 
   /**
- * Compares this result with another one, such as the first result of {@link Bench#compareVersions}.
- *
- * @throws InconclusiveException if the results cannot be compared
- */
+   * Compares this result with another one, such as the first result of {@link
+   * Bench#compareVersions}.
+   *
+   * @throws InconclusiveException if the results cannot be compared
+   */
   public GateDecision gate(Result baseline) {
     return GateDecision.of(GateRunner.DEFAULT.judge(details, GateBaseline.of(baseline.details)));
   }
 
-  /**
- * Returns the full contents of {@code run.json}.
- */
+  /** Returns the full contents of {@code run.json}. */
   public BenchResult details() {
     return details;
   }
 
   /**
- * Saves {@code run.json} and the reports to a new subdirectory of {@code folder}, where {@code gate}, {@code trend} and the other commands can read them. To also save the time series, use {@link Bench#saveTo}.
- *
- * @return the new directory
- * @throws BenchException if the files cannot be written
- */
+   * Saves {@code run.json} and the reports to a new subdirectory of {@code folder}, where {@code
+   * gate}, {@code trend} and the other commands can read them. To also save the time series, use
+   * {@link Bench#saveTo}.
+   *
+   * @return the new directory
+   * @throws BenchException if the files cannot be written
+   */
   public Path keep(Path folder) {
     return BenchException.unchecked(
         () -> {
@@ -190,8 +189,9 @@ public final class Result {
   }
 
   /**
- * Renders this result in one of the formats of {@code etcd-bench report}, such as {@code md} or {@code jmh}.
- */
+   * Renders this result in one of the formats of {@code etcd-bench report}, such as {@code md} or
+   * {@code jmh}.
+   */
   public String as(String format) {
     return BenchException.unchecked(
         () -> {
@@ -201,9 +201,7 @@ public final class Result {
         });
   }
 
-  /**
- * Returns the summary and its table, as the command line prints them.
- */
+  /** Returns the summary and its table, as the command line prints them. */
   @Override
   public String toString() {
     return as("summary");

@@ -19,14 +19,15 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
 /**
- * The measurements of one test across all its runs. Latencies are the response times of successful requests.
+ * The measurements of one test across all its runs. Latencies are the response times of successful
+ * requests.
  *
- * <p>Invalid measurements cannot be read. Their accessors throw a {@link BenchException} if requests failed or etcd violated a correctness guarantee, and an {@link InconclusiveException} if the validity checks of the measurement itself failed.
+ * <p>Invalid measurements cannot be read. Their accessors throw a {@link BenchException} if
+ * requests failed or etcd violated a correctness guarantee, and an {@link InconclusiveException} if
+ * the validity checks of the measurement itself failed.
  */
 public final class Row {
-  /**
- * Findings that a busy machine cannot explain.
- */
+  /** Findings that a busy machine cannot explain. */
   private static final Set<Finding.Code> FAULTS =
       EnumSet.of(Finding.Code.ERRORS, Finding.Code.PROMISE_BROKEN, Finding.Code.DATA_DIFFERS);
 
@@ -38,9 +39,7 @@ public final class Row {
     this.details = details;
   }
 
-  /**
- * Returns the name of the built-in or custom operation.
- */
+  /** Returns the name of the built-in or custom operation. */
   public String name() {
     Scenario test = details.scenario();
     return test.operation() == Operation.CALL
@@ -65,60 +64,48 @@ public final class Row {
                     "unknown key '" + label + "'; valid keys: " + ScenarioKey.labels()));
   }
 
-  /**
- * Returns the number of successful requests per second.
- */
+  /** Returns the number of successful requests per second. */
   public double perSec() {
     return figure(Metrics.QPS);
   }
 
-  /**
- * Returns the median latency.
- */
+  /** Returns the median latency. */
   public Duration p50() {
     return time(Metrics.LATENCY_P50);
   }
 
-  /**
- * Returns the 99th percentile latency, which requires at least 1,000 requests.
- */
+  /** Returns the 99th percentile latency, which requires at least 1,000 requests. */
   public Duration p99() {
     return time(Metrics.LATENCY_P99);
   }
 
-  /**
- * Returns the maximum latency.
- */
+  /** Returns the maximum latency. */
   public Duration max() {
     return time(Metrics.LATENCY_MAX);
   }
 
-  /**
- * Returns the number of failed requests, even if the row is invalid.
- */
+  /** Returns the number of failed requests, even if the row is invalid. */
   public long errors() {
     return details.errors();
   }
 
-  /**
- * Returns whether the measurements are valid.
- */
+  /** Returns whether the measurements are valid. */
   public boolean valid() {
     return details.verdict().valid();
   }
 
-  /**
- * Returns the runs, findings and bottleneck of this test.
- */
+  /** Returns the runs, findings and bottleneck of this test. */
   public ScenarioResult details() {
     return details;
   }
 
   /**
- * Returns the ratios of this row to a baseline row.
- *
- * @throws IllegalArgumentException if the baseline row belongs to another result. Separate results vary more than the runs within one result, so compare them with {@code gate}, which accounts for that.
- */
+   * Returns the ratios of this row to a baseline row.
+   *
+   * @throws IllegalArgumentException if the baseline row belongs to another result. Separate
+   *     results vary more than the runs within one result, so compare them with {@code gate}, which
+   *     accounts for that.
+   */
   public Ratios against(Row base) {
     if (!base.result.equals(result)) {
       throw new IllegalArgumentException(

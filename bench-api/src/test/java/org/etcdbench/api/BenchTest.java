@@ -36,7 +36,7 @@ class BenchTest {
     ratio.assertAbove(1);
     assertThatThrownBy(() -> ratio.assertBelow(1))
         .isInstanceOf(AssertionError.class)
-        .hasMessage("a / b is 2.00 (1.50 to 2.50), not below 1.0");
+        .hasMessage("a / b is 2.00 (1.50 to 2.50), but expected below 1.0");
     assertThatThrownBy(() -> ratio.assertAbove(3)).isInstanceOf(AssertionError.class);
     assertThatThrownBy(() -> ratio.assertBelow(2.2)).isInstanceOf(InconclusiveException.class);
   }
@@ -44,9 +44,9 @@ class BenchTest {
   @Test
   void namesTheRowsWhereANameIsNotEnough() {
     assertThatThrownBy(() -> REFERENCE.row("put"))
-        .hasMessageContainingAll("6 rows are 'put'", "m7-put-all");
+        .hasMessageContainingAll("6 rows match 'put'", "m7-put-all");
     assertThatThrownBy(() -> REFERENCE.row("put", Map.of("size", 3)))
-        .hasMessageContainingAll("no key 'size'", "members");
+        .hasMessageContainingAll("unknown key 'size'", "members");
   }
 
   @Test
@@ -56,7 +56,7 @@ class BenchTest {
         .hasMessageContainingAll("members must be 1..9", "got: 'putt'", "runs must be");
     assertThatThrownBy(EtcdBench.local(3)::run).hasMessageContaining("no tests specified");
     assertThatThrownBy(() -> EtcdBench.local(3).profile("quik"))
-        .hasMessageContaining("there are: quick");
+        .hasMessageContaining("built-in profiles: quick");
     assertThatThrownBy(() -> EtcdBench.local(3).measure("mine", CompletableFuture::completedFuture))
         .hasMessageContaining("EtcdBench.start");
   }

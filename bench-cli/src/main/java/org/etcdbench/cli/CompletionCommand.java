@@ -24,7 +24,9 @@ final class CompletionCommand implements Runnable {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "SHELL", description = "Shell to print the script for: bash, zsh or fish.")
+  @Parameters(
+      paramLabel = "SHELL",
+      description = "Shell to print the script for: bash, zsh or fish.")
   private Shell shell;
 
   CompletionCommand(Surroundings surroundings) {

@@ -19,7 +19,9 @@ import picocli.CommandLine.Spec;
 final class HelpCommand implements Runnable {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "COMMAND", description = "Command to describe, such as run or cluster up.")
+  @Parameters(
+      paramLabel = "COMMAND",
+      description = "Command to describe, such as run or cluster up.")
   private List<String> names = new ArrayList<>();
 
   @Override

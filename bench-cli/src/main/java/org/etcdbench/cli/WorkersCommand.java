@@ -96,13 +96,15 @@ final class WorkersCommand implements Runnable {
   @Option(
       names = "--secret",
       paramLabel = "NAME",
-      description = "With --kubernetes: Secret to mount at /secret, for certificates and passwords.")
+      description =
+          "With --kubernetes: Secret to mount at /secret, for certificates and passwords.")
   private @Nullable String secret;
 
   @Option(
       names = "--claim",
       paramLabel = "NAME",
-      description = "With --kubernetes: PersistentVolumeClaim (ReadWriteMany) in which to save the result.")
+      description =
+          "With --kubernetes: PersistentVolumeClaim (ReadWriteMany) in which to save the result.")
   private @Nullable String claim;
 
   WorkersCommand(Surroundings surroundings) {

@@ -70,7 +70,8 @@ class ClusterCommandTest {
 
   @Test
   void refusesToDefragmentMembersThatItDidNotStart() {
-    refuses(cluster("defrag", "--endpoints", NOBODY), "use --allow-defrag to defragment them anyway");
+    refuses(
+        cluster("defrag", "--endpoints", NOBODY), "use --allow-defrag to defragment them anyway");
     refuses(cluster("defrag"), "use --allow-defrag to defragment them anyway");
   }
 

@@ -94,7 +94,7 @@ class ConventionsTest {
           .contains("cannot listen");
     }
     assertThat(shortRun("run --prometheus :99999").endsWith(ExitCode.USAGE).err())
-        .contains("like :9464");
+        .contains("such as :9464");
     assertThat(directory).isEmptyDirectory();
   }
 }

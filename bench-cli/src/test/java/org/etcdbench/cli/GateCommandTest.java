@@ -103,7 +103,10 @@ class GateCommandTest {
     Path only = keep(1, put(5, 1.6));
 
     assertThat(gate(results, only).endsWith(ExitCode.NOT_COMPARABLE).err())
-        .contains("no baseline:\n  " + results + " is not a result, a directory with a usable earlier result");
+        .contains(
+            "no baseline:\n  "
+                + results
+                + " is not a result, a directory with a usable earlier result");
     gate(Path.of("nightly"), only).endsWith(ExitCode.NOT_COMPARABLE);
   }
 
@@ -144,7 +147,8 @@ class GateCommandTest {
 
     assertThat(run.out()).contains("with 2 results since 20260101T000000Z-quick");
     assertThat(run.err())
-        .contains("# excluded from the baseline: " + bad.getFileName() + ": is incomplete or invalid")
+        .contains(
+            "# excluded from the baseline: " + bad.getFileName() + ": is incomplete or invalid")
         .doesNotContain("20260105");
   }
 
@@ -202,7 +206,9 @@ class GateCommandTest {
         gate(Path.of("nightly"), keep(2, put(5, 2)), "--junit", junit.toString())
             .endsWith(ExitCode.NOT_COMPARABLE);
 
-    assertThat(run.err()).contains(first + ", which nightly, no longer exists; use --pin to choose another result");
+    assertThat(run.err())
+        .contains(
+            first + ", pinned as nightly, no longer exists; use --pin to choose another result");
     assertThat(Files.readString(junit))
         .contains("errors=\"1\"", "<error message=\"no baseline\" type=\"NOT_COMPARABLE\">");
   }
@@ -245,7 +251,8 @@ class GateCommandTest {
     Path after = keep(2, put(5, 1.6));
 
     assertThat(gate(results, after).endsWith(ExitCode.NOT_COMPARABLE).err())
-        .contains(before.getFileName() + ": etcd_version: 3.5.21 against 3.6.4; different workload");
+        .contains(
+            before.getFileName() + ": etcd_version: 3.5.21 against 3.6.4; different workload");
     assertThat(
             gate(results, after, "--ignore-fingerprint", "--rows=members=3")
                 .endsWith(ExitCode.OK)

@@ -46,7 +46,8 @@ class ImportCommandTest {
 
     assertThat(kept.getFileName().toString()).endsWith("-by-hand");
     assertThat(run.err())
-        .contains("# Result: " + kept, "# 6 of 14 imported tests are invalid; use --full for details");
+        .contains(
+            "# Result: " + kept, "# 6 of 14 imported tests are invalid; use --full for details");
     assertThat(run.out())
         .contains(
             "# Imported from: ", "# etcd version: 3.5", "its latency or its qps is off by 6.5x");

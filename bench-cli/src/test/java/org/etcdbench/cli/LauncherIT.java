@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The launcher on a built copy of the program, and the archive that it makes for faster starts. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class LauncherIT {
-  private static final String PREPARING = "# Creating a class archive for faster startup (first run only) ...\n";
+  private static final String PREPARING =
+      "# Creating a class archive for faster startup (first run only) ...\n";
   private static final String FROM_ARCHIVE = "org.etcdbench.cli.Main source: shared objects file";
 
   @TempDir private Path directory;

@@ -34,7 +34,7 @@ final class OptionReference {
   /** Quoted text, flags, paths and variables, which Markdown should show as code. */
   private static final Pattern CODE =
       Pattern.compile(
-          "(?<![\\w'])'([^']+)'(?!\\w)|(?<=^|[ (])(-p \\S+=\\S*\\w|-o json|-p(?= )"
+          "(?<![\\w'])'([^']+)'(?!\\w)|(?<=^|[ (])(-p \\S+=\\S*\\w|-o json|--cluster docker|--format html|-p(?= )"
               + "|--[a-z][a-z-]*|[~/$][\\w./-]*[\\w/]|\\*|\\?)");
 
   /** An option as the page shows it. Options with equal rows count as the same option. */
@@ -105,7 +105,8 @@ final class OptionReference {
       return "";
     }
     String anchor = title(group).toLowerCase(Locale.ROOT).replace(' ', '-');
-    String which = accepted.equals(all) ? "all" : accepted.stream().map(Row::names).collect(joining(", "));
+    String which =
+        accepted.equals(all) ? "all" : accepted.stream().map(Row::names).collect(joining(", "));
     return "- [" + title(group) + "](#" + anchor + "): " + which + "\n";
   }
 
@@ -145,7 +146,8 @@ final class OptionReference {
   }
 
   private static Row row(Heading.Group group, OptionSpec option) {
-    String list = option.splitRegex().isEmpty() || option.paramLabel().endsWith("...") ? "" : ",...";
+    String list =
+        option.splitRegex().isEmpty() || option.paramLabel().endsWith("...") ? "" : ",...";
     return new Row(
         group,
         Stream.of(option.names())

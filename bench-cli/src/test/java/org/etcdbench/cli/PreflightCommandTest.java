@@ -41,8 +41,8 @@ class PreflightCommandTest {
         preflight("--endpoints", NOBODY, "--name", "mine"),
         "--endpoints and --name are mutually exclusive");
     refuses(preflight("--name", "mine"), "--name: no cluster named mine was started");
-    refuses(preflight("--cluster-members"), "--cluster-members is for members");
-    refuses(preflight("--remove-leftovers"), "--remove-leftovers is for members");
+    refuses(preflight("--cluster-members"), "--cluster-members requires a cluster");
+    refuses(preflight("--remove-leftovers"), "--remove-leftovers requires a cluster");
     refuses(preflight("--insecure-skip-tls-verify"), "requires a cluster; specify --endpoints");
   }
 

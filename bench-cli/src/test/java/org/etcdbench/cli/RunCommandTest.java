@@ -371,7 +371,8 @@ class RunCommandTest {
   void refusesTlsOptionsForEndpointsInTheClear(String options) {
     String[] words = options.split(" ");
 
-    refusedRun(at("http://127.0.0.1:1", words), words[0], "requires https://", "http://127.0.0.1:1");
+    refusedRun(
+        at("http://127.0.0.1:1", words), words[0], "requires https://", "http://127.0.0.1:1");
   }
 
   @Test
@@ -383,7 +384,7 @@ class RunCommandTest {
     refusedRun(at("http://a:1", "--password-file", "x"), "--password-file", "user");
     refusedRun(at("http://a:1", "--tls"), "--tls and --auth apply only to managed members");
     refusedRun(loopback("--user", "bench"), "--user requires --endpoints");
-    refusedRun(loopback("--tls"), "driver loopback", "--tls");
+    refusedRun(loopback("--tls"), "the loopback driver", "--tls");
   }
 
   @Test
@@ -462,7 +463,8 @@ class RunCommandTest {
   void refusesWhatProtectsOtherClientsWhereThereAreNone() {
     refusedRun(
         loopback("--saturate"), "--saturate requires --endpoints", "the profile's full load");
-    refusedRun(loopback("--stop-if", "p99>1s"), "--stop-if requires --endpoints", "no other clients");
+    refusedRun(
+        loopback("--stop-if", "p99>1s"), "--stop-if requires --endpoints", "no other clients");
     refusedRun(loopback("--yes"), "--yes requires --endpoints");
   }
 
@@ -518,9 +520,10 @@ class RunCommandTest {
 
   @Test
   void refusesMembersForADriverThatSendsNothing() {
-    refusedRun(loopback("--endpoints", "http://a:1"), "driver loopback", "--endpoints");
-    refusedRun(loopback("--etcd", "/x"), "driver loopback", "--etcd");
-    refusedRun(loopback("--cluster", "docker", "--image", "etcd:3"), "driver loopback", "--image");
+    refusedRun(loopback("--endpoints", "http://a:1"), "the loopback driver", "--endpoints");
+    refusedRun(loopback("--etcd", "/x"), "the loopback driver", "--etcd");
+    refusedRun(
+        loopback("--cluster", "docker", "--image", "etcd:3"), "the loopback driver", "--image");
   }
 
   @ParameterizedTest
@@ -532,7 +535,7 @@ class RunCommandTest {
   @Test
   void refusesADriverWithoutMembersTogetherWithOthers() {
     refusedRun(bare("--driver", "lean,loopback"), "--driver: loopback", "cannot be combined");
-    refusedRun(bare("-p", "driver=jetcd,loopback"), "loopback", "alone");
+    refusedRun(bare("-p", "driver=jetcd,loopback"), "loopback", "cannot be combined");
     refusedRun(bare("--driver", "lean", "-p", "driver=jetcd"), "-p driver and --driver");
   }
 

@@ -136,7 +136,10 @@ class TrendCommandTest {
         .anyMatch(line -> line.startsWith(broken + "/run.json: invalid JSON at line"))
         .anyMatch(line -> line.startsWith(foreign + "/run.json: not an etcd-bench result"))
         .anyMatch(line -> line.startsWith(newer + "/run.json: written by a newer etcd-bench"))
-        .anyMatch(line -> line.startsWith(partial + ": skipped, because the run did not complete (status: partial"))
+        .anyMatch(
+            line ->
+                line.startsWith(
+                    partial + ": skipped, because the run did not complete (status: partial"))
         .anyMatch(line -> line.startsWith(begun + ": no result: the run ended before"))
         .anyMatch(line -> line.startsWith(directory.resolve("nested") + ": skipped"));
   }
@@ -176,7 +179,8 @@ class TrendCommandTest {
 
     assertThat(trend().endsWith(ExitCode.USAGE).err())
         .contains(
-            directory + ": contains no tests measured by etcd-bench; imported results cannot be used for a trend");
+            directory
+                + ": contains no tests measured by etcd-bench; imported results cannot be used for a trend");
   }
 
   @Test

@@ -94,7 +94,7 @@ class WorkersCommandTest {
   @CsvSource({
     "run quick --worker 3/2, no worker 3 of 2",
     "run quick --worker 0/2, numbered from 1",
-    "run quick --worker 2, like 2/4",
+    "run quick --worker 2, the form 2/4",
     "run quick --worker auto, SLURM_PROCID",
     "run quick --worker 1/2, --rendezvous",
     "run quick --run-name a, require --worker",

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
-/**
- * Implements the {@link EtcdBench} annotation.
- */
+/** Implements the {@link EtcdBench} annotation. */
 final class BenchExtension
     implements ParameterResolver, TestExecutionExceptionHandler, AfterAllCallback {
   @Override
@@ -29,9 +27,7 @@ final class BenchExtension
     return parameter.getParameter().getType() == Members.class ? members : members.bench();
   }
 
-  /**
- * Returns the members of the nearest enclosing class that has the annotation.
- */
+  /** Returns the members of the nearest enclosing class that has the annotation. */
   private static Members members(ExtensionContext context) {
     Optional<EtcdBench> asked =
         AnnotationSupport.findAnnotation(context.getElement(), EtcdBench.class);
@@ -59,9 +55,7 @@ final class BenchExtension
         : thrown;
   }
 
-  /**
- * Closes the members explicitly, because stores close their values only since JUnit 5.13.
- */
+  /** Closes the members explicitly, because stores close their values only since JUnit 5.13. */
   @Override
   public void afterAll(ExtensionContext context) {
     Optional.ofNullable(store(context).remove(Members.class, Members.class))

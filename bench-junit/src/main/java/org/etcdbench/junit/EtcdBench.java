@@ -9,9 +9,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Provides the tests of a class with a cluster on this machine, through parameters of type {@link org.etcdbench.api.Bench} or {@link org.etcdbench.api.Members}. The cluster starts when the first test needs it, and stops after the last test of the class.
+ * Provides the tests of a class with a cluster on this machine, through parameters of type {@link
+ * org.etcdbench.api.Bench} or {@link org.etcdbench.api.Members}. The cluster starts when the first
+ * test needs it, and stops after the last test of the class.
  *
- * <p>A test with an inconclusive measurement, for example on a busy machine, is aborted instead of failed. No other test in the same process runs concurrently.
+ * <p>A test with an inconclusive measurement, for example on a busy machine, is aborted instead of
+ * failed. No other test in the same process runs concurrently.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -22,8 +25,6 @@ public @interface EtcdBench {
   /** Cluster size, 1..9. */
   int members() default 3;
 
-  /**
- * The etcd version, or a prefix such as {@code 3.5}; empty for the default version.
- */
+  /** The etcd version, or a prefix such as {@code 3.5}; empty for the default version. */
   String version() default "";
 }

@@ -87,7 +87,11 @@ final class BaselineSearch {
 
   private Optional<BenchResult> load(String name, Path pinned) {
     if (Files.notExists(pinned.resolve(ResultStore.RUN_JSON))) {
-      notThis.accept(pinned + ", pinned as " + name + ", no longer exists; use --pin to choose another result");
+      notThis.accept(
+          pinned
+              + ", pinned as "
+              + name
+              + ", no longer exists; use --pin to choose another result");
       return Optional.empty();
     }
     return Optional.of(ResultFiles.load(pinned));

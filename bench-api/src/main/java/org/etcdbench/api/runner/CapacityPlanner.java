@@ -41,8 +41,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
     checkRate("--max-rate", most);
     if (atLeast != null && most != null && atLeast > most) {
       throw new RunRefusedException(
-          String.format(
-              Locale.ROOT, "--at-least %.0f exceeds --max-rate %.0f", atLeast, most));
+          String.format(Locale.ROOT, "--at-least %.0f exceeds --max-rate %.0f", atLeast, most));
     }
   }
 
@@ -107,8 +106,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
   CapacityPlan plan(Plan profile) {
     List<Slo> targets = profile.source().objectives();
     if (targets.isEmpty()) {
-      throw new RunRefusedException(
-          "specify at least one target, such as --slo 'put.p99<20ms'");
+      throw new RunRefusedException("specify at least one target, such as --slo 'put.p99<20ms'");
     }
     List<Criterion> criteria = criteria(targets);
     List<Operation> operations =

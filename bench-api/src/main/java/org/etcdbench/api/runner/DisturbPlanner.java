@@ -44,8 +44,7 @@ record DisturbPlanner(
 
   static Script script(Plan plan) {
     if (plan.source().script().isEmpty()) {
-      throw new RunRefusedException(
-          "specify at least one event, such as --event kill-leader@30s");
+      throw new RunRefusedException("specify at least one event, such as --event kill-leader@30s");
     }
     return RunRefusedException.checked(() -> Script.parse(plan.source().script()));
   }

@@ -77,7 +77,9 @@ public record GateRunner(
                 reasons::add)
             .find(baseline);
     reasons.forEach(skipped);
-    reasons.add(baseline + " is not a result, a directory with a usable earlier result, or a pinned name of an existing result");
+    reasons.add(
+        baseline
+            + " is not a result, a directory with a usable earlier result, or a pinned name of an existing result");
     return found
         .map(known -> judge(result, known))
         .orElseGet(() -> refuse(result, Kind.NOT_COMPARABLE, "no baseline", reasons));
@@ -100,7 +102,10 @@ public record GateRunner(
             .toList();
     if (!otherKinds.isEmpty()) {
       return refuse(
-          result, Kind.NOT_COMPARABLE, "the result and the baseline are different kinds of result", otherKinds);
+          result,
+          Kind.NOT_COMPARABLE,
+          "the result and the baseline are different kinds of result",
+          otherKinds);
     }
     ResultGate gate = gate(result, baseline);
     if (!gate.ofAnotherProfile().isEmpty()) {

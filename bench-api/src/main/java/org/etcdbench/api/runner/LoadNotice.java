@@ -164,7 +164,8 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             + " under /etcd-bench/, including prefill, leases and cleanup; up to "
             + growth
         : "Writes: as many as the cluster accepts, under /etcd-bench/; estimated from an assumed rate: "
-            + count(new BigDecimal(forecast.writes()).round(new MathContext(2)).doubleValue()) + " writes and "
+            + count(new BigDecimal(forecast.writes()).round(new MathContext(2)).doubleValue())
+            + " writes and "
             + growth;
   }
 
@@ -176,9 +177,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
 
   private String stops() {
     return plan.stopRules().leaderChange()
-        ? "Stops if the leader changes or the probe read is too slow: --stop-if '"
-            + limits()
-            + "'"
+        ? "Stops if the leader changes or the probe read is too slow: --stop-if '" + limits() + "'"
         : "Does not stop when other clients are slow: --stop-if never";
   }
 

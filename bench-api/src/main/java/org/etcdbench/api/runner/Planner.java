@@ -87,7 +87,8 @@ record Planner(
           "forks require managed members; with --endpoints, use runs instead");
     }
     if (plan.forked() && options.forkCommand().isEmpty()) {
-      throw new RunRefusedException("forks are available only on the command line; set runs instead");
+      throw new RunRefusedException(
+          "forks are available only on the command line; set runs instead");
     }
     LoadFootprint footprint = LoadFootprint.of(plan);
     List<String> notice = new ArrayList<>(notice(plan, footprint, LoadNotice::ofRuns));
@@ -113,8 +114,7 @@ record Planner(
   private void requireNoEvents(Plan plan) {
     if (!plan.source().script().isEmpty()) {
       throw new RunRefusedException(
-          "this profile contains events; run it with: etcd-bench disturb "
-              + plan.source().name());
+          "this profile contains events; run it with: etcd-bench disturb " + plan.source().name());
     }
   }
 

@@ -1,5 +1,6 @@
 /**
- * The runner that the command line and the library share. It plans an experiment, announces it, opens clusters, coordinates workers and saves the result.
+ * The runner that the command line and the library share. It plans an experiment, announces it,
+ * opens clusters, coordinates workers and saves the result.
  *
  * <p>Internal: programs use {@link org.etcdbench.api.EtcdBench}.
  */

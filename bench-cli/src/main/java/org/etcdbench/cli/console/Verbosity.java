@@ -19,7 +19,8 @@ public final class Verbosity {
   public static void addTo(CommandSpec command) {
     command.addOption(
         OptionSpec.builder("-q", QUIET)
-            .description("Suppress progress output. Results, warnings, errors and notices about what is done to an existing cluster are still printed.")
+            .description(
+                "Suppress progress output. Results, warnings, errors and notices about what is done to an existing cluster are still printed.")
             .build());
     command.addOption(
         OptionSpec.builder("-v", VERBOSE)

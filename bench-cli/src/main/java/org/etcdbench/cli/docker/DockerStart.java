@@ -182,7 +182,8 @@ final class DockerStart {
           .getId();
     } catch (RuntimeException e) {
       throw new CompletionException(
-          new ClusterException("cannot create a container network: " + EngineFailures.message(e), e));
+          new ClusterException(
+              "cannot create a container network: " + EngineFailures.message(e), e));
     }
   }
 
@@ -204,9 +205,7 @@ final class DockerStart {
   private static ClusterException failed(MemberSpec spec, Exception e) {
     return EngineFailures.portTaken(e)
         ? new PortTakenException(
-            "cannot publish the port of member "
-                + spec.name()
-                + ": the port is already in use")
+            "cannot publish the port of member " + spec.name() + ": the port is already in use")
         : new ClusterException(
             "member " + spec.name() + " did not start: " + EngineFailures.message(e), e);
   }

@@ -64,9 +64,7 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
   }
 
   static String sentence(@Nullable Integer exitCode, boolean outOfMemory) {
-    return "its container exited with code "
-        + exitCode
-        + (outOfMemory ? " (OOM-killed)" : "");
+    return "its container exited with code " + exitCode + (outOfMemory ? " (OOM-killed)" : "");
   }
 
   /** The engine that does not tell of a container any more is no engine to measure on. */
@@ -74,7 +72,8 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
   public void onError(Throwable failure) {
     super.onError(failure);
     how.complete(
-        "the container engine stopped reporting the state of its container: " + EngineFailures.message(failure));
+        "the container engine stopped reporting the state of its container: "
+            + EngineFailures.message(failure));
   }
 
   @Override

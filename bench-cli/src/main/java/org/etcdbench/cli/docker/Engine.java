@@ -110,7 +110,8 @@ final class Engine implements AutoCloseable {
     try {
       client.close();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot close the connection to the Docker engine at " + address, e);
+      throw new UncheckedIOException(
+          "cannot close the connection to the Docker engine at " + address, e);
     }
   }
 }

@@ -55,7 +55,8 @@ record EngineAddress(URI uri) {
         return;
       }
     } catch (IOException e) {
-      throw new ClusterException("cannot connect to the Docker engine at " + uri + ": unknown host", e);
+      throw new ClusterException(
+          "cannot connect to the Docker engine at " + uri + ": unknown host", e);
     }
     throw new ClusterException(
         "the Docker engine at "

@@ -24,11 +24,7 @@ public record EtcdImage(String name) {
   public EtcdImage {
     if (!FORM.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "--image must be an image name such as "
-              + of(DEFAULT_VERSION)
-              + ", got: '"
-              + name
-              + "'");
+          "--image must be an image name such as " + of(DEFAULT_VERSION) + ", got: '" + name + "'");
     }
   }
 

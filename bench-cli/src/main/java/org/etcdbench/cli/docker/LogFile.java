@@ -35,7 +35,8 @@ final class LogFile extends ResultCallback.Adapter<Frame> {
   static void write(DockerClient client, String id, Path file) throws IOException {
     try (LogFile copy = all(client, id).exec(new LogFile(file))) {
       if (!copy.awaitCompletion(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-        copy.out.write("(log truncated: timed out reading from the container engine)\n".getBytes(UTF_8));
+        copy.out.write(
+            "(log truncated: timed out reading from the container engine)\n".getBytes(UTF_8));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

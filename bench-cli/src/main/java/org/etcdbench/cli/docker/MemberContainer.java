@@ -79,7 +79,8 @@ final class MemberContainer implements OwnMember, AutoCloseable {
       try {
         ending.await();
       } catch (TimeoutException e) {
-        throw new ClusterException("member " + endpoint.member() + " is still running after it was killed", e);
+        throw new ClusterException(
+            "member " + endpoint.member() + " is still running after it was killed", e);
       }
     }
   }

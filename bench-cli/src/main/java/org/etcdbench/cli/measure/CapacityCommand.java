@@ -67,7 +67,8 @@ public final class CapacityCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "PROFILE",
       completionCandidates = ShippedProfiles.Names.class,
-      description = "Profile to run: a YAML file or the name of a built-in profile. Only the connection counts of its load settings are used.")
+      description =
+          "Profile to run: a YAML file or the name of a built-in profile. Only the connection counts of its load settings are used.")
   private Path profile;
 
   @Option(

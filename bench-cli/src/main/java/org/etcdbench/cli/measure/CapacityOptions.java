@@ -21,12 +21,14 @@ final class CapacityOptions {
   @Option(
       names = MAX_RATE,
       paramLabel = "RATE",
-      description = "Maximum rate to send, in requests/s (1..200000). With --endpoints, this option or --at-least is required.")
+      description =
+          "Maximum rate to send, in requests/s (1..200000). With --endpoints, this option or --at-least is required.")
   private @Nullable Double maxRate;
 
   @Option(
       names = "--quick",
-      description = "Search for up to 3 minutes per test and cluster size instead of 15. The capacity is then not confirmed by long trials.")
+      description =
+          "Search for up to 3 minutes per test and cluster size instead of 15. The capacity is then not confirmed by long trials.")
   private boolean quick;
 
   @Option(

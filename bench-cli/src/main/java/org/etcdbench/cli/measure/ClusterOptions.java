@@ -54,13 +54,13 @@ final class ClusterOptions {
           "Enable TLS with client certificates on managed members. The certificates are saved with the result.")
   private boolean tls;
 
-  @Option(
-      names = "--auth",
-      description = "Enable authentication on managed members.")
+  @Option(names = "--auth", description = "Enable authentication on managed members.")
   private boolean auth;
 
   @Heading(Heading.Group.EXISTING)
-  @Option(names = "--keep", description = "With --endpoints: do not delete the benchmark keys after the run.")
+  @Option(
+      names = "--keep",
+      description = "With --endpoints: do not delete the benchmark keys after the run.")
   private boolean keep;
 
   @Mixin private LeftoverOptions leftovers = new LeftoverOptions();
@@ -108,11 +108,13 @@ final class ClusterOptions {
           "--tls and --auth apply only to managed members; for an existing cluster, use --cacert, --cert and --key, or --user");
     }
     if (keep && endpoints.isEmpty()) {
-      throw new UsageException("--keep requires --endpoints: the data of managed members is always deleted");
+      throw new UsageException(
+          "--keep requires --endpoints: the data of managed members is always deleted");
     }
     if (leftovers.remove() && endpoints.isEmpty()) {
       throw new UsageException(
-          LeftoverOptions.REMOVE + " requires --endpoints: managed members always start without data");
+          LeftoverOptions.REMOVE
+              + " requires --endpoints: managed members always start without data");
     }
     access.check(urls());
     if (!existing() && access.given().isPresent()) {

@@ -75,7 +75,7 @@ public final class DisturbCommand implements Callable<Integer> {
 
   @Option(
       names = EVENT,
-      paramLabel = "WHAT@WHEN",
+      paramLabel = "EVENT",
       description =
           "Event to apply, such as kill-leader@30s. Replaces the profile's events. May be repeated.")
   private List<String> events = new ArrayList<>();
@@ -93,9 +93,7 @@ public final class DisturbCommand implements Callable<Integer> {
       description = "With --observe: how long to observe. Ctrl-C stops earlier. Default: 10m.")
   private String length;
 
-  @Option(
-      names = "--allow-quorum-loss",
-      description = "Allow events that cause quorum loss.")
+  @Option(names = "--allow-quorum-loss", description = "Allow events that cause quorum loss.")
   private boolean allowQuorumLoss;
 
   @Option(

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Consistency;
@@ -17,6 +16,7 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.digits.Decimals;
 
 /** Prints what a plan would run, and for how long. */
 final class DryRun {
@@ -43,7 +43,11 @@ final class DryRun {
   static void print(Plan plan, Duration expected, PrintWriter out) {
     out.printf(
         Locale.ROOT,
-        "%s: %s x %s = %s, about %s%n%n", plan.source().name(), Decimals.count(plan.scenarios().size(), "test"), Decimals.count(plan.runs(), "run"), Decimals.count(plan.scenarios().size() * plan.runs(), "run"),
+        "%s: %s x %s = %s, about %s%n%n",
+        plan.source().name(),
+        Decimals.count(plan.scenarios().size(), "test"),
+        Decimals.count(plan.runs(), "run"),
+        Decimals.count(plan.scenarios().size() * plan.runs(), "run"),
         Clock.text(expected));
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));
@@ -117,7 +121,8 @@ final class DryRun {
   private static void printAssumptions(Plan plan, PrintWriter out) {
     List<String> lines = new ArrayList<>();
     if (plan.forked()) {
-      lines.add("Each repetition runs in a separate process with its own warm-up; use --runs N to run them all in one process.");
+      lines.add(
+          "Each repetition runs in a separate process with its own warm-up; use --runs N to run them all in one process.");
     }
     if (uses(plan, IterationLength.Requests.class)) {
       lines.add(

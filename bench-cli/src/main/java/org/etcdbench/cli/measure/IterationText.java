@@ -38,7 +38,9 @@ final class IterationText {
 
   private static String troubles(ScheduleResult schedule) {
     long unsent = schedule.due() - schedule.sent();
-    return (schedule.waited() == 0 ? "" : ", " + schedule.waited() + " waited for an in-flight slot")
+    return (schedule.waited() == 0
+            ? ""
+            : ", " + schedule.waited() + " waited for an in-flight slot")
         + (unsent == 0 ? "" : ", " + unsent + " not sent in time");
   }
 }

@@ -14,7 +14,8 @@ final class ProfileOptions {
   @Option(
       names = "-p",
       paramLabel = "NAME=VALUE,...",
-      description = "Override a profile key, as in -p members=3,5. Hyphens and underscores in names are interchangeable. May be repeated.")
+      description =
+          "Override a profile key, as in -p members=3,5. Hyphens and underscores in names are interchangeable. May be repeated.")
   private List<String> overrides = new ArrayList<>();
 
   /** Where results go. */

@@ -81,13 +81,18 @@ public final class RunCommand implements Callable<Integer> {
   @Option(names = SloOption.NAME, paramLabel = SloOption.LABEL, description = SloOption.DESCRIPTION)
   private List<String> slo = new ArrayList<>();
 
-  @Option(names = "--runs", paramLabel = "N", description = "Number of repetitions of each test. Same as -p runs=N. Default: from the profile.")
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description =
+          "Number of repetitions of each test. Same as -p runs=N. Default: from the profile.")
   private @Nullable Integer runs;
 
   @Option(
       names = "--forks",
       paramLabel = "N",
-      description = "Like --runs, but run each repetition in a separate process with its own warm-up. Cannot be used with --endpoints.")
+      description =
+          "Like --runs, but run each repetition in a separate process with its own warm-up. Cannot be used with --endpoints.")
   private @Nullable Integer forks;
 
   @Option(
@@ -100,7 +105,9 @@ public final class RunCommand implements Callable<Integer> {
   private List<String> drivers = new ArrayList<>();
 
   @Heading(Heading.Group.METRICS)
-  @Option(names = "--no-metrics", description = "Do not read the members' metrics. Bottlenecks are then reported as unknown.")
+  @Option(
+      names = "--no-metrics",
+      description = "Do not read the members' metrics. Bottlenecks are then reported as unknown.")
   private boolean noMetrics;
 
   @Heading(Heading.Group.METRICS)
@@ -135,7 +142,8 @@ public final class RunCommand implements Callable<Integer> {
     if (variants.size() > 1) {
       if (served.isPresent() || cluster.workers().given()) {
         throw new UsageException(
-            LiveMetrics.OPTION + " and --worker cannot be used when comparing etcd versions or settings");
+            LiveMetrics.OPTION
+                + " and --worker cannot be used when comparing etcd versions or settings");
       }
       return new TurnsRun(session, json.asked()).run(variants, this::profile, dryRun);
     }

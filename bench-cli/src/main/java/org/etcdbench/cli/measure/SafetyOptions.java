@@ -34,7 +34,7 @@ final class SafetyOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "With --endpoints: protect other clients by stopping when a probe (a separate read) exceeds this latency limit or the leader changes. Use 'never' to disable both checks. Default: p99>100ms.")
+          "With --endpoints: protect other clients by stopping when a probe (a separate read) exceeds this latency limit or the leader changes. With disturb --observe, a slow probe pauses the load instead. Use 'never' to disable both checks. Default: p99>100ms.")
   private List<String> stopIf = new ArrayList<>();
 
   @Option(names = "--yes", description = "With --endpoints: start without asking for confirmation.")
@@ -79,12 +79,14 @@ final class SafetyOptions {
 
   @Option(
       names = "--allow-defrag",
-      description = "With --endpoints: if a run leaves a database full or above 80%% of its quota, defragment the members, the leader last.")
+      description =
+          "With --endpoints: if a run leaves a database full or above 80%% of its quota, defragment the members, the leader last.")
   private boolean defrag;
 
   @Option(
       names = "--allow-disarm",
-      description = "With --endpoints: if a run fills a database, disarm the NOSPACE alarm, provided that no database is still above 95%% of its quota and no other alarm is active.")
+      description =
+          "With --endpoints: if a run fills a database, disarm the NOSPACE alarm, provided that no database is still above 95%% of its quota and no other alarm is active.")
   private boolean disarm;
 
   /** Checks what picocli cannot. */
@@ -92,7 +94,8 @@ final class SafetyOptions {
     hashUpToBytes();
     checkLoad(existing);
     if (!existing && hashUpTo != null) {
-      throw new UsageException("--hash-up-to requires --endpoints: the data hashes of managed members are always compared");
+      throw new UsageException(
+          "--hash-up-to requires --endpoints: the data hashes of managed members are always compared");
     }
     if (quotaBytes().isPresent() && !existing) {
       throw new UsageException(
@@ -101,7 +104,8 @@ final class SafetyOptions {
     Set<Allowance> allowed = allowed();
     if (!existing && !allowed.isEmpty()) {
       throw new UsageException(
-          allowed.iterator().next().option() + " requires --endpoints: managed members need no such permission");
+          allowed.iterator().next().option()
+              + " requires --endpoints: managed members need no such permission");
     }
   }
 
@@ -185,9 +189,7 @@ final class SafetyOptions {
     long bytes = Options.read("--quota", () -> ByteSizes.parse(text));
     if (bytes < MIN_QUOTA_BYTES) {
       throw new UsageException(
-          "--quota must be at least 1MiB and include a unit, such as 8GiB, got: '"
-              + text
-              + "'");
+          "--quota must be at least 1MiB and include a unit, such as 8GiB, got: '" + text + "'");
     }
     return OptionalLong.of(bytes);
   }

@@ -51,13 +51,15 @@ public final class WorkerOptions {
       paramLabel = "URL",
       split = Options.COMMA,
       splitSynopsisLabel = ",",
-      description = "Client URLs of a separate etcd cluster that the workers use to coordinate. Default: the cluster at --endpoints.")
+      description =
+          "Client URLs of a separate etcd cluster that the workers use to coordinate. Default: the cluster at --endpoints.")
   private List<String> rendezvous = new ArrayList<>();
 
   @Option(
       names = "--run-name",
       paramLabel = "NAME",
-      description = "Run name shared by all workers. Default: derived from the Slurm job, otherwise the profile name.")
+      description =
+          "Run name shared by all workers. Default: derived from the Slurm job, otherwise the profile name.")
   private @Nullable String name;
 
   @Option(
@@ -84,7 +86,8 @@ public final class WorkerOptions {
     }
     Matcher parts = SEAT.matcher(seat.strip());
     if (!parts.matches() || (parts.group(2) == null && !parts.group(1).equals("auto"))) {
-      throw new UsageException("--worker must have the form 2/4, auto or auto/4, got: '" + seat + "'");
+      throw new UsageException(
+          "--worker must have the form 2/4, auto or auto/4, got: '" + seat + "'");
     }
     int number =
         parts.group(1).equals("auto")

@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
     name = "health",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Check the health of each member. Exit with 1 if a member is unhealthy or an alarm is active.")
+    description =
+        "Check the health of each member. Exit with 1 if a member is unhealthy or an alarm is active.")
 public final class HealthCommand extends MemberCommand {
 
   public HealthCommand(Surroundings surroundings) {

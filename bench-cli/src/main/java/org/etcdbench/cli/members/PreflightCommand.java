@@ -73,14 +73,16 @@ public final class PreflightCommand implements Callable<Integer> {
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description = "Measure fsync latency by writing 22 MiB to this directory. Choose a directory on the same disk as etcd's data.")
+      description =
+          "Measure fsync latency by writing 22 MiB to this directory. Choose a directory on the same disk as etcd's data.")
   private @Nullable Path directory;
 
   @Option(
       names = "--conns",
       paramLabel = "N",
       defaultValue = "100",
-      description = "Number of connections that the benchmark will open (1..100000), to check against the open-file limits. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Number of connections that the benchmark will open (1..100000), to check against the open-file limits. Default: ${DEFAULT-VALUE}.")
   private int conns;
 
   @Option(
@@ -163,7 +165,8 @@ public final class PreflightCommand implements Callable<Integer> {
 
   private Check join(Optional<Target> target) throws InterruptedException {
     Target cluster =
-        target.orElseThrow(() -> new UsageException("--for-join requires a cluster; specify --endpoints"));
+        target.orElseThrow(
+            () -> new UsageException("--for-join requires a cluster; specify --endpoints"));
     tell("downloading a snapshot from a follower");
     return JoinCheck.of(cluster.urls(), cluster.access(), cluster.time());
   }

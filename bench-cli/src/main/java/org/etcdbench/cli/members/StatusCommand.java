@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
     name = "status",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Show the status of each member. Exit with 1 if a member does not respond or reports errors.")
+    description =
+        "Show the status of each member. Exit with 1 if a member does not respond or reports errors.")
 public final class StatusCommand extends MemberCommand {
 
   public StatusCommand(Surroundings surroundings) {

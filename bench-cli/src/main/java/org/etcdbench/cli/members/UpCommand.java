@@ -87,7 +87,8 @@ public final class UpCommand implements Callable<Integer> {
 
   @Option(
       names = "--foreground",
-      description = "Run in the foreground until Ctrl-C. The members stop whenever this command exits.")
+      description =
+          "Run in the foreground until Ctrl-C. The members stop whenever this command exits.")
   private boolean foreground;
 
   public UpCommand(Surroundings surroundings) {

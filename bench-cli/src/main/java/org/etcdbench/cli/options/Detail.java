@@ -7,7 +7,8 @@ import picocli.CommandLine.Option;
 public final class Detail {
   @Option(
       names = "--full",
-      description = "Print all tables, bottlenecks with their evidence, and notes instead of the short summary.")
+      description =
+          "Print all tables, bottlenecks with their evidence, and notes instead of the short summary.")
   private boolean full;
 
   public boolean full() {

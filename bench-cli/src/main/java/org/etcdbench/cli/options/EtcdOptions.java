@@ -19,7 +19,8 @@ public final class EtcdOptions {
   @Option(
       names = "--etcd",
       paramLabel = "PATH",
-      description = "Path of the etcd binary for local members. The run command accepts several paths (A,B), alternates between them and compares them with the first.")
+      description =
+          "Path of the etcd binary for local members. The run command accepts several paths (A,B), alternates between them and compares them with the first.")
   private @Nullable Path etcd;
 
   @Option(
@@ -32,7 +33,8 @@ public final class EtcdOptions {
   @Option(
       names = "--work-dir",
       paramLabel = "DIR",
-      description = "Directory for the data of local members. Set it to benchmark another disk. Default: ~/.cache/etcd-bench/work.")
+      description =
+          "Directory for the data of local members. Set it to benchmark another disk. Default: ~/.cache/etcd-bench/work.")
   private @Nullable Path workDir;
 
   /** Whether any of them is given. */

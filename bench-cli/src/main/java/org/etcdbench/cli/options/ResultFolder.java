@@ -10,7 +10,8 @@ public final class ResultFolder {
       names = "--out",
       paramLabel = "DIR",
       defaultValue = "results",
-      description = "Directory in which the result directory is created. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Directory in which the result directory is created. Default: ${DEFAULT-VALUE}.")
   private Path out;
 
   public Path path() {

@@ -61,7 +61,8 @@ public final class CompareCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "DIR",
-      description = "Result directory or its run.json. With several results, the first is the baseline.")
+      description =
+          "Result directory or its run.json. With several results, the first is the baseline.")
   private List<Path> paths = new ArrayList<>();
 
   @Option(
@@ -79,7 +80,8 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Option(
       names = "--ignore-fingerprint",
-      description = "Compare the results, with a warning, even if they differ in more than the --by key.")
+      description =
+          "Compare the results, with a warning, even if they differ in more than the --by key.")
   private boolean ignoreFingerprint;
 
   public CompareCommand(Surroundings surroundings) {
@@ -130,7 +132,8 @@ public final class CompareCommand implements Callable<Integer> {
     if (changes.isEmpty()) {
       spec.commandLine()
           .getErr()
-          .println("not comparable: the results have no capacity search with the same test, cluster size and target");
+          .println(
+              "not comparable: the results have no capacity search with the same test, cluster size and target");
       return ExitCode.NOT_COMPARABLE;
     }
     if (json.asked()) {

@@ -68,7 +68,8 @@ public final class GateCommand implements Callable<Integer> {
   @Option(
       names = "--pin",
       paramLabel = "NAME",
-      description = "Save the specified results as baseline NAME, in baselines.json next to them. They must be valid and in the same directory.")
+      description =
+          "Save the specified results as baseline NAME, in baselines.json next to them. They must be valid and in the same directory.")
   private @Nullable String pin;
 
   @Option(
@@ -98,7 +99,8 @@ public final class GateCommand implements Callable<Integer> {
       return new Pinning(pin, paths, this::err).pin();
     }
     if (paths.size() > 1) {
-      throw new UsageException("specify exactly one result (only --pin accepts several), got: " + paths.size());
+      throw new UsageException(
+          "specify exactly one result (only --pin accepts several), got: " + paths.size());
     }
     Path path = paths.get(0);
     BenchResult result = ResultFiles.load(path);

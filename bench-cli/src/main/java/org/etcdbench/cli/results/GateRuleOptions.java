@@ -58,7 +58,8 @@ final class GateRuleOptions {
     Matcher matcher = SHARE.matcher(text.strip());
     double share = matcher.matches() ? Double.parseDouble(matcher.group(1)) / PERCENT : -1;
     if (!(share >= 0 && share <= 1)) {
-      throw new IllegalArgumentException("must be a percentage from 0% to 100%, got: '" + text + "'");
+      throw new IllegalArgumentException(
+          "must be a percentage from 0% to 100%, got: '" + text + "'");
     }
     return share;
   }

@@ -187,7 +187,11 @@ public final class ImportCommand implements Callable<Integer> {
     int all = result.scenarios().size();
     if (usable < all) {
       err.println(
-          "# " + (all - usable) + " of " + all + " imported tests are invalid; use --full for details");
+          "# "
+              + (all - usable)
+              + " of "
+              + all
+              + " imported tests are invalid; use --full for details");
     }
     return errors.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }

@@ -39,7 +39,9 @@ record Pinning(String name, List<Path> paths, Consumer<String> tell) {
     }
     if (!Baselines.isName(name)) {
       throw new UsageException(
-          "--pin: the name must contain only letters, digits, '_', '.' and '-', got: '" + name + "'");
+          "--pin: the name must contain only letters, digits, '_', '.' and '-', got: '"
+              + name
+              + "'");
     }
     List<ResultPlace> places = paths.stream().map(ResultPlace::of).toList();
     for (int i = 0; i < places.size(); i++) {

@@ -52,10 +52,7 @@ public final class ReportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Detail detail;
 
-  @Parameters(
-      arity = "1..*",
-      paramLabel = "DIR",
-      description = "Result directory or its run.json.")
+  @Parameters(arity = "1..*", paramLabel = "DIR", description = "Result directory or its run.json.")
   private List<Path> results = new ArrayList<>();
 
   @Heading(Heading.Group.OUTPUT)
@@ -83,7 +80,8 @@ public final class ReportCommand implements Callable<Integer> {
   @Option(
       names = "--title",
       paramLabel = "TEXT",
-      description = "Title of the HTML report (--format html). Default: a description of what was measured.")
+      description =
+          "Title of the HTML report (--format html). Default: a description of what was measured.")
   private String title = "";
 
   public ReportCommand(Surroundings surroundings) {
@@ -93,7 +91,8 @@ public final class ReportCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (detail.full() && !formats.isEmpty()) {
-      throw new UsageException("--full and --format are mutually exclusive; --full is the same as --format text");
+      throw new UsageException(
+          "--full and --format are mutually exclusive; --full is the same as --format text");
     }
     List<Slo> slos = SloOption.parse(slo);
     Path directory = out;

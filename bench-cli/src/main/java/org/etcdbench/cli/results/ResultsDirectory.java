@@ -109,7 +109,8 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
         return new Entry(Optional.of(result), Optional.empty());
       }
       String status = result.status().name().toLowerCase(Locale.ROOT);
-      return Entry.of(path + ": skipped, because the run did not complete (status: " + status + ")");
+      return Entry.of(
+          path + ": skipped, because the run did not complete (status: " + status + ")");
     } catch (IOException e) {
       return Entry.of(String.valueOf(e.getMessage()) + " (skipped)");
     }

@@ -61,7 +61,8 @@ public final class TrendCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = Options.COMMA,
       splitSynopsisLabel = ",",
-      description = "Metrics to analyze: qps; latency.mean, latency.p50, latency.p90, latency.p99, latency.p99.9, latency.max; service.mean, service.p50, service.p99. Default: qps,latency.p50,latency.p99.")
+      description =
+          "Metrics to analyze: qps; latency.mean, latency.p50, latency.p90, latency.p99, latency.p99.9, latency.max; service.mean, service.p50, service.p99. Default: qps,latency.p50,latency.p99.")
   private List<String> metrics = new ArrayList<>();
 
   @Option(
@@ -79,7 +80,8 @@ public final class TrendCommand implements Callable<Integer> {
   @Option(
       names = "--min-change",
       paramLabel = "PCT",
-      description = "Smallest change to report, in percent. Default: 0.2, the resolution of the histograms.")
+      description =
+          "Smallest change to report, in percent. Default: 0.2, the resolution of the histograms.")
   private double minChangePct = TrendSettings.DEFAULT_MIN_CHANGE_PCT;
 
   @Mixin private JsonOption json;
@@ -91,7 +93,10 @@ public final class TrendCommand implements Callable<Integer> {
           "Also write a CSV file for Apache Otava, and its configuration as FILE.yaml next to it. The name must end in .csv.")
   private @Nullable Path otava;
 
-  @Option(names = HTML, paramLabel = "FILE", description = "Also write an HTML report with a chart for each test.")
+  @Option(
+      names = HTML,
+      paramLabel = "FILE",
+      description = "Also write an HTML report with a chart for each test.")
   private @Nullable Path html;
 
   @Option(
@@ -120,7 +125,8 @@ public final class TrendCommand implements Callable<Integer> {
     List<ResultSummary> results = lastOf(read.results());
     if (results.stream().allMatch(result -> result.scenarios().isEmpty())) {
       throw new UsageException(
-          directory + ": contains no tests measured by etcd-bench; imported results cannot be used for a trend");
+          directory
+              + ": contains no tests measured by etcd-bench; imported results cannot be used for a trend");
     }
     Trend trend = Options.read(RowChoice.ROWS, () -> Trend.of(results, settings));
     print(trend);
@@ -180,7 +186,10 @@ public final class TrendCommand implements Callable<Integer> {
       spec.commandLine()
           .getErr()
           .println(
-              csv + ": omitted " + files.leftOut() + " results with a missing value in at least one column");
+              csv
+                  + ": omitted "
+                  + files.leftOut()
+                  + " results with a missing value in at least one column");
     }
   }
 }

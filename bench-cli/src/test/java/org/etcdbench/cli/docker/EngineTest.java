@@ -28,7 +28,8 @@ class EngineTest {
   void namesTheSocketThatIsNotThere() {
     String socket = "unix://" + directory.resolve("none.sock");
 
-    refused(socket, "cannot connect to the Docker engine at " + socket + ": no such file or directory");
+    refused(
+        socket, "cannot connect to the Docker engine at " + socket + ": no such file or directory");
   }
 
   @Test
@@ -41,7 +42,8 @@ class EngineTest {
   @Test
   void namesThePortThatNobodyListensOn() {
     refused(
-        "tcp://127.0.0.1:1", "cannot connect to the Docker engine at tcp://127.0.0.1:1: connection refused");
+        "tcp://127.0.0.1:1",
+        "cannot connect to the Docker engine at tcp://127.0.0.1:1: connection refused");
   }
 
   @Test
@@ -83,8 +85,7 @@ class EngineTest {
   void saysHowAContainerEnded() {
     assertThat(Ending.sentence(2, false)).isEqualTo("its container exited with code 2");
     assertThat(Ending.sentence(137, true))
-        .isEqualTo(
-            "its container exited with code 137 (OOM-killed)");
+        .isEqualTo("its container exited with code 137 (OOM-killed)");
   }
 
   @ParameterizedTest

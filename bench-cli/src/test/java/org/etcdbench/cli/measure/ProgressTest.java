@@ -248,7 +248,7 @@ class ProgressTest {
     assertThat(err.toString().lines())
         .containsExactly(
             "# Warming up the generator, 00:00:05",
-            "# Warming up the generator, 00:00:05, each of 2 drivers",
+            "# Warming up the generator, 00:00:05 for each of 2 drivers",
             "# Warming up the generator, 00:00:05; no requests are sent to the cluster");
   }
 
