@@ -1,17 +1,18 @@
-# Does a cluster pass what "etcdctl check perf" asks, with which latency, and what limits it?
+# Does a cluster pass "etcdctl check perf", at what latency, and what is the bottleneck?
 #
-#   etcd-bench run check-perf                                  # the small and the medium load
-#   etcd-bench run check-perf -p rate=8000 -p conns=500        # the large one; 15000 and 1000: xLarge
-#   etcd-bench run check-perf --saturate --endpoints http://10.0.0.1:2379   # a cluster of your own
+#   etcd-bench run check-perf                                  # the small and medium loads
+#   etcd-bench run check-perf -p rate=8000 -p conns=500        # large; for xLarge use 15000 and 1000
+#   etcd-bench run check-perf --saturate --endpoints http://10.0.0.1:2379   # an existing cluster
 #
-# The loads are those of etcdctl: puts of 1 KiB to all members for a minute. Here requests are due at
-# their rate whether earlier ones are answered or not, so a stall shows in the latency of all that it
-# kept waiting. etcdctl passes a cluster that does 90% of the rate with no request beyond 0.5 s.
-# Every key: docs/reference/profiles.md.
+# The loads match those of etcdctl: 1 KiB puts to all members for one minute. Here, requests are
+# scheduled at a fixed rate whether or not earlier ones have completed, so a stall shows up in the
+# latency of every request that it delayed. etcdctl passes a cluster that reaches 90% of the rate
+# with no request slower than 0.5 s.
+# All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3
-runs: 1                  # as etcdctl does it; --runs 5 tells how much one minute differs from others
+runs: 1                  # same as etcdctl; use --runs 5 to see the variation between runs
 
 generator-warmup: 5s
 warmup:      { iterations: 1, time: 2s }

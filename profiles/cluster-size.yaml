@@ -1,26 +1,27 @@
-# What does a bigger cluster cost? The same seven tests with 3 and with 7 members, to decide by.
+# What does a larger cluster cost? Runs the same seven tests with 3 and 7 members, with enough
+# repetitions to support a decision.
 #
 #   etcd-bench run profiles/cluster-size.yaml
-#   etcd-bench run profiles/cluster-size.yaml -p members=3,5,7     # another size
-#   etcd-bench run profiles/cluster-size.yaml -p runs=10           # narrower intervals
+#   etcd-bench run profiles/cluster-size.yaml -p members=3,5,7     # add a cluster size
+#   etcd-bench run profiles/cluster-size.yaml -p runs=10           # narrower confidence intervals
 #
-# Every key: docs/reference/profiles.md.
+# All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
-members: [3, 7]          # cluster sizes; every scenario is measured with each of them
-runs: 5                  # repetitions, each on fresh members: what the intervals are made of
+members: [3, 7]          # cluster sizes; every scenario runs at each size
+runs: 5                  # repetitions, each on new members; the basis of the confidence intervals
 
-warmup:      { iterations: 1, time: 1s }            # at the start of each run, not counted
-measurement: { iterations: 1, time: 6s }            # counted
+warmup:      { iterations: 1, time: 1s }            # at the start of each run; not measured
+measurement: { iterations: 1, time: 6s }            # measured
 
 key-size: 8              # bytes
 value-size: 256          # bytes
 key-space: 10_000        # distinct keys
 
-# A load "100/100" is 100 connections and 100 clients, of which each has one request under way at a
-# time; "1/1" shows the latency of one request on an idle cluster.
+# The load "100/100" means 100 connections and 100 clients, each with one request in flight at a
+# time. "1/1" measures the latency of a single request on an idle cluster.
 scenarios:
-  # writes: to the leader alone, and spread over all members, which pass them on to the leader
+  # Writes, first to the leader only, then spread across all members. Followers forward writes.
   - operation: put
     target: leader
     load: ["1/1", "100/100"]
@@ -29,8 +30,8 @@ scenarios:
     target: all
     load: "100/100"
 
-  # reads: linearizable ones are confirmed by the leader, serializable ones may be stale; the one
-  # client reads from the leader, as another member would be leader in some runs only
+  # Linearizable reads are confirmed by the leader. Serializable reads may be stale. The single
+  # client targets the leader, because a fixed member would be the leader in only some runs.
   - operation: range
     target: leader
     consistency: [linearizable, serializable]

@@ -1,34 +1,36 @@
-# How does etcd serve a Kubernetes cluster of 100, 1,000 or 5,000 nodes?
+# How does etcd perform for a Kubernetes cluster of 100, 1,000 or 5,000 nodes?
 #
 #   etcd-bench run kubernetes                          # 100 nodes, 3 minutes
 #   etcd-bench run kubernetes -p nodes=1000
 #   etcd-bench run kubernetes -p members=3,5           # what would two more members cost?
 #
-# The calls are those that the API server makes, straight to etcd, in four phases: an ordinary
-# minute, a rollout, a restart of the API servers, which read everything again, and a storm of
-# events. Rates and sizes, and where they are from:
+# Sends the calls that the API server makes directly to etcd, in four phases: a minute of normal
+# operation, a rollout, a restart of the API servers (which then reread all keys), and an event
+# storm. The rates and sizes, with their sources:
 #
-#   node leases    every 10 s (kubelet's default); 0.87 kB each (NVIDIA/NVSentinel#1789)
-#   node status    every 5 min if unchanged (kubelet's default); 15 kB, assumed
-#   pods           30 a node (ClusterLoader2); 10 kB (kubernetes/perf-tests#3978); 20 new ones a
-#                  second with 5,000 nodes is what SIG Scalability supports; 8 writes in a pod's
-#                  life, assumed: one creates it, 6 change it, one deletes it
-#   events         5 for a pod, 1 kB each, assumed; kept for an hour (the API server's default)
-#   owners         replica sets and endpoint slices, a quarter of the pods' changes, 3 kB, assumed
-#   elections      10 controllers write every 2 s, and API servers renew their records
-#   reads          a read for each change, assumed; each API server looks at each of some 100 types
-#                  once a minute; in the 20 s of a restart each of 3 lists all keys, in pages of 10,000
-#   watches        each of 3 API servers is told of every change, with the value before, and
-#                  connects anew when it restarts
+#   node leases    renewed every 10 s (kubelet default); 0.87 kB each (NVIDIA/NVSentinel#1789)
+#   node status    updated every 5 min if unchanged (kubelet default); 15 kB (assumed)
+#   pods           30 per node (ClusterLoader2); 10 kB each (kubernetes/perf-tests#3978); 20 new
+#                  pods per second at 5,000 nodes (the rate that SIG Scalability supports);
+#                  8 writes per pod: 1 create, 6 updates and 1 delete (assumed)
+#   events         5 per pod, 1 kB each (assumed); retained for one hour (API server default)
+#   owners         ReplicaSets and EndpointSlices change a quarter as often as pods; 3 kB (assumed)
+#   elections      10 controllers write every 2 s, and the API servers renew their own records
+#   reads          one read per change (assumed); each API server checks about 100 resource types
+#                  once a minute; during the 20 s restart, each of the 3 API servers lists all
+#                  keys in pages of 10,000
+#   watches        each of the 3 API servers receives every change with the previous value, and
+#                  reconnects when it restarts
 #
-# Left out: leases of events (one a minute), watches of types that nobody changes, and compaction,
-# which comes every 5 minutes: with longer phases add -p etcd.args=--auto-compaction-retention=5m.
-# Every key: docs/reference/profiles.md.
+# Not modeled: leases for events (one per minute), watches on resource types that never change,
+# and compaction, which runs every 5 minutes. If you make the phases longer, add
+# -p etcd.args=--auto-compaction-retention=5m.
+# All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 nodes: 100
 members: 3
-runs: 1                  # --runs 5 to decide by
+runs: 1                  # use --runs 5 for results that can support a decision
 
 scenarios:
   - mix-name: kubernetes

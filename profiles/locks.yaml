@@ -1,16 +1,17 @@
-# How fast do locks and leaderships change hands, and how late do leases end?
+# How fast are lock and election handovers, and how late do leases expire?
 #
 #   etcd-bench run locks                               # 90 seconds
 #   etcd-bench run locks -p members=3,5
 #
-# Two holders at a time, a waiter that is passed over, or a lease that ends early make a test
-# invalid. A lock of etcd protects nothing outside etcd unless its revision is checked there.
-# Every key: docs/reference/profiles.md.
+# A test is invalid if two clients hold a lock at the same time, a waiting client is skipped, or a
+# lease expires early. An etcd lock protects an external resource only if that resource checks the
+# lock's revision.
+# All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
-description: How fast do locks and leaderships change hands, and how late do leases end?
+description: How fast are lock and election handovers, and how late do leases expire?
 members: 3
-runs: 1                  # --runs 5 to decide by
+runs: 1                  # use --runs 5 for results that can support a decision
 target: all
 measurement: { iterations: 1 }
 
@@ -18,11 +19,11 @@ scenarios:
   - operation: [grant, keep-alive, lock, election]
     load: 3/12
 
-  - operation: takeover  # the holder dies, and renews its lease no more
+  - operation: takeover  # the lock holder dies and stops renewing its lease
     load: 3/30
     ttl: 5s
 
-  - operation: expiry    # so many leases end at once, while others write
+  - operation: expiry    # key-space leases expire at once while other clients write
     key-space: 5000
     ttl: 5s
     conns: 3

@@ -1,9 +1,10 @@
-# What do clients notice while you, kubeadm or a controller change a running cluster? A light load,
-# and a time line of what happens to the members. Nothing is changed but keys under /etcd-bench/.
+# How do your own changes to a running cluster affect clients? Sends a light load and records a
+# timeline of member events while you, kubeadm or a controller change the cluster. etcd-bench
+# modifies only keys under /etcd-bench/.
 #
 #   etcd-bench disturb observe --endpoints http://etcd-1.example.org:2379,... --observe
 #
-# Every key: docs/reference/profiles.md. What it shows: docs/guides/disturb.md.
+# All keys: docs/reference/profile-keys.md. Output: docs/guides/disturb.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 timeout: 10s

@@ -1,38 +1,39 @@
-# How fast is a cluster at the load that it is planned for, and where does it begin to queue?
+# How fast is a cluster at its planned load, and at what rate do requests start to queue?
 #
 #   etcd-bench run profiles/open-load.yaml
 #   etcd-bench run profiles/open-load.yaml -p rate=1000,2000,4000   # your own rates
-#   etcd-bench run profiles/open-load.yaml -p members=5             # another size
-#   etcd-bench run profiles/open-load.yaml -p arrival=constant      # evenly, not at random
+#   etcd-bench run profiles/open-load.yaml -p members=5             # a different cluster size
+#   etcd-bench run profiles/open-load.yaml -p arrival=constant      # evenly spaced requests
 #
-# The load is open: requests are due at their rate whether earlier ones are answered or not, and each
-# is timed from the moment it was due. A stall so shows in the latencies of all requests that it
-# kept waiting, as it would with real users. Choose rates around the one that you expect, up to one
-# that is too much: the verdict of that row says OVERLOADED. Every key: docs/reference/profiles.md.
+# This is an open load: requests are scheduled at the specified rate whether or not earlier ones
+# have completed, and latency is measured from the scheduled time. A stall therefore shows up in
+# the latency of every request that it delayed, as it would for real users. Choose rates around the
+# one you expect, and include one that is too high. That row gets the verdict OVERLOADED.
+# All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3               # cluster size
-runs: 5                  # repetitions, each on fresh members: what the intervals are made of
+runs: 5                  # repetitions, each on new members; the basis of the confidence intervals
 
-generator-warmup: 5s     # once, so that the JVM has compiled the load generator before it counts
-warmup:      { iterations: 1, time: 1s }    # at the start of each run, at the same rate, not counted
-measurement: { iterations: 1, time: 5s }    # counted
+generator-warmup: 5s     # runs once, so that the JVM compiles the load generator before measuring
+warmup:      { iterations: 1, time: 1s }    # at the start of each run, same rate; not measured
+measurement: { iterations: 1, time: 5s }    # measured
 
 key-size: 8              # bytes
 value-size: 256          # bytes
 key-space: 10_000        # distinct keys
 
 conns: 10                # connections
-arrival: poisson         # at random, as many independent users together send
-max-in-flight: 2000      # requests under way at most; one that is due beyond it waits, none is dropped
+arrival: poisson         # random arrival times, as from many independent users
+max-in-flight: 2000      # requests beyond this limit wait; none are dropped
 
 scenarios:
-  # writes, which end at the leader
+  # Writes, sent directly to the leader.
   - operation: put
     target: leader
     rate: [250, 500, 1000]
 
-  # reads that the leader confirms, spread over all members
+  # Linearizable reads, spread across all members and confirmed by the leader.
   - operation: range
     consistency: linearizable
     target: all

@@ -1,30 +1,31 @@
-# A first look, in a minute and a half: what do 7 members cost against 3?
+# What do 7 members cost compared with 3, as a first estimate in 90 seconds?
 #
 #   etcd-bench run profiles/quick.yaml
 #
-# Short on purpose: two runs and windows of a second show that everything works and roughly where the
-# figures lie. For figures to decide by, take cluster-size.yaml. Every key: docs/reference/profiles.md.
+# This profile is deliberately short. Two runs with one-second measurements confirm that everything
+# works and produce rough numbers. For results that can support a decision, use cluster-size.yaml.
+# All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
-# A key that stands here, at the top level, holds for all scenarios below; a scenario may say
-# otherwise. `-p key=value` on the command line overrides it everywhere.
+# Top-level keys apply to all scenarios below, unless a scenario sets its own value.
+# `-p key=value` on the command line overrides a key everywhere.
 
-members: [3, 7]          # cluster sizes; every scenario is measured with each of them
-runs: 2                  # repetitions; fewer than 5 are too few to decide by
-fresh-members: repetition  # all scenarios of one size share a cluster, which takes long to start
+members: [3, 7]          # cluster sizes; every scenario runs at each size
+runs: 2                  # repetitions; use at least 5 for results that can support a decision
+fresh-members: repetition  # scenarios of the same size share a cluster to save startup time
 
-generator-warmup: steady # once, until the JVM has compiled the load generator
-warmup:      { iterations: 1, time: 400ms }    # at the start of each run, not counted
-measurement: { iterations: 1, time: 1s }       # counted
+generator-warmup: steady # runs once, until the JVM has compiled the load generator
+warmup:      { iterations: 1, time: 400ms }    # at the start of each run; not measured
+measurement: { iterations: 1, time: 1s }       # measured
 
 key-size: 8              # bytes
 value-size: 256          # bytes
 key-space: 1000          # distinct keys
 
-# Seven rows. A load "100/100" is 100 connections and 100 clients, of which each has one request
-# under way at a time; "1/1" shows the latency of one request on an idle cluster.
+# Seven tests. The load "100/100" means 100 connections and 100 clients, each with one request in
+# flight at a time. "1/1" measures the latency of a single request on an idle cluster.
 scenarios:
-  # writes: to the leader alone, and spread over all members, which pass them on to the leader
+  # Writes, first to the leader only, then spread across all members. Followers forward writes.
   - operation: put
     target: leader
     load: ["1/1", "100/100"]
@@ -33,8 +34,8 @@ scenarios:
     target: all
     load: "100/100"
 
-  # reads: linearizable ones are confirmed by the leader, serializable ones may be stale; the one
-  # client reads from the leader, as another member would be leader in some runs only
+  # Linearizable reads are confirmed by the leader. Serializable reads may be stale. The single
+  # client targets the leader, because a fixed member would be the leader in only some runs.
   - operation: range
     target: leader
     consistency: [linearizable, serializable]

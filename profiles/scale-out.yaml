@@ -1,10 +1,11 @@
-# What do clients notice while a cluster grows from 3 to 5 members, and how long does it take?
+# How does growing a cluster from 3 to 5 members affect clients, and how long does it take?
 #
 #   etcd-bench disturb scale-out
 #   etcd-bench disturb scale-out -p value-size=4096 -p key-space=100000     # more data to copy
 #
-# Each member joins as a learner and becomes a voter once it has all data, as kubeadm and etcd's
-# documents do it. Every key: docs/reference/profiles.md. Events: docs/guides/disturb.md.
+# Each member joins as a learner and is promoted to a voter once it has caught up. kubeadm and the
+# etcd documentation use the same procedure.
+# All keys: docs/reference/profile-keys.md. Events: docs/guides/disturb.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3
@@ -15,7 +16,7 @@ events:
   - promote@caught-up
 
 etcd:
-  args: [--snapshot-count=5000]  # or the log of a young cluster still has all that a new member needs
+  args: [--snapshot-count=5000]  # makes new members catch up from a snapshot, not from the log
 
 timeout: 10s
 key-space: 10_000

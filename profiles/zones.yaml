@@ -1,47 +1,48 @@
-# What do writes and reads cost when the members are in three zones, with 3 members and with 5?
+# What do writes and reads cost when 3 or 5 members are spread across three zones?
 #
 #   etcd-bench run profiles/zones.yaml
-#   etcd-bench run profiles/zones.yaml -p peer-delay=0.5ms     # your own distance, there and back
-#   etcd-bench run profiles/zones.yaml -p peer-delay=0ms       # side by side, to compare with
+#   etcd-bench run profiles/zones.yaml -p peer-delay=0.5ms     # your own round-trip time
+#   etcd-bench run profiles/zones.yaml -p peer-delay=0ms       # no delay, for comparison
 #
-# All members run on this machine; what one sends to another is held back as long as it would be
-# under way. Every two of them are equally far apart, though with 5 some would share a zone: a write
-# is done when a majority has it, and no zone has one, so it waits for another zone all the same.
-# Every key: docs/reference/profiles.md.
+# All members run on this machine, and traffic between them is delayed to simulate the network.
+# The delay is the same for every pair of members, although with 5 members some would share a zone.
+# This is still accurate: a write needs a quorum, and no single zone has one, so every write waits
+# for another zone.
+# All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
-members: [3, 5]          # cluster sizes; every scenario is measured with each of them
-runs: 5                  # repetitions, each on fresh members: what the intervals are made of
+members: [3, 5]          # cluster sizes; every scenario runs at each size
+runs: 5                  # repetitions, each on new members; the basis of the confidence intervals
 
-peer-delay: 1ms          # from one member to another and back: zones of one region are 0.5 to 2 ms apart
+peer-delay: 1ms          # round trip between members; 0.5 to 2 ms is typical within a region
 
-warmup:      { iterations: 1, time: 1s }    # at the start of each run, not counted
-measurement: { iterations: 1, time: 4s }    # counted
+warmup:      { iterations: 1, time: 1s }    # at the start of each run; not measured
+measurement: { iterations: 1, time: 4s }    # measured
 
 key-size: 8              # bytes
 value-size: 256          # bytes
 key-space: 10_000        # distinct keys
 
-# A load "100/100" is 100 connections and 100 clients, of which each has one request under way at a
-# time; "1/1" shows the latency of one request on an idle cluster.
+# The load "100/100" means 100 connections and 100 clients, each with one request in flight at a
+# time. "1/1" measures the latency of a single request on an idle cluster.
 scenarios:
-  # writes by one client: in the leader's zone they wait for one round trip, elsewhere for two
+  # A single client's writes take one round trip in the leader's zone and two in other zones.
   - operation: put
     target: [leader, followers]
     load: "1/1"
 
-  # writes by many wait no longer, and so there are nearly as many as without a delay
+  # Concurrent writes wait in parallel, so throughput is almost as high as without a delay.
   - operation: put
     target: leader
     load: "100/100"
 
-  # reads: the leader asks a majority before it answers a linearizable one
+  # The leader contacts a quorum before it responds to a linearizable read.
   - operation: range
     target: [leader, followers]
     consistency: linearizable
     load: "1/1"
 
-  # serializable ones may be stale: the nearest member answers by itself, however far the others are
+  # Serializable reads may be stale. The nearest member serves them locally, with no peer delay.
   - operation: range
     target: followers
     consistency: serializable

@@ -18,7 +18,7 @@ class CapacityCommandTest {
       delimiter = '|',
       value = {
         "capacity quick | specify at least one target, such as --slo 'put.p99<20ms'",
-        "capacity quick --slo mean<5ms | --slo: capacity is searched for p50, p90, p99, p99.9 and errors",
+        "capacity quick --slo mean<5ms | --slo: capacity supports only p50, p90, p99, p99.9 and errors",
         "capacity quick --slo p99<5ms --quick --thorough | --quick and --thorough are mutually exclusive",
         "capacity quick --slo p99<5ms --max-rate 0 | --max-rate must be 1..200000 requests/s, got: 0",
         "capacity quick --slo p99<5ms --at-least 900 --max-rate 800 | --at-least 900 exceeds --max-rate 800",

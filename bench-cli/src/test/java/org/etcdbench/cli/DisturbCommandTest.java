@@ -24,11 +24,11 @@ class DisturbCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "disturb failures --event explode@1m | event 'explode@1m' is none of add-member, promote,",
-        "disturb failures --event kill-leader@soon | behind @ stands when",
-        "disturb failures --event kill-m7@20s | no member is called m7 then; there are m1, m2, m3",
+        "disturb failures --event explode@1m | event 'explode@1m': unknown action; use one of add-member, promote,",
+        "disturb failures --event kill-leader@soon | @ must be followed by a time",
+        "disturb failures --event kill-m7@20s | there is no member named m7 at that point; the members are m1, m2, m3",
         "disturb failures --event kill-leader@20s --event kill-leader@40s | would leave 1 of 3 voters",
-        "disturb failures --event promote@20s | there is no learner then",
+        "disturb failures --event promote@20s | there is no learner to promote at that point",
         "disturb quick -p members=3 --event kill-leader@20s | set a rate instead of clients",
         "disturb failures --cluster local:3,5 | choose one, like --cluster local:3",
         "disturb failures -p target=leader | set target: all",

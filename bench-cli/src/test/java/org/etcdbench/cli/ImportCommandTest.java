@@ -160,6 +160,6 @@ class ImportCommandTest {
     CliRun run = CliRun.runBare("run", "quick", "--driver", "other", "--dry-run");
 
     assertThat(run.endsWith(ExitCode.USAGE).err())
-        .contains("--driver: no driver 'other'; there are: lean, jetcd, loopback");
+        .contains("--driver: unknown driver 'other'; available drivers: lean, jetcd, loopback");
   }
 }

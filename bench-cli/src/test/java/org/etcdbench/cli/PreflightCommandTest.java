@@ -33,7 +33,7 @@ class PreflightCommandTest {
   @Test
   void refusesWhatItCannotCheck() {
     refuses(preflight("-w", "xml"), "-w must be one of table, json, simple, got: 'xml'");
-    refuses(preflight("--watch", "soon"), "--watch: a duration is", "'soon'");
+    refuses(preflight("--watch", "soon"), "--watch: a duration must be", "'soon'");
     refuses(preflight("--watch", "2h"), "--watch must be <= 1h, got: 2h");
     refuses(preflight("--conns", "0"), "--conns must be >= 1 and <= 100000, got: 0");
     refuses(preflight("--endpoints", "ftp://x"), "--endpoints must be URLs", "'ftp://x'");

@@ -132,12 +132,12 @@ class RunCommandTest {
     CliRun.run("report", result).endsWith(ExitCode.OK);
     CliRun.run("report", result, "--slo", "put.p99<1s").endsWith(ExitCode.OK);
     CliRun.run("report", result, "--slo", "range.qps>1000000000").endsWith(ExitCode.REGRESSION);
-    refused(CliRun.run("report", result, "--slo", "fast"), "--slo: a target is a figure", "'fast'");
+    refused(CliRun.run("report", result, "--slo", "fast"), "--slo: a target must be a metric", "'fast'");
   }
 
   @Test
   void refusesATargetThatIsNone() {
-    refusedRun(loopback("--slo", "put.p99>50ms"), "slo: p99 is limited from above", "<50ms");
+    refusedRun(loopback("--slo", "put.p99>50ms"), "slo: p99 needs an upper limit", "<50ms");
   }
 
   @Test
@@ -377,8 +377,8 @@ class RunCommandTest {
 
   @Test
   void refusesAccessOptionsThatDoNotFitEachOther() {
-    refusedRun(at("https://a:1", "--cert", "x"), "--cert and key go together, got only cert");
-    refusedRun(at("https://a:1", "--key", "x"), "--cert and key go together, got only key");
+    refusedRun(at("https://a:1", "--cert", "x"), "--cert and key must be specified together, got only cert");
+    refusedRun(at("https://a:1", "--key", "x"), "--cert and key must be specified together, got only key");
     refusedRun(
         at("https://a:1", "--cacert", "x", "--insecure-skip-tls-verify"), "--cacert", "leave one");
     refusedRun(at("http://a:1", "--password-file", "x"), "--password-file", "user");
@@ -400,7 +400,7 @@ class RunCommandTest {
   void takesNoPasswordForAnArgumentAndDoesNotShowIt() {
     CliRun run = at("http://a:1", "--user", "bench:secret");
 
-    refusedRun(run, "--user takes a name alone", "password-file");
+    refusedRun(run, "--user must be a user name only", "password-file");
     assertThat(run.err()).doesNotContain("secret");
   }
 
@@ -440,11 +440,11 @@ class RunCommandTest {
 
     refusedRun(
         CliRun.runBare("run", secured.toString(), "--endpoints", "http://a:1"),
-        "ours.yaml: etcd.tls is for members started for a run, not for an existing cluster",
+        "ours.yaml: etcd.tls applies only to managed members, not to an existing cluster",
         "--cacert");
     refusedRun(
         CliRun.runBare("run", secured.toString(), "--endpoints", "a:1", "-p", "etcd.auth=true"),
-        "etcd.auth is for members started for a run",
+        "etcd.auth applies only to managed members",
         "--password-file");
   }
 
@@ -473,7 +473,7 @@ class RunCommandTest {
       delimiter = '|',
       value = {
         "soon           | --stop-if: a latency limit must be p1..p99 or max | like p99>100ms, got: 'soon'",
-        "p99>soon       | --stop-if: a duration is a whole number      | got: 'soon'",
+        "p99>soon       | --stop-if: a duration must be a whole number      | got: 'soon'",
         "p99>100ms,never | --stop-if: 'never' cannot be combined with other values | got: [p99>100ms, never]"
       })
   void saysWhatALimitForOtherClientsLooksLike(String limit, String what, String got) {
@@ -508,7 +508,7 @@ class RunCommandTest {
         "-p peer-delay=0ms");
     refusedRun(
         bare("--endpoints", "http://127.0.0.1:1", "-p", "peer-delay=1ms"),
-        "peer-delay separates managed members");
+        "peer-delay applies only to managed members");
     refusedRun(bare("-p", "peer-delay=200ms"), "<= 100ms", "1000ms", "got: 200ms");
   }
 
@@ -529,7 +529,7 @@ class RunCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"jetc", "lean2", "", "lean,,jetcd"})
   void refusesAnUnknownDriver(String driver) {
-    refusedRun(bare("--driver", driver), "--driver", "no driver '", "lean, jetcd, loopback");
+    refusedRun(bare("--driver", driver), "--driver", "unknown driver '", "lean, jetcd, loopback");
   }
 
   @Test
@@ -550,10 +550,10 @@ class RunCommandTest {
         "rate=100 arrival=bursty        | arrival must be constant or poisson, got: 'bursty'",
         "rate=100 max-in-flight=0       | max-in-flight must be 1..1000000, got: 0",
         "rate=9 conns=8 max-in-flight=4 | max-in-flight 4 < conns 8",
-        "rate=100 clients=4             | clients and rate exclude each other",
-        "rate=100                       | measurement.requests does not go with a rate",
-        "max-in-flight=5                | max-in-flight belongs to an open load",
-        "arrival=poisson                | arrival belongs to an open load",
+        "rate=100 clients=4             | clients and rate are mutually exclusive",
+        "rate=100                       | measurement.requests cannot be combined with rate",
+        "max-in-flight=5                | max-in-flight applies only to an open load",
+        "arrival=poisson                | arrival applies only to an open load",
         "warmup.gate=warm               | warmup.gate must be time, requests or steady, got: 'warm'"
       })
   void refusesLoadsThatCannotBe(String overrides, String words) {

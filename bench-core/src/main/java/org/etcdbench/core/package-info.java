@@ -1,10 +1,9 @@
 /**
- * Measures etcd clusters: what to run, the cluster under test, the load, the recording and the
- * result.
+ * Measures etcd clusters: the plan, the cluster under test, load generation, recording and results.
  *
- * <p>Must not know the command line, reports or a terminal.
+ * <p>Must not depend on the command line, reports or a terminal.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core;

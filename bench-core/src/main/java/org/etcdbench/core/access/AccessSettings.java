@@ -21,11 +21,10 @@ public record AccessSettings(Tls tls, @Nullable String user, @Nullable Path pass
     if (user != null && (user.isBlank() || user.indexOf(':') >= 0)) {
       // what stands behind a colon may be a password: it must not be shown again
       throw new IllegalArgumentException(
-          "user takes a name alone; the password comes from password-file, from the environment,"
-              + " or is asked for");
+          "user must be a user name only; the password is read from password-file, the environment or a prompt");
     }
     if (passwordFile != null && user == null) {
-      throw new IllegalArgumentException("password-file is the password of user; give that too");
+      throw new IllegalArgumentException("password-file requires user; specify both");
     }
   }
 

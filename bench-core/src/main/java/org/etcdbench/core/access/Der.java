@@ -52,7 +52,7 @@ record Der(int tag, ByteBuffer content) {
       in.position(in.position() + length);
       return value;
     } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-      throw new IllegalArgumentException("it is cut short", e);
+      throw new IllegalArgumentException("the data is truncated", e);
     }
   }
 

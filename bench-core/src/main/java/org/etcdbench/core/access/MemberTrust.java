@@ -90,11 +90,11 @@ final class MemberTrust extends X509ExtendedTrustManager {
     HostNames names = HostNames.of(chain[0]);
     if (host == null || !names.include(host)) {
       throw new UntrustedMemberException(
-          "the member's certificate is made out to "
-              + (names.all().isEmpty() ? "no host at all" : String.join(", ", names.all()))
-              + ", not to "
+          "the member's certificate is valid for "
+              + (names.all().isEmpty() ? "no host names" : String.join(", ", names.all()))
+              + ", not for "
               + host
-              + "; give --server-name if it is the right one all the same",
+              + "; if this is the correct member, set --server-name to a name in its certificate",
           null);
     }
   }
@@ -110,9 +110,9 @@ final class MemberTrust extends X509ExtendedTrustManager {
       throw new UntrustedMemberException(
           "the member's certificate, issued by "
               + chain[chain.length - 1].getIssuerX500Principal().getName()
-              + ", is not from an authority "
+              + ", is not signed by a CA "
               + (tls.files().caCert() == null
-                  ? "that Java trusts; give --cacert"
+                  ? "that Java trusts; specify the CA with --cacert"
                   : "in " + tls.files().caCert())
               + " ("
               + innermost(e)
@@ -137,7 +137,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
               + certificate.getSubjectX500Principal().getName()
               + " is valid from "
               + certificate.getNotBefore().toInstant()
-              + " on; are both clocks right?",
+              + " onward; check the clocks on both machines",
           e);
     }
   }
@@ -174,7 +174,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
   }
 
   private static CertificateException noServer() {
-    return new CertificateException("we are a client and let nobody in");
+    return new CertificateException("this trust manager is client-only and does not accept client certificates");
   }
 
   /** Trusts whoever answers, as the user asked for. */

@@ -24,7 +24,7 @@ public final class PasswordFile {
     if (password.isEmpty() || password.indexOf('\n') >= 0 || password.indexOf('\r') >= 0) {
       // what it holds may be a secret: it must not be shown
       throw new AccessException(
-          option, file, "it must hold the password, and nothing else, on one line", null);
+          option, file, "the file must contain only the password, on a single line", null);
     }
     return password;
   }
@@ -35,12 +35,12 @@ public final class PasswordFile {
     } catch (NoSuchFileException e) {
       // it may be the password itself, which must not be shown
       throw new AccessException(
-          option + ": no such file; it takes the name of a file that holds the password", null);
+          option + ": no such file; specify the path of a file that contains the password", null);
     } catch (NoTextException e) {
-      throw new AccessException(option, file, "it " + e.getMessage(), e);
+      throw new AccessException(option, file, "the file " + e.getMessage(), e);
     } catch (IOException e) {
       throw new AccessException(
-          option, file, "it cannot be read: " + e.getClass().getSimpleName(), e);
+          option, file, "cannot read the file: " + e.getClass().getSimpleName(), e);
     }
   }
 }

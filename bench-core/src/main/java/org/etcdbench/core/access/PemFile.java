@@ -57,7 +57,7 @@ final class PemFile {
         throw new AccessException(
             option,
             file,
-            "its PEM is broken: a certificate in it cannot be read: " + e.getMessage(),
+            "invalid PEM: cannot parse a certificate: " + e.getMessage(),
             e);
       }
     }
@@ -66,8 +66,8 @@ final class PemFile {
           option,
           file,
           all.stream().anyMatch(Block::isKey)
-              ? "it holds a private key where a certificate is expected"
-              : "it holds no certificate",
+              ? "expected a certificate, but the file contains a private key"
+              : "the file contains no certificate",
           null);
     }
     return certificates;
@@ -82,21 +82,21 @@ final class PemFile {
           option,
           file,
           all.stream().anyMatch(Block::isCertificate)
-              ? "it holds a certificate where a private key is expected"
-              : "it holds no private key",
+              ? "expected a private key, but the file contains a certificate"
+              : "the file contains no private key",
           null);
     }
     if (key.get().value().isEmpty()) {
       throw new AccessException(
           option,
           file,
-          "it is encrypted; decrypt it first, as with: openssl pkey -in " + file,
+          "the key is encrypted; decrypt it first, for example with: openssl pkey -in " + file,
           null);
     }
     try {
       return PrivateKeys.of(key.get().label(), key.get().value().orElseThrow());
     } catch (IllegalArgumentException e) {
-      throw new AccessException(option, file, "the key in it cannot be read: " + e.getMessage(), e);
+      throw new AccessException(option, file, "cannot parse the private key: " + e.getMessage(), e);
     }
   }
 
@@ -125,16 +125,15 @@ final class PemFile {
     try {
       blocks = BEGIN.matcher(plain).results().map(begin -> block(plain, begin)).toList();
     } catch (IllegalArgumentException e) {
-      throw new AccessException(option, file, "its PEM is broken: " + e.getMessage(), e);
+      throw new AccessException(option, file, "invalid PEM: " + e.getMessage(), e);
     }
     if (blocks.isEmpty()) {
       throw new AccessException(
           option,
           file,
           PemText.isEncoded(text)
-              ? "it is the base64 of a PEM file, as secrets of Kubernetes hold it; decode it first,"
-                  + " as with base64 -d"
-              : "it is not a PEM file",
+              ? "the file is base64-encoded PEM, as stored in a Kubernetes Secret; decode it first, for example with base64 -d"
+              : "not a PEM file",
           null);
     }
     return blocks;
@@ -146,11 +145,11 @@ final class PemFile {
     } catch (NoSuchFileException e) {
       throw new AccessException(option, file, "no such file", e);
     } catch (AccessDeniedException e) {
-      throw new AccessException(option, file, "we may not read it", e);
+      throw new AccessException(option, file, "permission denied", e);
     } catch (NoTextException e) {
-      throw new AccessException(option, file, "it is not a PEM file: it " + e.getMessage(), e);
+      throw new AccessException(option, file, "not a PEM file: the file " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new AccessException(option, file, "it cannot be read: " + e.getMessage(), e);
+      throw new AccessException(option, file, "cannot read the file: " + e.getMessage(), e);
     }
   }
 }

@@ -39,7 +39,7 @@ final class PrivateKeys {
           default -> key;
         };
     IllegalArgumentException none =
-        new IllegalArgumentException("it is no key of " + String.join(", ", ALGORITHMS));
+        new IllegalArgumentException("the key type must be one of " + String.join(", ", ALGORITHMS));
     for (String algorithm : ALGORITHMS) {
       try {
         return KeyFactory.getInstance(algorithm)
@@ -56,7 +56,7 @@ final class PrivateKeys {
         .filter(part -> part.tag() == CURVE)
         .flatMap(part -> part.parts().stream())
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("it names no curve"));
+        .orElseThrow(() -> new IllegalArgumentException("the EC key does not specify a curve"));
   }
 
   private static Der pkcs8(Der algorithm, Der key) {

@@ -28,15 +28,14 @@ public record Tls(
   public Tls {
     if ((cert == null) != (key == null)) {
       throw new IllegalArgumentException(
-          "cert and key go together, got only " + (cert == null ? "key" : "cert"));
+          "cert and key must be specified together, got only " + (cert == null ? "key" : "cert"));
     }
     if (serverName != null && serverName.isBlank()) {
       throw new IllegalArgumentException("server-name must not be blank");
     }
     if (skipVerify && caCert != null) {
       throw new IllegalArgumentException(
-          "cacert says what to check members by, insecure-skip-tls-verify not to check them; leave"
-              + " one out");
+          "cacert cannot be combined with insecure-skip-tls-verify, which disables certificate verification; remove one");
     }
   }
 }

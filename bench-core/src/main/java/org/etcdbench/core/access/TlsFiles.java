@@ -26,7 +26,7 @@ public final class TlsFiles {
       requireValidNow(tls.cert(), chain.get(0));
       if (!KeyPairs.match(chain.get(0).getPublicKey(), key)) {
         throw new AccessException(
-            "key", tls.key(), "it is not the key of the certificate in " + tls.cert(), null);
+            "key", tls.key(), "the key does not match the certificate in " + tls.cert(), null);
       }
     }
     return new TlsMaterial(tls, authorities, chain, key);
@@ -42,10 +42,10 @@ public final class TlsFiles {
       own.checkValidity();
     } catch (CertificateExpiredException e) {
       throw new AccessException(
-          "cert", file, "it was valid until " + own.getNotAfter().toInstant(), e);
+          "cert", file, "the certificate expired at " + own.getNotAfter().toInstant(), e);
     } catch (CertificateNotYetValidException e) {
       throw new AccessException(
-          "cert", file, "it is valid only from " + own.getNotBefore().toInstant() + " on", e);
+          "cert", file, "the certificate is not valid until " + own.getNotBefore().toInstant(), e);
     }
   }
 }

@@ -1,10 +1,11 @@
 /**
- * How a cluster lets us in: TLS files, what is verified, user and password. The same values serve
- * drivers, the control plane, metrics scraping and members that we start ourselves.
+ * Settings for connecting to a secured cluster: TLS files, certificate verification, user and
+ * password. Drivers, the control plane, metrics scraping and managed members all use the same
+ * values.
  *
- * <p>Must not know drivers, members or a network library.
+ * <p>Must not depend on drivers, members or a network library.
  *
- * <p>For users, beside {@code org.etcdbench.api}.
+ * <p>For users, together with {@code org.etcdbench.api}.
  */
 @NullMarked
 package org.etcdbench.core.access;

@@ -47,14 +47,13 @@ public record Criterion(Slo slo, @Nullable Duration latest, double allowedShare)
       case ERRORS -> {
         if (slo.limit() >= PERCENT) {
           throw new IllegalArgumentException(
-              "errors must be limited to less than 100%, got: " + slo.text());
+              "the errors target must be below 100%, got: " + slo.text());
         }
         yield new Criterion(slo, null, slo.limit() / PERCENT);
       }
       case QPS, MEAN, MAX ->
           throw new IllegalArgumentException(
-              "capacity is searched for p50, p90, p99, p99.9 and errors, of which it is known"
-                  + " which requests miss them, got: "
+              "capacity supports only p50, p90, p99, p99.9 and errors targets, because it counts the individual requests that miss the target, got: "
                   + slo.text());
     };
   }

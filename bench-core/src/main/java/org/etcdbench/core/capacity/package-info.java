@@ -1,10 +1,12 @@
 /**
- * Searches the highest rate that holds a latency target: which rate to try next, how long, and what
- * a trial proves. Rates and verdicts go in, the next trial comes out.
+ * Searches for the highest rate that meets a latency target. Decides which rate to try next, how
+ * long to run it, and what each trial proves. The input is rates and verdicts, and the output is
+ * the next trial.
  *
- * <p>Must not know members, threads or clocks: the same search runs in virtual time.
+ * <p>Must not depend on members, threads or clocks, so that the same search can run in virtual
+ * time.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.capacity;

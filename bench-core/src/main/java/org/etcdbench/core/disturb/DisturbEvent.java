@@ -64,14 +64,14 @@ public record DisturbEvent(Action action, String who, String version, When when)
   private static void check(String text, Action action, String who, String version) {
     if (who.contains("+") && action != Action.CUT_OFF) {
       throw new IllegalArgumentException(
-          "event '" + text + "': only cut-off is done to several members at once");
+          "event '" + text + "': only cut-off accepts multiple members");
     }
     if (!who.isEmpty() && !action.ofOne()) {
       throw new IllegalArgumentException(
-          "event '" + text + "': " + action.label() + " is done to no single member");
+          "event '" + text + "': " + action.label() + " does not accept a member name");
     }
     if (!who.isEmpty() && !NAME.matcher(who).matches()) {
-      throw new IllegalArgumentException("event '" + text + "': no member is called '" + who + "'");
+      throw new IllegalArgumentException("event '" + text + "': invalid member name '" + who + "'");
     }
     if (action == Action.UPGRADE && !VERSION.matcher(version).matches()) {
       throw new IllegalArgumentException(
@@ -79,7 +79,7 @@ public record DisturbEvent(Action action, String who, String version, When when)
     }
     if (action != Action.UPGRADE && !version.isEmpty()) {
       throw new IllegalArgumentException(
-          "event '" + text + "': only an upgrade has a version, as in upgrade=3.5.16@1m");
+          "event '" + text + "': only upgrade accepts a version, as in upgrade=3.5.16@1m");
     }
   }
 
@@ -95,8 +95,7 @@ public record DisturbEvent(Action action, String who, String version, When when)
       throw new IllegalArgumentException(
           "event '"
               + text
-              + "': behind @ stands when: after so long (30s, 2m), so long after the event before"
-              + " (+10s), or caught-up",
+              + "': @ must be followed by a time since the start (30s, 2m), a delay after the previous event (+10s), or caught-up",
           e);
     }
   }
@@ -105,9 +104,9 @@ public record DisturbEvent(Action action, String who, String version, When when)
     return new IllegalArgumentException(
         "event '"
             + text
-            + "' is none of "
+            + "': unknown action; use one of "
             + Arrays.stream(Action.values()).map(Action::label).collect(Collectors.joining(", "))
-            + "; to whom may follow, and when, as in kill-leader@2m");
+            + "; a member and a time may follow the action, as in kill-leader@2m");
   }
 
   /** Their names, if any are given. */

@@ -17,14 +17,14 @@ public record Script(List<DisturbEvent> events) {
   public Script {
     events = List.copyOf(events);
     if (events.isEmpty()) {
-      throw new IllegalArgumentException("there must be an event, like kill-leader@30s");
+      throw new IllegalArgumentException("at least one event is required, like kill-leader@30s");
     }
     Duration last = Duration.ZERO;
     for (DisturbEvent event : events) {
       if (event.when() instanceof When.At at) {
         if (at.sinceBegin().compareTo(last) < 0) {
           throw new IllegalArgumentException(
-              "event " + event.text() + " comes before the one that stands before it");
+              "event " + event.text() + " is scheduled earlier than a preceding event; list events in time order");
         }
         last = at.sinceBegin();
       }
@@ -68,8 +68,7 @@ public record Script(List<DisturbEvent> events) {
                 + rehearsal.running()
                 + " of "
                 + rehearsal.voters()
-                + " voters, and nobody could write any more: have one come back before, as with"
-                + " restart or resume, or say --allow-quorum-loss");
+                + " voters available, so the cluster would lose quorum; restart or resume a member first, or use --allow-quorum-loss");
       }
     }
   }
@@ -119,15 +118,15 @@ public record Script(List<DisturbEvent> events) {
         throw new IllegalArgumentException(
             "event "
                 + event.text()
-                + ": no member is called "
+                + ": there is no member named "
                 + event.who()
-                + " then; there are "
+                + " at that point; the members are "
                 + String.join(", ", voters)
                 + (learners.isEmpty() ? "" : ", " + String.join(", ", learners)));
       }
       if (event.when() instanceof When.CaughtUp && learners.isEmpty()) {
         throw new IllegalArgumentException(
-            "event " + event.text() + ": nobody has joined before who could catch up");
+            "event " + event.text() + ": caught-up requires a learner; put add-member before this event");
       }
       switch (event.action()) {
         case ADD -> add(event);
@@ -161,13 +160,13 @@ public record Script(List<DisturbEvent> events) {
                 + rules.maxLearners()
                 + " learner at a time, and "
                 + String.join(", ", learners)
-                + " is still one; promote or remove it first");
+                + " is still a learner; promote or remove it first");
       }
       if (!rules.whileVoterIsDown() && running() < voters()) {
         throw new IllegalArgumentException(
             "event "
                 + event.text()
-                + ": this etcd version adds no member while a voter is down; first restart it, or remove it by name");
+                + ": this etcd version cannot add a member while a voter is down; first restart the voter, or remove it by name");
       }
       learners.add("m" + ++joined);
     }
@@ -194,7 +193,7 @@ public record Script(List<DisturbEvent> events) {
     private void promote(DisturbEvent event, boolean unnamed) {
       if (learners.isEmpty() || (!unnamed && !learners.contains(event.who()))) {
         throw new IllegalArgumentException(
-            "event " + event.text() + ": there is no learner then; add-member makes one");
+            "event " + event.text() + ": there is no learner to promote at that point; add one with add-member");
       }
       String who = unnamed ? learners.iterator().next() : event.who();
       learners.remove(who);
@@ -203,7 +202,7 @@ public record Script(List<DisturbEvent> events) {
 
     private void remove(DisturbEvent event, boolean unnamed) {
       if (voters.size() + learners.size() == 1) {
-        throw new IllegalArgumentException("event " + event.text() + " would leave no member");
+        throw new IllegalArgumentException("event " + event.text() + " would remove the last member");
       }
       String who = unnamed ? voters.iterator().next() : event.who();
       voters.remove(who);
@@ -226,7 +225,7 @@ public record Script(List<DisturbEvent> events) {
         throw new IllegalArgumentException(
             "event "
                 + event.text()
-                + ": that member is not paused then; use restart after stop or kill");
+                + ": the member is not paused at that point; use restart after stop or kill");
       }
       who.filter(name -> unnamed || name.equals(event.who()))
           .ifPresent(

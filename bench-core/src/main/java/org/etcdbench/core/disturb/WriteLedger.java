@@ -45,7 +45,7 @@ public final class WriteLedger {
     missing.andNot(present);
     if (!missing.isEmpty()) {
       lost.put(member, (long) missing.cardinality());
-      example("write ", missing, " is not at " + member);
+      example("write ", missing, " is missing on " + member);
     }
     BitSet there = (BitSet) refused.clone();
     there.and(present);

@@ -1,10 +1,10 @@
 /**
- * What can be done to a cluster under load, in which order, and what its requests say of it: pure
- * computation.
+ * Defines the events that can be applied to a cluster under load, validates their order, and
+ * computes their impact from the recorded requests. Contains only pure computation.
  *
- * <p>Must not know how anything is done to a member, nor how requests are sent.
+ * <p>Must not depend on how events are applied to a member or how requests are sent.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.disturb;

@@ -34,7 +34,7 @@ final class AccessReader {
   }
 
   private static @Nullable String text(Section access, String key) {
-    String text = access.single(key, Values.text(NOT_BLANK, "a text that is not blank")).only("");
+    String text = access.single(key, Values.text(NOT_BLANK, "a non-blank string")).only("");
     return text.isEmpty() ? null : text;
   }
 }

@@ -58,18 +58,18 @@ final class Contradictions {
     if (!layer.operation().given()) {
       problems.add(
           entry,
-          "operation is missing, here and at the top level: "
+          "operation is missing; set it here or at the top level to one of: "
               + Operation.alone().stream().map(Operation::label).collect(Collectors.joining(", "))
-              + ", or a mix");
+              + ", or set mix");
     }
     belongsTo(
         Operation::hasConsistency,
         own.consistency(),
-        "consistency belongs to reads; this scenario only writes");
+        "consistency applies only to reads, and this scenario has none");
     belongsTo(
         Operation::hasLimit,
         own.limit(),
-        "limit belongs to list, list-all and keys; this scenario has none of them");
+        "limit applies only to list, list-all and keys, and this scenario uses none of them");
   }
 
   /** What only a whole mix shows. */
@@ -110,7 +110,7 @@ final class Contradictions {
                 + ": the load has no phase '"
                 + phase.value()
                 + "'"
-                + (phases.isEmpty() ? "" : "; there are " + String.join(", ", phases)));
+                + (phases.isEmpty() ? "" : "; defined phases: " + String.join(", ", phases)));
       }
     }
   }
@@ -120,14 +120,14 @@ final class Contradictions {
         operation ->
             operation == Operation.WATCH || operation.makesEvent() || operation.usesUpKeys(),
         own.watchers(),
-        "watchers are told of values that are written; this scenario writes none");
+        "watchers requires an operation that writes values, and this scenario has none");
     if (!layer.watch().watchers().given() && !layer.operation().plain().contains(Operation.WATCH)) {
       Stream.concat(own.prevKv().values().stream(), own.rewatch().values().stream())
           .forEach(
               one ->
                   problems.add(
                       one.place(),
-                      "this scenario has no watchers; say how many, like watchers: 3"));
+                      "prev-kv and rewatch require watchers; set a number of watchers, such as watchers: 3"));
     }
   }
 
@@ -177,7 +177,7 @@ final class Contradictions {
                 + closed.clients()
                 + ": "
                 + (closed.conns() - closed.clients())
-                + " of the connections would idle; set idle-conns: true if that is meant");
+                + " of the connections would be idle; set idle-conns: true if this is intended");
       }
     }
   }
@@ -198,7 +198,7 @@ final class Contradictions {
                   + most.value()
                   + " < conns "
                   + conns.value()
-                  + ": each connection needs a slot");
+                  + ": each connection must be able to have one request in flight");
         }
       }
     }
@@ -209,7 +209,7 @@ final class Contradictions {
               length ->
                   problems.add(
                       length.place(),
-                      "measurement.requests does not go with a rate: say measurement.time"));
+                      "measurement.requests cannot be combined with rate; use measurement.time"));
     }
   }
 
@@ -219,7 +219,7 @@ final class Contradictions {
 
   /** What to say of a key that only open loads have, where the load is closed. */
   static String belongsToOpen(String key) {
-    return key + " belongs to an open load: one with rate or phases";
+    return key + " applies only to an open load (a scenario with rate or phases)";
   }
 
   private void lengths(LengthLayer own) {
@@ -282,7 +282,7 @@ final class Contradictions {
   }
 
   private void phasesSay(String key, Place place) {
-    problems.add(place, key + ": phases say themselves how long is measured; leave it out");
+    problems.add(place, key + " cannot be combined with phases, which define the measurement time; remove it");
   }
 
   private void keys() {
@@ -306,21 +306,20 @@ final class Contradictions {
     belongsTo(
         Operation::hasLeases,
         own.ttl(),
-        "ttl belongs to grant, keep-alive, lock, election, takeover and expiry; this scenario has no"
-            + " leases");
-    belongsTo(Operation::hasKeys, own.keySpace(), "key-space: this scenario has no keys to choose");
-    belongsTo(Operation::hasValues, own.valueSize(), "value-size: this scenario writes no values");
+        "ttl applies only to grant, keep-alive, lock, election, takeover and expiry; this scenario uses no leases");
+    belongsTo(Operation::hasKeys, own.keySpace(), "key-space does not apply to this scenario, which has no configurable keys");
+    belongsTo(Operation::hasValues, own.valueSize(), "value-size does not apply to this scenario, which writes no values");
     List<Operation> held = layer.operation().plain().stream().filter(Operation::hasLeases).toList();
     if (held.isEmpty()) {
       return;
     }
     String name = held.get(0).label();
     if (layer.driver().plain().contains(DriverKind.LOOPBACK)) {
-      problems.add(entry, name + " needs members, and driver loopback has none");
+      problems.add(entry, name + " requires an etcd cluster and cannot run with the loopback driver");
     }
     if (held.stream().anyMatch(Operation::endsLeasesAtOnce)) {
       if (!layer.load().rate().given()) {
-        problems.add(entry, "expiry needs a rate: how many writes a second go on while leases end");
+        problems.add(entry, "expiry requires rate, the number of writes per second to send while leases expire");
       }
       own.measurement()
           .length()
@@ -329,7 +328,7 @@ final class Contradictions {
               length ->
                   problems.add(
                       length.place(),
-                      "expiry is measured until all leases have ended; leave measurement.time out"));
+                      "expiry is measured until all leases have expired; remove measurement.time"));
     }
   }
 

@@ -142,7 +142,7 @@ final class Keys {
   static String unknown(String key, List<String> allowed) {
     String message = "unknown key '" + key + "'; allowed here: " + String.join(", ", allowed);
     if (TOP.contains(key)) {
-      return message + " ('" + key + "' is a key of the top level)";
+      return message + " ('" + key + "' is a top-level key)";
     }
     return Spelling.nearest(key, allowed)
         .map(near -> message + " (did you mean '" + near + "'?)")
@@ -152,7 +152,7 @@ final class Keys {
   /** What to say of a key that {@code -p} cannot change. */
   static String notOverridable(String key) {
     return TOP.contains(key)
-        ? "'" + key + "' cannot be overridden; these can: " + String.join(", ", OVERRIDE)
+        ? "'" + key + "' cannot be overridden; -p accepts these keys: " + String.join(", ", OVERRIDE)
         : unknown(key, OVERRIDE);
   }
 

@@ -46,15 +46,15 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
                           name + " must be time, requests or steady, got: '" + text + "'");
                 });
     if (!section.has("gate")) {
-      section.complain("window", "window is for the gate steady");
-      section.complain("limit", "limit is for the gate steady");
+      section.complain("window", "window applies only to gate: steady");
+      section.complain("limit", "limit applies only to gate: steady");
     }
     return new LengthLayer(plain.iterations(), gated.over(plain.length()));
   }
 
   private static IterationLength steady(
       Section section, LengthLayer plain, Axis<Duration> window, Axis<Duration> limit) {
-    requireNone(section, "the gate steady has no %s; it has a window and a limit", TIME, REQUESTS);
+    requireNone(section, "%s cannot be combined with gate: steady; use window and limit", TIME, REQUESTS);
     int iterations = plain.iterations().only(ONE_WARMUP);
     if (iterations != ONE_WARMUP) {
       throw new IllegalArgumentException(notOneWarmup(iterations));
@@ -63,8 +63,8 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
   }
 
   private static IterationLength byLength(Section section, LengthLayer plain, String gate) {
-    requireNone(section, "%s is for the gate steady", "window", "limit");
-    requireNone(section, "the gate " + gate + " has no %s", gate.equals(TIME) ? REQUESTS : TIME);
+    requireNone(section, "%s applies only to gate: steady", "window", "limit");
+    requireNone(section, "%s cannot be combined with gate: " + gate, gate.equals(TIME) ? REQUESTS : TIME);
     if (plain.length().values().isEmpty()) {
       throw new IllegalArgumentException("warmup.gate " + gate + " needs warmup." + gate);
     }
@@ -85,8 +85,7 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
 
   /** What to say of a gated warm-up that is to be repeated, or left out. */
   static String notOneWarmup(int iterations) {
-    return "warmup.iterations must be 1 with the gate steady, which is one warm-up as long as it"
-        + " takes, got: "
+    return "warmup.iterations must be 1 with gate: steady, which runs a single warm-up until the load is steady, got: "
         + iterations;
   }
 

@@ -45,7 +45,7 @@ record LoadLayer(
                   section.complain(
                       key,
                       key
-                          + ": the calls of the mix have rates, which add up to that of the load; leave it out"));
+                          + " cannot be set when the mix calls have rates, because their sum is the total rate; remove it"));
     }
     List.of("conns", "clients", "rate", "phases").forEach(key -> section.exclude("load", key));
     section.exclude("clients", "rate");

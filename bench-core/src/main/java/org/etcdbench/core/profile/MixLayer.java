@@ -66,12 +66,12 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
     int all = calls.values().size();
     for (CallLayer call : calls.plain()) {
       if (!call.operation().given()) {
-        section.complainAt(call.place(), "mix: a call needs an operation");
+        section.complainAt(call.place(), "mix: each call needs an operation");
         return false;
       }
     }
     if (shared != all && rated != all) {
-      section.complain("mix", "mix: all calls must have a share, or all must have a rate");
+      section.complain("mix", "mix: either every call must have a share, or every call must have a rate");
       return false;
     }
     double pct = calls.plain().stream().mapToDouble(call -> call.share().only(0.0)).sum();
@@ -112,9 +112,9 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
       Data own = data(call, before == null ? data : before, operation, nodes);
       if (before != null && !sameKeys(before, own)) {
         throw new IllegalArgumentException(
-            "calls on the same keys"
-                + (keys == null ? "" : ", " + keys + ",")
-                + " must have the same key-size, value-size and key-space; say them once");
+            "calls that use the same keys"
+                + (keys == null ? "" : " (" + keys + ")")
+                + " must have the same key-size, value-size and key-space; set these on the first call only");
       }
       ofKeys.putIfAbsent(String.valueOf(keys), own);
       made.add(

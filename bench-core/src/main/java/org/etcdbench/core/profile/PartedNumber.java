@@ -52,6 +52,6 @@ record PartedNumber(Place place, String first, String second) {
 
   /** What to say of it. */
   String sentence() {
-    return first + "," + second + " is two values in a list; write " + first + second;
+    return first + "," + second + " is read as two list items; for one number, write " + first + second;
   }
 }

@@ -109,11 +109,11 @@ final class PhaseReader {
   private Duration begin(Section map, List<String> shapes, Duration at) {
     if (rated && !shapes.isEmpty()) {
       throw new IllegalArgumentException(
-          "the calls of the mix have rates, so a phase has none; a factor changes them");
+          "a phase cannot set a rate when the mix calls have rates; use factor to scale them");
     }
     if (!rated && shapes.size() != 1) {
       throw new IllegalArgumentException(
-          "a phase has one of rate, ramp: [from, to] and steps: [...], got: "
+          "a phase needs exactly one of rate, ramp: [from, to] or steps: [...], got: "
               + (shapes.isEmpty() ? "none" : String.join(" and ", shapes)));
     }
     if (!map.has("time")) {
@@ -121,9 +121,9 @@ final class PhaseReader {
     }
     if (at.compareTo(end) < 0) {
       throw new IllegalArgumentException(
-          "phases overlap: this one begins at "
+          "phases overlap: this phase starts at "
               + Durations.format(at)
-              + ", the one before ends at "
+              + ", but the previous phase ends at "
               + Durations.format(end));
     }
     return at;
@@ -137,7 +137,7 @@ final class PhaseReader {
                 throw new IllegalArgumentException(
                     ramp
                         ? "ramp must be two rates, [from, to], got: " + rates.size()
-                        : "rate must be one value; several, one after the other, are steps");
+                        : "rate must be a single value; use steps for a sequence of rates");
               });
       broken = true;
       return;

@@ -71,7 +71,7 @@ final class PlanReader {
     Section etcd = top.inner("etcd", Keys.ETCD);
     String version =
         etcd.single(
-                "version", Values.text(VERSION, "a version or its beginning, like 3.5 or 3.5.12"))
+                "version", Values.text(VERSION, "a full or partial version, like 3.5 or 3.5.12"))
             .only("")
             .replaceFirst("^v", "");
     List<String> args = args(etcd);
@@ -175,7 +175,7 @@ final class PlanReader {
 
   /** What further arguments members of ours get, by what stands under {@code etcd}. */
   static List<String> args(Section etcd) {
-    return etcd.list("args", Values.text(NOT_BLANK, "an argument of etcd")).plain();
+    return etcd.list("args", Values.text(NOT_BLANK, "an etcd argument")).plain();
   }
 
   /** How members of ours are secured, by what stands under {@code etcd}. */
@@ -222,17 +222,17 @@ final class PlanReader {
     }
     if (drivers.size() > 1) {
       problems.add(
-          Place.of(file), "driver loopback sends nothing to any member, so it can only run alone");
+          Place.of(file), "the loopback driver does not connect to etcd, so it cannot be combined with other drivers");
     }
     if (!security.equals(EtcdSecurity.NONE)) {
       problems.add(
           Place.of(file),
-          "driver loopback sends nothing to any member, so etcd.tls and etcd.auth must be false");
+          "the loopback driver does not connect to etcd, so etcd.tls and etcd.auth must be false");
     }
     if (equipped) {
       problems.add(
           Place.of(file),
-          "driver loopback sends nothing to any member: leave etcd.version and etcd.args out");
+          "the loopback driver does not connect to etcd; remove etcd.version and etcd.args");
     }
   }
 
@@ -241,10 +241,9 @@ final class PlanReader {
     if (!top.has("name") && !NAME.matcher(own).matches()) {
       problems.add(
           Place.of(file),
-          "the file's name '"
+          "the file name '"
               + own
-              + "' cannot name a result (letters, digits, '_' and '-'); add a name: to the"
-              + " profile");
+              + "' is not a valid result name (use only letters, digits, '_' and '-'); set name: in the profile");
     }
     top.single("description", Values.text(ANY, "text"));
     return top.single("name", Values.text(NAME, "letters, digits, '_' and '-'")).only(own);

@@ -18,7 +18,7 @@ public record ProfileOverride(String key, List<String> values, String source) {
     Objects.requireNonNull(source, "source is null");
     values = List.copyOf(values);
     if (values.isEmpty()) {
-      throw new IllegalArgumentException("-p " + source + ": values must be >= 1, got: 0");
+      throw new IllegalArgumentException("-p " + source + ": at least one value is required");
     }
   }
 

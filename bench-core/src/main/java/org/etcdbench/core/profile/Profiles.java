@@ -111,20 +111,18 @@ public final class Profiles {
     if (!PlanReader.args(etcd).isEmpty()) {
       problems.add(
           Place.of(file),
-          "etcd.args is for members started for a run, not for an existing cluster: leave it out");
+          "etcd.args applies only to managed members, not to an existing cluster; remove it");
     }
     if (security.tls()) {
       problems.add(
           Place.of(file),
-          "etcd.tls is for members started for a run, not for an existing cluster: leave it out, or"
-              + " give -p etcd.tls=false, and set its certificates with access: or --cacert, --cert"
+          "etcd.tls applies only to managed members, not to an existing cluster; remove it or use -p etcd.tls=false, and specify the certificates with access: or --cacert, --cert"
               + " and --key");
     }
     if (security.auth()) {
       problems.add(
           Place.of(file),
-          "etcd.auth is for members started for a run, not for an existing cluster: leave it out,"
-              + " or give -p etcd.auth=false, and set its user with access: or --user and"
+          "etcd.auth applies only to managed members, not to an existing cluster; remove it or use -p etcd.auth=false, and specify the user with access: or --user and"
               + " --password-file");
     }
   }
@@ -134,13 +132,13 @@ public final class Profiles {
     if (PlanReader.cpus(top).only(CpuShare.Rule.SHARED) instanceof CpuShare.Cpus) {
       problems.add(
           Place.of(file),
-          "member-cpus limits managed members, and these exist already: leave it out, or give"
+          "member-cpus applies only to managed members, not to an existing cluster; remove it or use"
               + " -p member-cpus=shared");
     }
     if (!PlanReader.delay(top).none()) {
       problems.add(
           Place.of(file),
-          "peer-delay separates managed members, and these exist already: leave it out, or give"
+          "peer-delay applies only to managed members, not to an existing cluster; remove it or use"
               + " -p peer-delay=0ms");
     }
   }
@@ -150,9 +148,9 @@ public final class Profiles {
     try {
       return TextFile.read(file, MAX_BYTES);
     } catch (NoSuchFileException e) {
-      throw problem(file, "there is no such file");
+      throw problem(file, "no such file");
     } catch (AccessDeniedException e) {
-      throw problem(file, "may not be read: permission denied");
+      throw problem(file, "cannot be read: permission denied");
     } catch (NoTextException e) {
       throw problem(file, String.valueOf(e.getMessage()));
     } catch (IOException e) {

@@ -58,7 +58,7 @@ final class Rows {
             unused ->
                 problems.add(
                     unused.place(),
-                    Contradictions.belongsToOpen(unused.key()) + "; no scenario has one"));
+                    Contradictions.belongsToOpen(unused.key()) + ", and this profile has none"));
   }
 
   private record Unused(String key, Place place) {}
@@ -66,14 +66,14 @@ final class Rows {
   private static List<Node> items(Section top, Problems problems) {
     Optional<Node> node = top.node("scenarios");
     if (node.isEmpty()) {
-      problems.add(top.place(), "scenarios is missing: a list of maps, at least one");
+      problems.add(top.place(), "scenarios is missing; add a list with at least one scenario");
       return List.of();
     }
     if (node.get() instanceof ListNode list && !list.items().isEmpty()) {
       return list.items();
     }
     String got = node.get() instanceof ListNode ? "an empty list" : node.get().kind();
-    problems.add(node.get().place(), "scenarios must be a list of maps, at least one, got: " + got);
+    problems.add(node.get().place(), "scenarios must be a non-empty list of maps, got: " + got);
     return List.of();
   }
 
@@ -83,7 +83,7 @@ final class Rows {
     Contradictions.find(layer, own, section.place(), names, problems);
     if (Expansion.size(layer) > MAX) {
       problems.add(
-          section.place(), "the lists multiply into more than " + MAX + " scenarios; shorten them");
+          section.place(), "the lists expand to more than " + MAX + " scenarios; shorten them");
     }
     entries.add(new Entry(layer, section.place()));
   }
@@ -106,8 +106,7 @@ final class Rows {
                       problems.add(
                           entry.place(),
                           part.id()
-                              + " would be a row twice, which results cannot tell apart; give each mix a mix-name of"
-                              + " its own, and each call other keys or another rate"));
+                              + " would identify two different result rows; use a unique mix-name for each mix, and different keys or a different rate for each call"));
         }
       }
     }
@@ -150,7 +149,7 @@ final class Rows {
   private static String tooShort(Duration ttl, Duration shortest) {
     return "ttl must be >= "
         + Durations.format(shortest)
-        + ": etcd grants no lease shorter than one and a half of its election timeouts, got: "
+        + " because etcd's minimum lease TTL is 1.5 times the election timeout, got: "
         + Durations.format(ttl);
   }
 
@@ -158,6 +157,6 @@ final class Rows {
     return scenario.id()
         + " occurs twice and differs only in key-order, warmup, measurement, timeout, max-in-flight, prev-kv or"
         + " the shape of its phases,"
-        + " which results cannot tell apart; make two profiles of it";
+        + " which are not part of the scenario ID; move the two scenarios into separate profiles";
   }
 }

@@ -59,7 +59,7 @@ final class Section {
       Place place = map.find(one).orElseThrow().place();
       problems.add(
           place.orLater(map.find(other).orElseThrow().place()),
-          prefix + one + " and " + prefix + other + " exclude each other; keep one");
+          prefix + one + " and " + prefix + other + " are mutually exclusive; remove one");
     }
   }
 
@@ -80,7 +80,7 @@ final class Section {
       return List.of();
     }
     if (!(node.get() instanceof ListNode list) || list.items().isEmpty()) {
-      problems.add(node.get().place(), prefix + key + " must be a list of maps, at least one");
+      problems.add(node.get().place(), prefix + key + " must be a non-empty list of maps");
       return List.of();
     }
     List<Section> maps = new ArrayList<>();
@@ -88,7 +88,7 @@ final class Section {
       if (item instanceof MapNode found) {
         maps.add(new Section(prefix + key + ".", found, problems).allow(allowed));
       } else {
-        problems.add(item.place(), prefix + key + " must be maps, got: " + item.kind());
+        problems.add(item.place(), prefix + key + " must contain only maps, got: " + item.kind());
       }
     }
     return maps;

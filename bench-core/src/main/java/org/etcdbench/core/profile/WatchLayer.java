@@ -39,11 +39,11 @@ record WatchLayer(Axis<Integer> watchers, Axis<Boolean> prevKv, Axis<String> rew
       return Optional.empty();
     }
     if (scenario.driver() == DriverKind.LOOPBACK) {
-      return Optional.of("watchers need members, and driver loopback has none");
+      return Optional.of("watchers require an etcd cluster and cannot run with the loopback driver");
     }
     if (scenario.operation().catchesUp() && scenario.data().keySpace() > Integer.MAX_VALUE) {
       return Optional.of(
-          "key-space of catch-up must be <= "
+          "key-space for catch-up must be <= "
               + Integer.MAX_VALUE
               + ", got: "
               + scenario.data().keySpace());
@@ -57,7 +57,7 @@ record WatchLayer(Axis<Integer> watchers, Axis<Boolean> prevKv, Axis<String> rew
             bytes ->
                 "value-size must be >= "
                     + Watching.LEAST_VALUE_BYTES
-                    + " where somebody watches, as a value tells when it was due, got: "
+                    + " with watchers, because each value carries its scheduled send time, got: "
                     + bytes);
   }
 }

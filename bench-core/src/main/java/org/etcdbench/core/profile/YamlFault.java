@@ -15,7 +15,7 @@ final class YamlFault {
   private YamlFault() {}
 
   static Problem of(String file, JsonProcessingException e) {
-    return new Problem(place(file, e).where(), "not YAML: " + sentence(e.getOriginalMessage()));
+    return new Problem(place(file, e).where(), "invalid YAML: " + sentence(e.getOriginalMessage()));
   }
 
   private static Place place(String file, JsonProcessingException e) {

@@ -50,7 +50,7 @@ final class YamlTree {
     } catch (JsonProcessingException e) {
       throw new ProfileException(YamlFault.of(file, e));
     } catch (IOException e) {
-      throw new UncheckedIOException("a text in memory cannot fail to be read", e);
+      throw new UncheckedIOException("unexpected error while reading an in-memory profile", e);
     }
   }
 
@@ -58,13 +58,13 @@ final class YamlTree {
     JsonToken first = parser.nextToken();
     if (first == null || first == JsonToken.VALUE_NULL) {
       throw new ProfileException(
-          new Problem(file, "the profile is empty; it needs at least: scenarios"));
+          new Problem(file, "the profile is empty; it must contain at least the scenarios key"));
     }
     Node root = node(first);
     if (parser.nextToken() != null) {
       throw new ProfileException(
           new Problem(
-              here().where(), "a profile is one YAML document, but another one begins here"));
+              here().where(), "a profile must be a single YAML document, but a second document starts here"));
     }
     if (root instanceof MapNode map) {
       return map;
@@ -72,7 +72,7 @@ final class YamlTree {
     throw new ProfileException(
         new Problem(
             root.place().where(),
-            "the top level must be a map of keys like scenarios, got: " + root.kind()));
+            "the top level must be a map with keys such as scenarios, got: " + root.kind()));
   }
 
   private Node node(JsonToken token) throws IOException, ProfileException {
@@ -86,7 +86,7 @@ final class YamlTree {
       throw new ProfileException(
           new Problem(
               here().where(),
-              "aliases are not supported; write out what *" + parser.getText() + " stands for"));
+              "aliases are not supported; replace *" + parser.getText() + " with its value"));
     }
     return new ScalarNode(here(), parser.getText(), token == JsonToken.VALUE_NULL);
   }
@@ -104,7 +104,7 @@ final class YamlTree {
         ordered.add(entry);
       } else {
         problems.add(
-            keyPlace, "duplicate key '" + key + "', first in line " + earlier.place().major());
+            keyPlace, "duplicate key '" + key + "', first defined on line " + earlier.place().major());
       }
     }
     return new MapNode(place, ordered);

@@ -1,10 +1,10 @@
 /**
- * Reads profiles, the YAML files that say what to run, and what {@code -p} changes in them, into a
- * {@link org.etcdbench.core.run.Plan}, and says at once all that is wrong with them and where.
+ * Parses a profile (the YAML file that defines what to run) and its {@code -p} overrides into a
+ * {@link org.etcdbench.core.run.Plan}. Reports all errors at once, each with its location.
  *
- * <p>Must not know how a plan is carried out, a cluster, a result on disk or a command line.
+ * <p>Must not depend on plan execution, clusters, saved results or the command line.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.profile;

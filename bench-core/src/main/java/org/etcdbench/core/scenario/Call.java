@@ -34,7 +34,7 @@ public record Call(
     Objects.requireNonNull(operation, "operation is null");
     Objects.requireNonNull(data, "data is null");
     if (operation == Operation.MIX) {
-      throw new IllegalArgumentException("a mix cannot be part of a mix");
+      throw new IllegalArgumentException("a mix cannot contain another mix");
     }
     if (keys != null && !NAME.matcher(keys).matches()) {
       throw new IllegalArgumentException(

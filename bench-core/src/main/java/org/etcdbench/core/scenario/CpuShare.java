@@ -46,7 +46,7 @@ public sealed interface CpuShare {
         throw new IllegalArgumentException(
             "member-cpus must be >= "
                 + LEAST
-                + ", or members are too slow for their heartbeats, got: "
+                + " so that members can send heartbeats on time, got: "
                 + count);
       }
     }

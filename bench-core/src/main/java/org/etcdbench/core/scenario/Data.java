@@ -46,7 +46,7 @@ public record Data(
               + keySpace
               + " does not fit in key-size "
               + keySizeBytes
-              + ": at most "
+              + ", which allows at most "
               + (long) largest
               + " keys");
     }

@@ -45,6 +45,6 @@ public enum DriverKind {
         .findFirst()
         .orElseThrow(
             () ->
-                new IllegalArgumentException("no driver '" + label + "'; there are: " + labels()));
+                new IllegalArgumentException("unknown driver '" + label + "'; available drivers: " + labels()));
   }
 }

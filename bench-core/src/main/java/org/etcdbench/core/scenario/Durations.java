@@ -29,7 +29,7 @@ public final class Durations {
     Matcher matcher = FORM.matcher(text.strip());
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "a duration is a whole number and a unit (ms, s, m, h) like 500ms or 2s, got: '"
+          "a duration must be a whole number and a unit (ms, s, m, h) like 500ms or 2s, got: '"
               + text
               + "'");
     }

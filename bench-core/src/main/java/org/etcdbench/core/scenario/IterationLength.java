@@ -92,11 +92,7 @@ public sealed interface IterationLength {
       Duration least = window.plus(CHECKS);
       if (limit.compareTo(least) < 0) {
         throw new IllegalArgumentException(
-            "limit must be >= the window and "
-                + Durations.format(CHECKS)
-                + " to look again, "
-                + Durations.format(least)
-                + ", got: "
+            "limit must be >= " + Durations.format(least) + " (the window plus " + Durations.format(CHECKS) + " for a second check), got: "
                 + Durations.format(limit));
       }
     }

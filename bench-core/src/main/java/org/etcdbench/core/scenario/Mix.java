@@ -34,7 +34,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
     for (Call call : calls) {
       if (!seen.add(alone(call))) {
         throw new IllegalArgumentException(
-            "the mix has '" + call.label() + "' twice: add up their shares or rates");
+            "the mix has '" + call.label() + "' twice; merge the calls and add up their shares or rates");
       }
     }
     for (Call call : calls) {
@@ -42,17 +42,15 @@ public record Mix(List<Call> calls, @Nullable String name) {
         throw new IllegalArgumentException(
             "'"
                 + call.label()
-                + "' needs as many '"
+                + "' needs an equal number of '"
                 + call.operation().maker().label()
-                + "' of the same keys, or there would soon be none to delete: give both the same"
-                + " share or rate");
+                + "' calls on the same keys, or it would run out of keys to delete; set the same share or rate for both");
       }
       if (call.operation().needsDeletions() && calls.stream().noneMatch(user -> uses(call, user))) {
         throw new IllegalArgumentException(
             "'"
                 + call.label()
-                + "' needs as many 'remove' of the same keys, or soon all would exist: give both the"
-                + " same share or rate");
+                + "' needs an equal number of 'remove' calls on the same keys, or it would run out of keys to create; set the same share or rate for both");
       }
       if (call.operation().usesUpKeys()) {
         checkRoom(call.data());

@@ -30,7 +30,7 @@ public record OpenLoad(int conns, Rate rate, Arrival arrival, int maxInFlight) i
     check("max-in-flight", maxInFlight, MAX_IN_FLIGHT);
     if (maxInFlight < conns) {
       throw new IllegalArgumentException(
-          "max-in-flight must be >= conns, for each connection needs a slot, got: "
+          "max-in-flight must be >= conns so that each connection can have one request in flight, got: "
               + maxInFlight
               + " with conns "
               + conns);

@@ -80,11 +80,11 @@ public record PeerDelay(Duration roundTrip, Duration jitter) {
             + (jitter.isZero() ? "" : " + " + JITTERS + " x peer-jitter")
             + " must be <= "
             + formatTime(most)
-            + ", a tenth of the members' election timeout of "
+            + " (one tenth of the election timeout of "
             + election
-            + "ms, or they lose their leader, got: "
+            + "ms) to keep the leader stable, got: "
             + formatTime(longest)
-            + "; --election-timeout in etcd.args sets another");
+            + "; to allow more, raise --election-timeout in etcd.args");
   }
 
   /**
@@ -97,7 +97,7 @@ public record PeerDelay(Duration roundTrip, Duration jitter) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "a delay is a number and a unit (us, ms, s) like 1ms or 0.5ms, got: '" + text + "'");
+          "a delay must be a number and a unit (us, ms, s) like 1ms or 0.5ms, got: '" + text + "'");
     }
     BigDecimal unit =
         switch (matcher.group(2)) {

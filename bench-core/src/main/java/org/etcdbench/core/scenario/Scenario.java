@@ -74,7 +74,7 @@ public record Scenario(
     }
     if (operation.hasConsistency() != (consistency != null)) {
       throw new IllegalArgumentException(
-          "consistency belongs to reads, and to nothing else, got: "
+          "consistency is required for reads and not allowed for other operations, got: "
               + operation.label()
               + " with "
               + (consistency == null ? "none" : consistency.label()));
@@ -83,7 +83,7 @@ public record Scenario(
       throw new IllegalArgumentException("measurement.iterations must be >= 1, got: 0");
     }
     if (operation == Operation.MIX && mix == null) {
-      throw new IllegalArgumentException("a mix must say what it is made of");
+      throw new IllegalArgumentException("a mix must list its calls");
     }
     ScenarioRules.checkLimit(operation, data, limit);
     ScenarioRules.checkLeases(operation, load, ttl);

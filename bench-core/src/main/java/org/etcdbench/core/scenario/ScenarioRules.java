@@ -16,7 +16,7 @@ final class ScenarioRules {
   static void checkLimit(Operation operation, Data data, @Nullable Integer limit) {
     if (operation.hasLimit() != (limit != null)) {
       throw new IllegalArgumentException(
-          "limit belongs to list, list-all and keys, and to nothing else, got: "
+          "limit is required for list, list-all and keys and not allowed for other operations, got: "
               + operation.label()
               + " with "
               + (limit == null ? "none" : limit));
@@ -40,7 +40,7 @@ final class ScenarioRules {
               + ByteSizes.format(data.valueSizeBytes())
               + " would be larger than "
               + ByteSizes.format(LARGEST_ANSWER_BYTES)
-              + ": give a smaller limit, or smaller values");
+              + "; reduce limit or value-size");
     }
   }
 
@@ -54,18 +54,18 @@ final class ScenarioRules {
     }
     if (operation.endsLeasesAtOnce() && !(load instanceof OpenLoad)) {
       throw new IllegalArgumentException(
-          operation.label() + " needs a rate: that of the writes while leases end");
+          operation.label() + " requires rate, the number of writes per second to send while leases expire");
     }
   }
 
   static void checkLengths(Load load, Iterations warmup, Iterations measurement) {
     if (measurement.length() instanceof IterationLength.Steady) {
-      throw new IllegalArgumentException("measurement must have a time or requests, no gate");
+      throw new IllegalArgumentException("measurement must set time or requests; gate applies only to warmup");
     }
     boolean byTime = measurement.length() instanceof IterationLength.Time;
     if (warmup.length() instanceof IterationLength.Steady && !byTime) {
       throw new IllegalArgumentException(
-          "warmup.gate steady needs measurement.time: what is not steady is trimmed by time");
+          "warmup.gate steady needs measurement.time, because the unsteady start of a measurement is trimmed by time");
     }
     boolean phased = load instanceof OpenLoad open && open.rate() instanceof Rate.Phases;
     if (warmup.length() instanceof IterationLength.Steady
@@ -80,12 +80,12 @@ final class ScenarioRules {
     }
     if (load instanceof OpenLoad && !byTime) {
       throw new IllegalArgumentException(
-          "an open load needs measurement.time: its requests follow from its rate");
+          "an open load needs measurement.time, because the rate determines the number of requests");
     }
     if (load instanceof OpenLoad open && open.rate() instanceof Rate.Phases phases) {
       Iterations all = new Iterations(1, new IterationLength.Time(phases.length()));
       if (!measurement.equals(all)) {
-        throw new IllegalArgumentException("phases say themselves how long is measured");
+        throw new IllegalArgumentException("measurement cannot be combined with phases, which define the measurement time");
       }
     }
   }

@@ -84,9 +84,9 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
 
     private String form() {
       return switch (this) {
-        case QPS -> " is limited from below, by a number like >1000";
-        case ERRORS -> " are limited from above, by a share like <0.1%";
-        default -> " is limited from above, by a time like <50ms";
+        case QPS -> " needs a lower limit without a unit, like >1000";
+        case ERRORS -> " needs an upper limit in percent, like <0.1%";
+        default -> " needs an upper limit with a time unit, like <50ms";
       };
     }
 
@@ -112,7 +112,7 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
     Matcher matcher = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "a target is a figure and its limit, like put.p99<50ms, errors<0.1% or range.qps>1000,"
+          "a target must be a metric and a limit, like put.p99<50ms, errors<0.1% or range.qps>1000,"
               + " got: '"
               + text
               + "'");
@@ -122,7 +122,7 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "a target limits "
+                        "the metric of a target must be one of "
                             + Arrays.stream(Figure.values())
                                 .map(Figure::label)
                                 .collect(Collectors.joining(", "))
@@ -146,7 +146,7 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "the operation of a target is one of "
+                    "the operation of a target must be one of "
                         + Arrays.stream(Operation.values())
                             .map(Operation::label)
                             .collect(Collectors.joining(", "))

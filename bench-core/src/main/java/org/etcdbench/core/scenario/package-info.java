@@ -1,10 +1,11 @@
 /**
- * The words of one row of a comparison: operation, consistency, target, load, sizes and length,
- * together a {@link org.etcdbench.core.scenario.Scenario}, and how a request may end.
+ * Defines a {@link org.etcdbench.core.scenario.Scenario}, which is one row of a comparison:
+ * operation, consistency, target, load, sizes and duration. Also defines the possible outcomes of a
+ * request.
  *
- * <p>Values only. Must not know how a request is made, sent, timed or stored.
+ * <p>Contains only value types. Must not depend on how requests are built, sent, timed or stored.
  *
- * <p>For users, beside {@code org.etcdbench.api}.
+ * <p>For users, together with {@code org.etcdbench.api}.
  */
 @NullMarked
 package org.etcdbench.core.scenario;

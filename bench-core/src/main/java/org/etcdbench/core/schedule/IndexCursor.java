@@ -51,7 +51,7 @@ abstract class IndexCursor implements Cursor {
 
   private void refuseTheEnd() {
     if (index >= size) {
-      throw new NoSuchElementException("the schedule has no further request");
+      throw new NoSuchElementException("the schedule has no more requests");
     }
   }
 }

@@ -1,13 +1,14 @@
 /**
- * When a request of an open load is due: a pure function of the load, the seed and the request's
- * index, so that generators agree without talking and a run can be repeated.
+ * Computes the scheduled send time of each request in an open load. The time is a pure function of
+ * the load, the seed and the request index, so generators agree without communicating and a run can
+ * be reproduced.
  *
- * <p>Arrivals in unit-rate time (even, or a Poisson process) go through the inverse of the
- * cumulated rate Λ(t) = ∫λ; intervals are never rounded, and never added up.
+ * <p>Arrivals are generated at unit rate (evenly spaced, or as a Poisson process) and mapped
+ * through the inverse of the cumulative rate Λ(t) = ∫λ. Intervals are never rounded or summed.
  *
- * <p>Must not know which request it is, how it is sent, or what time it is.
+ * <p>Must not depend on the content of a request, how it is sent, or the current time.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.schedule;

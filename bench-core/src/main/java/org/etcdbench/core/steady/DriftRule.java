@@ -21,14 +21,14 @@ final class DriftRule {
     List<Drift> drifts =
         List.of(
             Drift.relative("throughput", window.throughputPerSec()),
-            Drift.relative("mean response", window.meanResponseNs()),
-            Drift.absolute("bad share", window.badShare()));
+            Drift.relative("mean response time", window.meanResponseNs()),
+            Drift.absolute("error rate", window.badShare()));
     List<Drift> broken = drifts.stream().filter(drift -> !drift.within(tolerance)).toList();
     String allowed = percent(tolerance);
-    String over = "over " + window.seconds() + " s ";
+    String over = "over " + window.seconds() + " s, ";
     return broken.isEmpty()
         ? new Finding(true, over + sentence(drifts) + "; all within " + allowed)
-        : new Finding(false, over + sentence(broken) + "; allowed is " + allowed);
+        : new Finding(false, over + sentence(broken) + "; the tolerance is " + allowed);
   }
 
   private static String sentence(List<Drift> drifts) {

@@ -58,7 +58,7 @@ public record SteadyGate(Duration window, double tolerance) {
   public Finding check(SteadySeries soFar) {
     int now = soFar.seconds();
     if (now < minSeconds()) {
-      return new Finding(false, now + " s of the " + minSeconds() + " s that the gate looks at");
+      return new Finding(false, "only " + now + " s of the required " + minSeconds() + " s have been recorded");
     }
     Finding earlier = endingAt(soFar, now - intervalSeconds());
     Finding latest = endingAt(soFar, now);
@@ -67,7 +67,7 @@ public record SteadyGate(Duration window, double tolerance) {
     }
     return earlier.passed()
         ? latest
-        : new Finding(false, "5 s before, " + earlier.evidence() + "; it takes two checks");
+        : new Finding(false, "two consecutive checks must pass, but the check 5 s earlier failed: " + earlier.evidence());
   }
 
   private Finding endingAt(SteadySeries soFar, int end) {

@@ -36,17 +36,17 @@ public final class SteadySeries {
       throw new IllegalArgumentException(
           "series must have the same length, got: throughput "
               + seconds
-              + ", mean response "
+              + ", mean response time "
               + meanResponseNs.length
-              + ", bad share "
+              + ", error rate "
               + badShare.length);
     }
     check("throughput must be >= 0", throughputPerSec, x -> x >= 0 && Double.isFinite(x));
     check(
-        "mean response must be >= 0",
+        "mean response time must be >= 0",
         meanResponseNs,
         x -> Double.isNaN(x) || (x >= 0 && Double.isFinite(x)));
-    check("bad share must be 0..1", badShare, x -> Double.isNaN(x) || (x >= 0 && x <= 1));
+    check("error rate must be 0..1", badShare, x -> Double.isNaN(x) || (x >= 0 && x <= 1));
     return new SteadySeries(throughputPerSec.clone(), meanResponseNs.clone(), badShare.clone());
   }
 

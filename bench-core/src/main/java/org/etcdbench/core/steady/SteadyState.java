@@ -54,7 +54,7 @@ public record SteadyState(SteadyGate gate) {
         cut = Math.max(cut, found.seconds());
       } else {
         return new SteadyVerdict(
-            false, 0, "the initial transient takes more than half of " + recorded.seconds() + " s");
+            false, 0, "performance was still settling for more than half of the " + recorded.seconds() + " s measured");
       }
     }
     return verified(recorded, cut);

@@ -1,11 +1,12 @@
 /**
- * Whether a run has settled: a gate while it warms up, a cut of what was recorded too early, and a
- * check of the rest; {@link org.etcdbench.core.steady.SteadyState} explains the rule.
+ * Detects whether a run has reached a steady state, in three stages: a gate during warm-up,
+ * trimming of data that was recorded too early, and a check of the remainder. {@link
+ * org.etcdbench.core.steady.SteadyState} explains the rule.
  *
- * <p>Pure functions of series with one value a second. Must not know where they come from, how long
- * one waits, or what is done about the answer.
+ * <p>Contains pure functions of series with one value per second. Must not depend on the source of
+ * the series, how long the caller waits, or what the caller does with the result.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.steady;

@@ -27,10 +27,10 @@ final class Encoding {
       List.of(
           new Start(
               "504b0304",
-              "is a workbook or another ZIP archive, not text; a table can be saved as CSV"),
+              "is a workbook or another ZIP archive, not text; save spreadsheets as CSV"),
           new Start(
-              "d0cf11e0", "is a document of an old Office, not text; a table can be saved as CSV"),
-          new Start("1f8b", "is compressed; unpack it first, as with gunzip"),
+              "d0cf11e0", "is a legacy Microsoft Office document, not text; save spreadsheets as CSV"),
+          new Start("1f8b", "is compressed; decompress it first, for example with gunzip"),
           new Start("25504446", "is a PDF, not text"));
 
   /** So many bytes tell what a file is. */
@@ -94,11 +94,11 @@ final class Encoding {
               + charset
               + " text: line "
               + line
-              + " has a character of another encoding; save it as UTF-8");
+              + " contains a character in a different encoding; save it as UTF-8");
     }
     String text = out.toString();
     if (text.indexOf('\0') >= 0) {
-      throw new NoTextException("is not text: it has bytes that are 0");
+      throw new NoTextException("is not text: it contains NUL bytes");
     }
     return text;
   }

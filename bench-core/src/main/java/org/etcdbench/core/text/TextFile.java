@@ -49,7 +49,7 @@ public final class TextFile {
    */
   public static String verbatim(Path file, int mostBytes) throws IOException {
     if (Files.isDirectory(file)) {
-      throw new NoTextException("is a directory, not a file of text");
+      throw new NoTextException("is a directory, not a text file");
     }
     // a pipe has no size before it is read
     try (InputStream in = Files.newInputStream(file)) {
@@ -72,7 +72,7 @@ public final class TextFile {
    */
   public static InputStream open(Path file, long mostBytes) throws IOException {
     if (Files.isDirectory(file)) {
-      throw new NoTextException("is a directory, not a file of text");
+      throw new NoTextException("is a directory, not a text file");
     }
     InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES);
     try {
@@ -96,7 +96,7 @@ public final class TextFile {
 
   private static NoTextException tooLong(long mostBytes) {
     String most = mostBytes < MIB ? mostBytes / KIB + " KiB" : mostBytes / MIB + " MiB";
-    return new NoTextException("is longer than " + most + ", the most that is read");
+    return new NoTextException("is larger than the limit of " + most);
   }
 
   /**

@@ -1,10 +1,10 @@
 /**
- * The one way in for text files that people bring: profiles, tables, certificates, passwords. It
- * knows how editors and spreadsheets save text.
+ * The single entry point for reading user-supplied text files: profiles, tables, certificates and
+ * passwords. Handles the encodings and line endings that editors and spreadsheets produce.
  *
- * <p>Must not know what any of these files says.
+ * <p>Must not interpret the content of these files.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.text;

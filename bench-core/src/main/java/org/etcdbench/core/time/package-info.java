@@ -1,10 +1,10 @@
 /**
- * The clock and waiting, injected together, so that everything above can be tested without time
- * passing.
+ * Provides the clock and sleeping as one injectable dependency, so that other code can be tested
+ * without real delays.
  *
- * <p>Stands below all of core and must not know any of it.
+ * <p>This is the lowest layer of core and must not depend on any other part of it.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.time;

@@ -1,10 +1,10 @@
 /**
- * Which request it is: operation, key and value as a pure function of the seed and the request's
- * index, so that a run can be repeated byte for byte.
+ * Generates the content of each request. Operation, key and value are a pure function of the seed
+ * and the request index, so a run can be reproduced byte for byte.
  *
- * <p>Must not know when a request is due, how it is sent, or how it ended.
+ * <p>Must not depend on when a request is scheduled, how it is sent, or its outcome.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal. Released types stay compatible.
  */
 @NullMarked
 package org.etcdbench.core.workload;

@@ -121,7 +121,7 @@ class TlsFilesTest {
     Files.write(dir.resolve("secret.crt"), Base64.getEncoder().encode(pem));
 
     assertThatThrownBy(() -> TlsFiles.read(authority("secret.crt")))
-        .hasMessageContaining("decode it first, as with base64 -d");
+        .hasMessageContaining("decode it first, for example with base64 -d");
   }
 
   @Test
@@ -134,13 +134,13 @@ class TlsFilesTest {
       delimiter = '|',
       value = {
         "none.crt | no such file",
-        "text | it is not a PEM file",
-        "binary | it is not a PEM file",
-        "broken.crt | its PEM is broken: ",
-        "cut.crt | its PEM is broken: ",
-        "rsa.key | it holds a private key where a certificate is expected",
-        "rsa-pkcs1.key | it holds a private key where a certificate is expected",
-        "expired.csr | it holds no certificate"
+        "text | not a PEM file",
+        "binary | not a PEM file",
+        "broken.crt | invalid PEM: ",
+        "cut.crt | invalid PEM: ",
+        "rsa.key | expected a certificate, but the file contains a private key",
+        "rsa-pkcs1.key | expected a certificate, but the file contains a private key",
+        "expired.csr | the file contains no certificate"
       })
   void refusesWhatHoldsNoAuthority(String file, String why) {
     assertThatThrownBy(() -> TlsFiles.read(authority(file)))
@@ -152,14 +152,14 @@ class TlsFilesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "rsa.crt | rsa.crt | it holds a certificate where a private key is expected",
+        "rsa.crt | rsa.crt | expected a private key, but the file contains a certificate",
         "rsa.crt | none.key | no such file",
-        "rsa.crt | text | it is not a PEM file",
-        "rsa.crt | params | it holds no private key",
-        "rsa.crt | encrypted1.key | it is encrypted; decrypt it first",
-        "rsa.crt | encrypted8.key | it is encrypted; decrypt it first",
-        "rsa.crt | other.key | it is not the key of the certificate in ",
-        "rsa.crt | ec.key | it is not the key of the certificate in "
+        "rsa.crt | text | not a PEM file",
+        "rsa.crt | params | the file contains no private key",
+        "rsa.crt | encrypted1.key | the key is encrypted; decrypt it first",
+        "rsa.crt | encrypted8.key | the key is encrypted; decrypt it first",
+        "rsa.crt | other.key | the key does not match the certificate in ",
+        "rsa.crt | ec.key | the key does not match the certificate in "
       })
   void refusesWhatIsNotTheKey(String cert, String key, String why) {
     assertThatThrownBy(() -> TlsFiles.read(own(cert, key)))
@@ -172,7 +172,7 @@ class TlsFilesTest {
     assertThatThrownBy(() -> TlsFiles.read(own("expired.crt", "expired.key")))
         .isInstanceOf(AccessException.class)
         .hasMessage(
-            "cert " + dir.resolve("expired.crt") + ": it was valid until 2020-01-02T00:00:00Z");
+            "cert " + dir.resolve("expired.crt") + ": the certificate expired at 2020-01-02T00:00:00Z");
   }
 
   @Test
@@ -186,11 +186,11 @@ class TlsFilesTest {
     Path file = dir.resolve("rsa.crt");
 
     assertThatThrownBy(() -> new Tls(null, file, null, false, null))
-        .hasMessage("cert and key go together, got only cert");
+        .hasMessage("cert and key must be specified together, got only cert");
     assertThatThrownBy(() -> new Tls(null, null, file, false, null))
-        .hasMessage("cert and key go together, got only key");
+        .hasMessage("cert and key must be specified together, got only key");
     assertThatThrownBy(() -> new Tls(file, null, null, true, null))
-        .hasMessageStartingWith("cacert says what to check members by");
+        .hasMessageStartingWith("cacert cannot be combined with insecure-skip-tls-verify");
     assertThatThrownBy(() -> new Tls(null, null, null, false, " "))
         .hasMessage("server-name must not be blank");
   }
@@ -211,7 +211,7 @@ class TlsFilesTest {
     assertThatThrownBy(() -> PasswordFile.read("password-file", file))
         .isInstanceOf(AccessException.class)
         .hasMessage(
-            "password-file " + file + ": it must hold the password, and nothing else, on one line");
+            "password-file " + file + ": the file must contain only the password, on a single line");
   }
 
   @Test

@@ -39,9 +39,9 @@ class ScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "kill-m7@20s, no member is called m7",
+    "kill-m7@20s, there is no member named m7",
     "promote@20s, there is no learner",
-    "promote@caught-up, nobody has joined",
+    "promote@caught-up, caught-up requires a learner",
     "resume@20s, is not paused"
   })
   void refusesWhatCannotBe(String event, String why) {
@@ -51,7 +51,7 @@ class ScriptTest {
   @Test
   void refusesTimesThatGoBack() {
     assertThatThrownBy(() -> Script.parse(List.of("compact@2m", "compact@1m")))
-        .hasMessageContaining("compact@1m comes before");
+        .hasMessageContaining("compact@1m is scheduled earlier");
   }
 
   @ParameterizedTest

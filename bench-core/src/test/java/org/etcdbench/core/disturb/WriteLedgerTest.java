@@ -50,7 +50,7 @@ class WriteLedgerTest {
     assertThat(audit.clean()).isFalse();
     assertThat(audit.lost()).isEqualTo(Map.of("m2", 1L));
     assertThat(audit.ghosts()).isEqualTo(1);
-    assertThat(audit.examples()).isEqualTo(List.of("write 2 is not at m2"));
+    assertThat(audit.examples()).isEqualTo(List.of("write 2 is missing on m2"));
   }
 
   /** At its quota, etcd applies a write and then returns an error. */

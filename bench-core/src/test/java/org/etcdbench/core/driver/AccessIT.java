@@ -157,13 +157,13 @@ class AccessIT {
         member(),
         access,
         "issued by CN=etcd-bench local authority",
-        "is not from an authority in " + other);
+        "is not signed by a CA in " + other);
   }
 
   @Test
   void tellsOfAnAuthorityThatJavaDoesNotTrust() throws Exception {
     Refusals.letsNobodyIn(
-        member(), Access.OPEN, "is not from an authority that Java trusts", "--cacert");
+        member(), Access.OPEN, "is not signed by a CA that Java trusts", "--cacert");
   }
 
   @Test
@@ -173,7 +173,7 @@ class AccessIT {
     Refusals.letsNobodyIn(
         member(),
         over(named),
-        "made out to localhost, 127.0.0.1, 0:0:0:0:0:0:0:1, not to etcd.example.org");
+        "valid for localhost, 127.0.0.1, 0:0:0:0:0:0:0:1, not for etcd.example.org");
   }
 
   @Test

@@ -118,7 +118,7 @@ class LeanDriverTest {
     Server server = Store.start(new Certificates(dir).server(Certificates.protocols("h2")));
     try (Driver driver = driver(TlsMaterial.DEFAULT)) {
       assertCannotConnect(
-          driver, at("https", server.getPort()), "is not from an authority that Java trusts");
+          driver, at("https", server.getPort()), "is not signed by a CA that Java trusts");
     } finally {
       server.shutdownNow();
     }

@@ -43,7 +43,7 @@ class AccessProfileTest {
     assertThatThrownBy(() -> Reading.plan(yaml + ROWS, "driver=loopback"))
         .isInstanceOf(ProfileException.class)
         .hasMessageEndingWith(
-            "driver loopback sends nothing to any member, so etcd.tls and etcd.auth must be false");
+            "the loopback driver does not connect to etcd, so etcd.tls and etcd.auth must be false");
     assertThat(Reading.plan(yaml + ROWS, "driver=loopback", "etcd.tls=false", "etcd.auth=false"))
         .extracting(Plan::security)
         .isEqualTo(EtcdSecurity.NONE);
@@ -55,7 +55,7 @@ class AccessProfileTest {
     assertThatThrownBy(() -> Reading.plan(yaml + ROWS, "driver=loopback"))
         .isInstanceOf(ProfileException.class)
         .hasMessageEndingWith(
-            "driver loopback sends nothing to any member: leave etcd.version and etcd.args out");
+            "the loopback driver does not connect to etcd; remove etcd.version and etcd.args");
     assertThat(Reading.plan(yaml + ROWS)).isNotNull();
   }
 
@@ -63,7 +63,7 @@ class AccessProfileTest {
   void refusesArgumentsForMembersThatAreThereAlready() throws Exception {
     assertThatThrownBy(() -> access("etcd: { args: ['--snapshot-count=9'] }"))
         .isInstanceOf(ProfileException.class)
-        .hasMessageContaining("etcd.args is for members started for a run");
+        .hasMessageContaining("etcd.args applies only to managed members");
     // the version is held against the members when they are reached
     assertThat(access("etcd: { version: 3.5 }")).isEqualTo(AccessSettings.NONE);
   }
@@ -73,7 +73,7 @@ class AccessProfileTest {
     assertThatThrownBy(() -> access("peer-delay: 1ms"))
         .isInstanceOf(ProfileException.class)
         .hasMessageEndingWith(
-            "peer-delay separates managed members, and these exist already: leave it out, or give"
+            "peer-delay applies only to managed members, not to an existing cluster; remove it or use"
                 + " -p peer-delay=0ms");
     assertThat(access("peer-delay: 1ms", "peer-delay=0ms")).isEqualTo(AccessSettings.NONE);
   }
@@ -113,10 +113,10 @@ class AccessProfileTest {
 
     assertThatThrownBy(() -> access(yaml))
         .isInstanceOf(ProfileException.class)
-        .hasMessageContaining("cert and key go together, got only cert");
+        .hasMessageContaining("cert and key must be specified together, got only cert");
     assertThatThrownBy(() -> Reading.plan(yaml + ROWS))
         .isInstanceOf(ProfileException.class)
-        .hasMessageContaining("cert and key go together, got only cert");
+        .hasMessageContaining("cert and key must be specified together, got only cert");
   }
 
   @Test
@@ -131,15 +131,15 @@ class AccessProfileTest {
   void refusesToSecureMembersThatAreThereAlready() throws Exception {
     assertThatThrownBy(() -> access("etcd: { tls: true, auth: true }"))
         .isInstanceOf(ProfileException.class)
-        .hasMessageContaining("etcd.tls is for members started for a run")
-        .hasMessageContaining("give -p etcd.tls=false")
+        .hasMessageContaining("etcd.tls applies only to managed members")
+        .hasMessageContaining("use -p etcd.tls=false")
         .hasMessageContaining("--cacert")
-        .hasMessageContaining("etcd.auth is for members started for a run")
+        .hasMessageContaining("etcd.auth applies only to managed members")
         .hasMessageContaining("--user and --password-file");
     // a profile that is meant for both kinds of members
     String both = "etcd: { tls: true }\naccess: { cacert: ca.crt }";
     assertThat(access(both, "etcd.tls=false").tls().caCert()).isEqualTo(Path.of("ca.crt"));
     assertThatThrownBy(() -> access("access: { cacert: ca.crt }", "etcd.auth=true"))
-        .hasMessageContaining("etcd.auth is for members started for a run");
+        .hasMessageContaining("etcd.auth applies only to managed members");
   }
 }

@@ -103,16 +103,16 @@ class MixProfileTest {
         "mix: { range: 70, put: 20 }|mix: the shares must add up to 100 percent, got: 90",
         "mix: { range: 70, putt: 30 }|unknown key 'putt'",
         "mix: { range: 0, put: 100 }|mix.range must be > 0 and <= 100 percent, got: 0",
-        "mix: [{ operation: put, share: 50 }, { operation: txn, rate: 5 }]|all calls must have a share, or all must have a rate",
-        "mix: [{ share: 100 }]|a call needs an operation",
+        "mix: [{ operation: put, share: 50 }, { operation: txn, rate: 5 }]|either every call must have a share, or every call must have a rate",
+        "mix: [{ share: 100 }]|each call needs an operation",
         "mix: [{ operation: put, share: 50 }, { operation: put, share: 50 }]|the mix has 'put' twice",
-        "mix: [{ operation: put, rate: 5 }], rate: 10|rate: the calls of the mix have rates",
-        "mix: [{ operation: put, rate: 5 }], phases: [{ time: 5s, rate: 3 }]|so a phase has none",
-        "mix: { put: 100 }, operation: put|operation and mix exclude each other",
-        "mix: [{ operation: put, share: 50, keys: a, value-size: 1 }, { operation: txn, share: 50, keys: a, value-size: 2 }]|calls on the same keys, a, must have the same",
+        "mix: [{ operation: put, rate: 5 }], rate: 10|rate cannot be set when the mix calls have rates",
+        "mix: [{ operation: put, rate: 5 }], phases: [{ time: 5s, rate: 3 }]|a phase cannot set a rate",
+        "mix: { put: 100 }, operation: put|operation and mix are mutually exclusive",
+        "mix: [{ operation: put, share: 50, keys: a, value-size: 1 }, { operation: txn, share: 50, keys: a, value-size: 2 }]|calls that use the same keys (a) must have the same",
         "mix: [{ operation: list, share: 100, limit: 500, value-size: 1MiB }]|would be larger than",
         "mix: [{ operation: put, share: 100, phase: x }]|mix.phase: the load has no phase 'x'",
-        "mix: { delete: 100 }|'delete' needs as many 'put' of the same keys",
+        "mix: { delete: 100 }|'delete' needs an equal number of 'put' calls on the same keys",
         "nodes: 0, mix: { put: 100 }|nodes must be 1..1000000, got: 0"
       })
   void whatCannotBeIsNamedBeforeAnythingIsSent(String scenario, String problem) {

@@ -156,8 +156,8 @@ class OverridesTest {
             "-p runz=3: unknown key 'runz'; allowed here: "
                 + String.join(", ", Keys.OVERRIDE)
                 + " (did you mean 'runs'?)",
-            "-p load=1/1: load and conns exclude each other; keep one",
-            "-p name=x: 'name' cannot be overridden; these can: "
+            "-p load=1/1: load and conns are mutually exclusive; remove one",
+            "-p name=x: 'name' cannot be overridden; -p accepts these keys: "
                 + String.join(", ", Keys.OVERRIDE));
   }
 
@@ -171,7 +171,7 @@ class OverridesTest {
   void mayNameAKeyOnceOnly() {
     assertThat(problems("scenarios: [{operation: put}]", "conns=1", "conns=2"))
         .containsExactly(
-            "-p conns=2: 'conns' is given twice; several values go in one: name=v1,v2");
+            "-p conns=2: 'conns' is specified twice; put multiple values in one option: name=v1,v2");
   }
 
   @Test

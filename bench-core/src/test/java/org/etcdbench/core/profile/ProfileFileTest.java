@@ -29,12 +29,12 @@ class ProfileFileTest {
   void isMissing(@TempDir Path dir) {
     Path file = dir.resolve("none.yaml");
 
-    refused(file, "there is no such file");
+    refused(file, "no such file");
   }
 
   @Test
   void isADirectory(@TempDir Path dir) {
-    refused(dir, "is a directory, not a file of text");
+    refused(dir, "is a directory, not a text file");
   }
 
   @Test
@@ -43,7 +43,7 @@ class ProfileFileTest {
     Files.write(file, "description: größer".getBytes(StandardCharsets.ISO_8859_1));
 
     refused(
-        file, "is not UTF-8 text: line 1 has a character of another encoding; save it as UTF-8");
+        file, "is not UTF-8 text: line 1 contains a character in a different encoding; save it as UTF-8");
   }
 
   @Test
@@ -66,7 +66,7 @@ class ProfileFileTest {
   @ValueSource(strings = {"", "\n", "# only a comment\n", "---\n", "~"})
   void isEmpty(String text) {
     assertThat(problems(text))
-        .containsExactly("dir/p.yaml: the profile is empty; it needs at least: scenarios");
+        .containsExactly("dir/p.yaml: the profile is empty; it must contain at least the scenarios key");
   }
 
   @Test
@@ -79,17 +79,17 @@ class ProfileFileTest {
       delimiter = '|',
       textBlock =
           """
-          'a: [1, 2~b: 3'      | 2:2 | not YAML: while parsing a flow sequence, expected ',' or ']', but got :
-          'a: b: c'            | 1:5 | not YAML: mapping values are not allowed here
-          '? [1]~: 2'          | 1:4 | not YAML: Expected a field name (Scalar value in YAML)
-          'runs: 1~---~runs: 2'| 3:1 | a profile is one YAML document, but another one begins here
-          '- operation: put'   | 1:1 | the top level must be a map of keys like scenarios, got: a list
-          'put'                | 1:1 | the top level must be a map of keys like scenarios, got: a single value
-          'a: &x 1~b: *x'      | 2:4 | aliases are not supported; write out what *x stands for
-          'runs: 1'            | 1:1 | scenarios is missing: a list of maps, at least one
-          'scenarios: []'      | 1:12 | scenarios must be a list of maps, at least one, got: an empty list
-          'scenarios: {}'      | 1:12 | scenarios must be a list of maps, at least one, got: a map
-          'scenarios:'         | 1:11 | scenarios must be a list of maps, at least one, got: nothing
+          'a: [1, 2~b: 3'      | 2:2 | invalid YAML: while parsing a flow sequence, expected ',' or ']', but got :
+          'a: b: c'            | 1:5 | invalid YAML: mapping values are not allowed here
+          '? [1]~: 2'          | 1:4 | invalid YAML: Expected a field name (Scalar value in YAML)
+          'runs: 1~---~runs: 2'| 3:1 | a profile must be a single YAML document, but a second document starts here
+          '- operation: put'   | 1:1 | the top level must be a map with keys such as scenarios, got: a list
+          'put'                | 1:1 | the top level must be a map with keys such as scenarios, got: a single value
+          'a: &x 1~b: *x'      | 2:4 | aliases are not supported; replace *x with its value
+          'runs: 1'            | 1:1 | scenarios is missing; add a list with at least one scenario
+          'scenarios: []'      | 1:12 | scenarios must be a non-empty list of maps, got: an empty list
+          'scenarios: {}'      | 1:12 | scenarios must be a non-empty list of maps, got: a map
+          'scenarios:'         | 1:11 | scenarios must be a non-empty list of maps, got: nothing
           """)
   void isNoProfile(String text, String position, String what) {
     assertThat(problems(text.replace('~', '\n')))
@@ -101,7 +101,7 @@ class ProfileFileTest {
     assertThat(problems("scenarios: " + "[".repeat(5000)))
         .singleElement()
         .asString()
-        .startsWith("dir/p.yaml: not YAML: Document nesting depth (51) exceeds the maximum");
+        .startsWith("dir/p.yaml: invalid YAML: Document nesting depth (51) exceeds the maximum");
   }
 
   @Test
@@ -109,7 +109,7 @@ class ProfileFileTest {
     Path file = dir.resolve("log.txt");
     Files.write(file, new byte[(1 << 20) + 1]);
 
-    refused(file, "is longer than 1 MiB, the most that is read");
+    refused(file, "is larger than the limit of 1 MiB");
   }
 
   @Test
@@ -135,7 +135,6 @@ class ProfileFileTest {
                     List.of(),
                     MemberNames.ours()))
         .hasMessage(
-            "my+profile.yaml: the file's name 'my+profile' cannot name a result"
-                + " (letters, digits, '_' and '-'); add a name: to the profile");
+            "my+profile.yaml: the file name 'my+profile' is not a valid result name (use only letters, digits, '_' and '-'); set name: in the profile");
   }
 }

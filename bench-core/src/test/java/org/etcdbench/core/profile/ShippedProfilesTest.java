@@ -42,7 +42,7 @@ class ShippedProfilesTest {
   @ParameterizedTest
   @MethodSource("keys")
   void everyKeyIsInTheReference(String key) throws IOException {
-    assertThat(Files.readString(REFERENCE)).contains("| `" + key + "` |");
+    assertThat(Files.readString(ProfileKeysPageTest.PAGE)).contains("| `" + key + "` |");
   }
 
   @Test

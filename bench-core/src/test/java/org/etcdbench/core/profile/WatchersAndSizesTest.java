@@ -40,12 +40,12 @@ class WatchersAndSizesTest {
       value = {
         "{ operation: put, watchers: 1, value-size: 8 } | value-size must be >= 24",
         "{ operation: put, watchers: 100001 } | watchers must be 0..100000",
-        "{ operation: watch, driver: loopback } | watchers need members",
+        "{ operation: watch, driver: loopback } | watchers require an etcd cluster",
         "{ operation: range, watchers: 5 } | watchers",
         "{ operation: watch, rewatch: never } | rewatch",
         "{ operation: range, key-space: 2gb } | a size like 500MiB or 2GB",
         "{ mix-name: a, mix: [{ operation: put, rate: 1 }] }, { mix-name: a, mix: [{ operation: put,"
-            + " rate: 1 }, { operation: range, rate: 1 }] } | would be a row twice"
+            + " rate: 1 }, { operation: range, rate: 1 }] } | would identify two different result rows"
       })
   void whatCannotBeMeasuredIsNamed(String entries, String message) {
     assertThatThrownBy(() -> scenarios(entries))

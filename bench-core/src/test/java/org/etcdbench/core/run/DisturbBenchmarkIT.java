@@ -166,7 +166,7 @@ class DisturbBenchmarkIT {
 
       WriteAudit audit = ledger.audit();
       assertThat(audit.lost()).isEqualTo(Map.of("m1", 25L));
-      assertThat(audit.examples()).first().isEqualTo("write 40 is not at m1");
+      assertThat(audit.examples()).first().isEqualTo("write 40 is missing on m1");
     }
   }
 

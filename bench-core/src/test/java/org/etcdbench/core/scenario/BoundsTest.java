@@ -59,10 +59,10 @@ class BoundsTest {
             "measurement.iterations must be >= 1, got: 0",
             () -> Scenarios.put(1, Target.ALL, new ClosedLoad(1, 1), 1, 0, LENGTH)),
         refusal(
-            "consistency belongs to reads, and to nothing else, got: put with serializable",
+            "consistency is required for reads and not allowed for other operations, got: put with serializable",
             () -> scenario(Operation.PUT, true, Duration.ofSeconds(1))),
         refusal(
-            "consistency belongs to reads, and to nothing else, got: range with none",
+            "consistency is required for reads and not allowed for other operations, got: range with none",
             () -> scenario(Operation.RANGE, false, Duration.ofSeconds(1))),
         refusal(
             "timeout must be > 0 and <= 8760h, got: 0ms",

@@ -37,7 +37,7 @@ class CpuShareTest {
     assertThat(PeerDelay.formatTime(Duration.ofNanos(500_000))).isEqualTo("0.5ms");
     assertThat(PeerDelay.formatTime(Duration.ofSeconds(2))).isEqualTo("2000ms");
     assertThatThrownBy(() -> PeerDelay.parseTime("1"))
-        .hasMessage("a delay is a number and a unit (us, ms, s) like 1ms or 0.5ms, got: '1'");
+        .hasMessage("a delay must be a number and a unit (us, ms, s) like 1ms or 0.5ms, got: '1'");
   }
 
   @Test

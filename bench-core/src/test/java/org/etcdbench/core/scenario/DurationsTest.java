@@ -46,7 +46,7 @@ class DurationsTest {
     assertThatThrownBy(() -> Durations.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "a duration is a whole number and a unit (ms, s, m, h) like 500ms or 2s, got: '"
+            "a duration must be a whole number and a unit (ms, s, m, h) like 500ms or 2s, got: '"
                 + text
                 + "'");
   }

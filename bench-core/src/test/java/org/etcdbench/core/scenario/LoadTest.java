@@ -50,9 +50,9 @@ class LoadTest {
         refusal(
             "at + length must be <= 8760h, got: 9000h + 1s",
             () -> phase(9000 * 3_600_000L, 1000, 1, 1)),
-        refusal("phases must be 1..1000, got: 0", () -> new Rate.Phases(List.of())),
+        refusal("the number of phases must be 1..1000, got: 0", () -> new Rate.Phases(List.of())),
         refusal(
-            "phases must be 1..1000, got: 1001",
+            "the number of phases must be 1..1000, got: 1001",
             () -> new Rate.Phases(Collections.nCopies(1001, phase(0, 10, 1, 1)))),
         refusal(
             "phases must be in order and must not overlap, got: "
@@ -73,7 +73,7 @@ class LoadTest {
         refusal("max-in-flight must be 1..1000000, got: 0", () -> open(1, 0)),
         refusal("max-in-flight must be 1..1000000, got: 1000001", () -> open(1, 1_000_001)),
         refusal(
-            "max-in-flight must be >= conns, for each connection needs a slot, got: 5 with conns 10",
+            "max-in-flight must be >= conns so that each connection can have one request in flight, got: 5 with conns 10",
             () -> open(10, 5)));
   }
 

@@ -60,9 +60,7 @@ class PeerDelayTest {
   void namesBothNumbersWhereItIsTooLong() {
     assertThat(delay("101ms", "0ms").tooLongFor(List.of()))
         .hasValue(
-            "peer-delay must be <= 100ms, a tenth of the members' election timeout of 1000ms, or"
-                + " they lose their leader, got: 101ms; --election-timeout in etcd.args sets"
-                + " another");
+            "peer-delay must be <= 100ms (one tenth of the election timeout of 1000ms) to keep the leader stable, got: 101ms; to allow more, raise --election-timeout in etcd.args");
     assertThat(delay("71ms", "10ms").tooLongFor(List.of()).orElse(""))
         .startsWith("peer-delay + 3 x peer-jitter must be <= 100ms, ")
         .contains("got: 101ms");

@@ -37,14 +37,14 @@ class SloTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "fast         | a target is a figure and its limit",
-        "p95<1ms      | a target limits qps, mean, p50",
-        "p99>50ms     | p99 is limited from above, by a time like <50ms",
-        "p99<50       | p99 is limited from above",
-        "errors<5     | errors are limited from above, by a share like <0.1%",
-        "p99<5%       | p99 is limited from above, by a time",
-        "qps<1000     | qps is limited from below",
-        "erase.p99<1s | the operation of a target is one of put, range",
+        "fast         | a target must be a metric and a limit",
+        "p95<1ms      | the metric of a target must be one of qps, mean, p50",
+        "p99>50ms     | p99 needs an upper limit with a time unit, like <50ms",
+        "p99<50       | p99 needs an upper limit",
+        "errors<5     | errors needs an upper limit in percent, like <0.1%",
+        "p99<5%       | p99 needs an upper limit with a time unit",
+        "qps<1000     | qps needs a lower limit",
+        "erase.p99<1s | the operation of a target must be one of put, range",
         "p99<0ms      | the limit of a target must be > 0"
       })
   void refusesWhatIsNoTarget(String text, String why) {

@@ -30,14 +30,12 @@ class SteadyGateTest {
   void waitsForItsWindowAndOneCheckMore() {
     assertThat(GATE.minSeconds()).isEqualTo(65);
     assertThat(GATE.check(throughput(64, t -> 100)))
-        .isEqualTo(new Finding(false, "64 s of the 65 s that the gate looks at"));
+        .isEqualTo(new Finding(false, "only 64 s of the required 65 s have been recorded"));
     assertThat(GATE.check(throughput(65, t -> 100)))
         .isEqualTo(
             new Finding(
                 true,
-                "over 60 s throughput drifts by +0.0%, its halves differ by +0.0%; mean response"
-                    + " drifts by +0.0%, its halves differ by +0.0%; bad share drifts by +0.0%,"
-                    + " its halves differ by +0.0%; all within 5%"));
+                "over 60 s, throughput drifts by +0.0% and its two halves differ by +0.0%; mean response time drifts by +0.0% and its two halves differ by +0.0%; error rate drifts by +0.0% and its two halves differ by +0.0%; all within 5%"));
   }
 
   @Test
@@ -47,8 +45,7 @@ class SteadyGateTest {
         .isEqualTo(
             new Finding(
                 false,
-                "over 60 s throughput drifts by +11.2%, its halves differ by +5.6%;"
-                    + " allowed is 5%"));
+                "over 60 s, throughput drifts by +11.2% and its two halves differ by +5.6%; the tolerance is 5%"));
     assertThat(GATE.check(series(65, t -> 100, t -> 1e6 - 2e3 * t, t -> 0)).evidence())
         .startsWith("over 60 s mean response drifts by -1")
         .doesNotContain("throughput");
@@ -58,7 +55,7 @@ class SteadyGateTest {
   void seesErrorsGrow() {
     assertThat(GATE.check(series(65, t -> 100, t -> 1e6, t -> 0.04)).passed()).isTrue();
     assertThat(GATE.check(series(65, t -> 100, t -> 1e6, t -> t < 35 ? 0 : 0.06)).evidence())
-        .startsWith("over 60 s bad share drifts by ");
+        .startsWith("over 60 s, error rate drifts by ");
   }
 
   @Test
@@ -90,8 +87,8 @@ class SteadyGateTest {
     int once = firstPassOfOneCheck(step);
 
     assertThat(GATE.check(throughput(once, step)).evidence())
-        .startsWith("5 s before, over 60 s throughput drifts by ")
-        .endsWith("; it takes two checks");
+        .startsWith("two consecutive checks must pass, but the check 5 s earlier failed: over 60 s, throughput drifts by ")
+        .endsWith("; the tolerance is 5%");
   }
 
   @Test
@@ -105,8 +102,7 @@ class SteadyGateTest {
         .isEqualTo(
             new Finding(
                 false,
-                "over 60 s throughput has too few values; mean response has too few values;"
-                    + " bad share has too few values; allowed is 5%"));
+                "over 60 s, throughput has too few values; mean response time has too few values; error rate has too few values; the tolerance is 5%"));
   }
 
   @Test

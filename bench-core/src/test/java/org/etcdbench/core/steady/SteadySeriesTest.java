@@ -20,16 +20,16 @@ class SteadySeriesTest {
   @Test
   void refusesWhatCannotBe() {
     assertRefuses(
-        "series must have the same length, got: throughput 2, mean response 1, bad share 3",
+        "series must have the same length, got: throughput 2, mean response time 1, error rate 3",
         of(1, 2),
         of(1),
         of(0, 0, 0));
     assertRefuses("throughput must be >= 0, got: -1.0 in second 1", of(1, -1), of(1, 1), of(0, 0));
     assertRefuses("throughput must be >= 0, got: NaN in second 0", of(Double.NaN), of(1), of(0));
     assertRefuses(
-        "mean response must be >= 0, got: Infinity in second 0", of(1), of(1 / 0.0), of(0));
-    assertRefuses("mean response must be >= 0, got: -2.0 in second 0", of(1), of(-2), of(0));
-    assertRefuses("bad share must be 0..1, got: 1.5 in second 0", of(1), of(1), of(1.5));
+        "mean response time must be >= 0, got: Infinity in second 0", of(1), of(1 / 0.0), of(0));
+    assertRefuses("mean response time must be >= 0, got: -2.0 in second 0", of(1), of(-2), of(0));
+    assertRefuses("error rate must be 0..1, got: 1.5 in second 0", of(1), of(1), of(1.5));
   }
 
   @Test

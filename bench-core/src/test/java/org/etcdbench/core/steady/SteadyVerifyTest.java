@@ -38,8 +38,7 @@ class SteadyVerifyTest {
         .isEqualTo(
             new Finding(
                 false,
-                "over 86400 s throughput drifts by +9.5%, its halves differ by +4.8%;"
-                    + " allowed is 5%"));
+                "over 86400 s, throughput drifts by +9.5% and its two halves differ by +4.8%; the tolerance is 5%"));
     assertThat(SteadyVerify.check(day, 0.1).passed()).isTrue();
   }
 }

@@ -69,7 +69,7 @@ class TextFileTest {
     assertThatThrownBy(() -> TextFile.read(file, ENOUGH))
         .isInstanceOf(NoTextException.class)
         .hasMessage(
-            "is not UTF-8 text: line 2 has a character of another encoding; save it as UTF-8");
+            "is not UTF-8 text: line 2 contains a character in a different encoding; save it as UTF-8");
   }
 
   @ParameterizedTest
@@ -77,8 +77,8 @@ class TextFileTest {
     "504b0304140006, is a workbook or another ZIP archive",
     "1f8b0800, is compressed",
     "255044462d312e37, is a PDF",
-    "d0cf11e0a1b11ae1, is a document of an old Office",
-    "610062006300000000, is not text: it has bytes that are 0",
+    "d0cf11e0a1b11ae1, is a legacy Microsoft Office document",
+    "610062006300000000, is not text: it contains NUL bytes",
   })
   void namesWhatIsNoText(String hex, String what) throws IOException {
     Path file = file(HexFormat.of().parseHex(hex));
@@ -91,6 +91,6 @@ class TextFileTest {
     Path file = file(new byte[ENOUGH + 1]);
 
     assertThatThrownBy(() -> TextFile.read(file, ENOUGH))
-        .hasMessage("is longer than 64 KiB, the most that is read");
+        .hasMessage("is larger than the limit of 64 KiB");
   }
 }

@@ -62,7 +62,7 @@ class OptionsTest {
     "--warmup, x, '--warmup must be 0.1..60, got: x'",
     "--cells, get:1/1, got: 'get:1/1'",
     "--cells, put:3/10, clients must be a multiple of conns",
-    "--drivers, curl, no driver 'curl'",
+    "--drivers, curl, unknown driver 'curl'",
     "--go, /no/such/program, --go is no program",
     "--speed, 9, there is no option --speed",
   })

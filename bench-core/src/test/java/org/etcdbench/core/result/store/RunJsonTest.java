@@ -230,11 +230,10 @@ class RunJsonTest {
             + " 1..1000000000000, got: 0",
         "\"requests\": 10000 | \"hours\": 1 | warmup.length: | a number of requests or a time",
         "\"requests\": 10000 | \"requests\": 1, \"time\": \"1s\" | length: | either a number",
-        "\"timeout\": \"5s\" | \"timeout\": \"5\" | timeout: | a duration is a whole number",
+        "\"timeout\": \"5s\" | \"timeout\": \"5\" | timeout: | a duration must be a whole number",
         "\"timeout\": \"5s\" | \"timeout\": 5 | timeout: | Duration",
         "\"target\": \"leader\" | \"target\": \"a b\" | scenario.target: | target must be leader",
-        "\"operation\": \"put\" | \"operation\": \"range\" | scenario: | consistency belongs to"
-            + " reads",
+        "\"operation\": \"put\" | \"operation\": \"range\" | scenario: | consistency is required for reads",
         "12:00:00.127Z | noon | startedAt: | could not be parsed",
         "\"windowNs\": 1500000123 | \"windowNs\": -1 | iterations[0]: | windowNs must be >= 0",
         "\"deadline exceeded\": 1 | \"deadline exceeded\": null | errorTexts | null",

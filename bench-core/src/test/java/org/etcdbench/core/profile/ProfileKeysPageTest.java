@@ -1,0 +1,243 @@
+package org.etcdbench.core.profile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.access.Tls;
+import org.etcdbench.core.cluster.binary.EtcdBinaries;
+import org.etcdbench.core.run.Plan;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Renders the profile key reference from the schema, and checks the documented defaults against the
+ * code. Each description in the schema ends with "Default: ...", which becomes a separate column.
+ * Run with {@code -Dgolden.write} to update the page.
+ */
+class ProfileKeysPageTest {
+  static final Path PAGE = Path.of("../docs/reference/profile-keys.md");
+
+  private static final Path SCHEMA = Path.of("../docs/profile.schema.json");
+  private static final String SCENARIO = "/definitions/scenario";
+  private static final Pattern DESCRIPTION = Pattern.compile("(.+) Default: (.+)\\.");
+
+  /** A default that is a value, optionally followed by the cases in which it differs. */
+  private static final Pattern LITERAL = Pattern.compile("`([^`]+)`(, or .*)?");
+
+  /** A scenario that the key affects, for keys that have no effect on a plain put. */
+  private static final Map<String, String> AFFECTED =
+      Map.of(
+          "consistency", "operation: range",
+          "limit", "operation: list",
+          "ttl", "operation: grant",
+          "prev-kv", "operation: watch",
+          "arrival", "operation: put, rate: 5",
+          "max-in-flight", "operation: put, rate: 5",
+          "warmup.window", "operation: put, measurement: {time: 10s}",
+          "warmup.limit", "operation: put, measurement: {time: 10s}");
+
+  /** Other settings that a key requires in its own map. */
+  private static final Map<String, String> REQUIRED =
+      Map.of(
+          "warmup.gate", "time: 2s",
+          "warmup.window", "gate: steady",
+          "warmup.limit", "gate: steady");
+
+  /** A plan does not show these defaults, or differs when they are explicit. */
+  private static final Set<String> CHECKED_SEPARATELY =
+      Set.of("etcd.version", "access.insecure-skip-tls-verify", "nodes");
+
+  private static final String TEMPLATE =
+      """
+      <!-- Generated from docs/profile.schema.json. Do not edit. To update, run: mvn test -pl bench-core -Dtest=ProfileKeysPageTest -Dgolden.write -->
+
+      # Profile keys
+
+      This page lists every key of a profile. For the built-in profiles, the operations and complete examples, see [Profiles](profiles.md). Editors can show the same descriptions from [profile.schema.json](../profile.schema.json).
+
+      - A duration is a whole number with the unit `ms`, `s`, `m` or `h`, such as `500ms`.
+      - A size is a number of bytes, optionally with the unit `KiB` or `MiB`, such as `4KiB`.
+      - Numbers may contain underscores, such as `10_000`.
+      - A command-line option overrides the key of the same name.
+
+      ## Top-level keys
+
+      These keys apply to the whole profile and are allowed only at the top level.
+
+      %s
+      ## Scenario keys
+
+      Set these keys in an entry of `scenarios`, or at the top level as the default for all entries. If a key accepts a list of values, the entry expands to one scenario for each value, and several lists expand to every combination.
+
+      %s
+      ## Nested sections
+
+      These keys go inside a map. For example, write `etcd.version` as `etcd: { version: "3.5" }` in a profile and as `-p etcd.version=3.5` on the command line.
+
+      ### `etcd`
+
+      See also [the etcd binary](etcd-binary.md).
+
+      %s
+      ### `access`
+
+      See also the [security guide](../guides/security.md).
+
+      %s
+      ### `observe`
+
+      %s
+      ### `warmup`
+
+      See also [how etcd-bench measures](method.md).
+
+      %s
+      ### `measurement`
+
+      %s
+      ## Mix calls
+
+      If `mix` is a list, each item is a map that defines one call. Each key takes a single value.
+
+      %s
+      ## Phases
+
+      Each item of `phases` is a map with these keys.
+
+      %s""";
+
+  record Key(String name, String byDefault, String description) {
+    String row() {
+      return Stream.of("`" + name + "`", byDefault, description)
+          .map(cell -> cell.replace("|", "\\|"))
+          .collect(Collectors.joining(" | ", "| ", " |\n"));
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  @Test
+  void pageMatchesTheSchema() throws IOException {
+    List<List<Key>> tables = new ArrayList<>(profileKeys());
+    tables.add(keys("/definitions/call", ""));
+    tables.add(keys("/definitions/phase", ""));
+    String page = TEMPLATE.formatted(tables.stream().map(ProfileKeysPageTest::table).toArray());
+    if (System.getProperty("golden.write") != null) {
+      Files.writeString(PAGE, page);
+    }
+
+    assertThat(Files.readString(PAGE))
+        .as("%s is out of date; run this test with -Dgolden.write", PAGE)
+        .isEqualToNormalizingNewlines(page);
+  }
+
+  @ParameterizedTest
+  @MethodSource("literalDefaults")
+  void settingTheDocumentedDefaultChangesNothing(Key key) throws ProfileException {
+    String scenarios =
+        "scenarios: [{" + AFFECTED.getOrDefault(key.name(), "operation: put") + "}]\n";
+    String required = REQUIRED.getOrDefault(key.name(), "");
+    int dot = key.name().indexOf('.');
+    String setting = key.name().substring(dot + 1) + ": " + literal(key);
+    String implicit = scenarios;
+    String explicit = scenarios + setting;
+    if (dot >= 0) {
+      String map = scenarios + key.name().substring(0, dot);
+      implicit = map + ": {" + required + "}";
+      explicit = map + ": {" + setting + ", " + required + "}";
+    }
+
+    assertThat(Reading.plan(explicit))
+        .usingRecursiveComparison()
+        .ignoringFields("source")
+        .isEqualTo(Reading.plan(implicit));
+  }
+
+  @Test
+  void defaultsOutsideThePlanMatchTheCode() throws IOException {
+    assertThat(defaultOf("etcd.version")).isEqualTo(EtcdBinaries.DEFAULT_VERSION);
+    assertThat(defaultOf("access.insecure-skip-tls-verify"))
+        .isEqualTo(String.valueOf(Tls.DEFAULT.skipVerify()));
+  }
+
+  @Test
+  void defaultNodesMatchTheCode() throws IOException, ProfileException {
+    String profile = "scenarios: [{mix: [{operation: put, rate: 5/node}]}]";
+    Plan explicit = Reading.plan(profile, "nodes=" + defaultOf("nodes"));
+
+    assertThat(explicit.scenarios().get(0).load())
+        .isEqualTo(Reading.plan(profile).scenarios().get(0).load());
+  }
+
+  private static Stream<Key> literalDefaults() throws IOException {
+    return profileKeys().stream()
+        .flatMap(List::stream)
+        .filter(key -> LITERAL.matcher(key.byDefault()).matches())
+        .filter(key -> !CHECKED_SEPARATELY.contains(key.name()));
+  }
+
+  private static String defaultOf(String name) throws IOException {
+    return profileKeys().stream()
+        .flatMap(List::stream)
+        .filter(key -> key.name().equals(name))
+        .map(ProfileKeysPageTest::literal)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String literal(Key key) {
+    return LITERAL.matcher(key.byDefault()).replaceFirst("$1");
+  }
+
+  /** The tables of all keys except those of mix calls and phases, in page order. */
+  private static List<List<Key>> profileKeys() throws IOException {
+    return List.of(
+        keys("", ""),
+        keys(SCENARIO, ""),
+        keys("/properties/etcd", "etcd."),
+        keys("/properties/access", "access."),
+        keys("/properties/observe", "observe."),
+        keys(SCENARIO + "/properties/warmup", "warmup."),
+        keys(SCENARIO + "/properties/measurement", "measurement."));
+  }
+
+  /** The keys of one map. The top level repeats the scenario keys as references; skips those. */
+  private static List<Key> keys(String pointer, String prefix) throws IOException {
+    JsonNode properties = new ObjectMapper().readTree(SCHEMA.toFile()).at(pointer + "/properties");
+    List<String> names = new ArrayList<>();
+    properties.fieldNames().forEachRemaining(names::add);
+    return names.stream()
+        .filter(name -> !properties.path(name).has("$ref"))
+        .map(name -> key(prefix + name, properties.path(name).path("description").asText()))
+        .toList();
+  }
+
+  private static Key key(String name, String description) {
+    Matcher parts = DESCRIPTION.matcher(description);
+    assertThat(parts.matches())
+        .as("the description of %s must end with 'Default: VALUE.'", name)
+        .isTrue();
+    return new Key(name, parts.group(2), parts.group(1));
+  }
+
+  private static String table(List<Key> keys) {
+    return "| key | default | description |\n|---|---|---|\n"
+        + keys.stream().map(Key::row).collect(Collectors.joining());
+  }
+}
