@@ -132,7 +132,10 @@ class RunCommandTest {
     CliRun.run("report", result).endsWith(ExitCode.OK);
     CliRun.run("report", result, "--slo", "put.p99<1s").endsWith(ExitCode.OK);
     CliRun.run("report", result, "--slo", "range.qps>1000000000").endsWith(ExitCode.REGRESSION);
-    refused(CliRun.run("report", result, "--slo", "fast"), "--slo: a target must be a metric", "'fast'");
+    refused(
+        CliRun.run("report", result, "--slo", "fast"),
+        "--slo: a target must be a metric",
+        "'fast'");
   }
 
   @Test
@@ -377,8 +380,11 @@ class RunCommandTest {
 
   @Test
   void refusesAccessOptionsThatDoNotFitEachOther() {
-    refusedRun(at("https://a:1", "--cert", "x"), "--cert and key must be specified together, got only cert");
-    refusedRun(at("https://a:1", "--key", "x"), "--cert and key must be specified together, got only key");
+    refusedRun(
+        at("https://a:1", "--cert", "x"),
+        "--cert and key must be specified together, got only cert");
+    refusedRun(
+        at("https://a:1", "--key", "x"), "--cert and key must be specified together, got only key");
     refusedRun(
         at("https://a:1", "--cacert", "x", "--insecure-skip-tls-verify"), "--cacert", "leave one");
     refusedRun(at("http://a:1", "--password-file", "x"), "--password-file", "user");

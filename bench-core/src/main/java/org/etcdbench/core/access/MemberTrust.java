@@ -174,7 +174,8 @@ final class MemberTrust extends X509ExtendedTrustManager {
   }
 
   private static CertificateException noServer() {
-    return new CertificateException("this trust manager is client-only and does not accept client certificates");
+    return new CertificateException(
+        "this trust manager is client-only and does not accept client certificates");
   }
 
   /** Trusts whoever answers, as the user asked for. */

@@ -55,10 +55,7 @@ final class PemFile {
                     .generateCertificate(new ByteArrayInputStream(value.encoded())));
       } catch (CertificateException e) {
         throw new AccessException(
-            option,
-            file,
-            "invalid PEM: cannot parse a certificate: " + e.getMessage(),
-            e);
+            option, file, "invalid PEM: cannot parse a certificate: " + e.getMessage(), e);
       }
     }
     if (certificates.isEmpty()) {

@@ -39,7 +39,8 @@ final class PrivateKeys {
           default -> key;
         };
     IllegalArgumentException none =
-        new IllegalArgumentException("the key type must be one of " + String.join(", ", ALGORITHMS));
+        new IllegalArgumentException(
+            "the key type must be one of " + String.join(", ", ALGORITHMS));
     for (String algorithm : ALGORITHMS) {
       try {
         return KeyFactory.getInstance(algorithm)

@@ -43,7 +43,8 @@ public record TlsMaterial(
     authorities = List.copyOf(authorities);
     chain = List.copyOf(chain);
     if (chain.isEmpty() != (key == null)) {
-      throw new IllegalArgumentException("a client certificate and its key must be specified together");
+      throw new IllegalArgumentException(
+          "a client certificate and its key must be specified together");
     }
   }
 
@@ -69,7 +70,8 @@ public record TlsMaterial(
       return context;
     } catch (GeneralSecurityException e) {
       // all parts were checked when they were read
-      throw new IllegalStateException("the Java runtime cannot initialize TLS: " + e.getMessage(), e);
+      throw new IllegalStateException(
+          "the Java runtime cannot initialize TLS: " + e.getMessage(), e);
     }
   }
 

@@ -24,7 +24,9 @@ public record Script(List<DisturbEvent> events) {
       if (event.when() instanceof When.At at) {
         if (at.sinceBegin().compareTo(last) < 0) {
           throw new IllegalArgumentException(
-              "event " + event.text() + " is scheduled earlier than a preceding event; list events in time order");
+              "event "
+                  + event.text()
+                  + " is scheduled earlier than a preceding event; list events in time order");
         }
         last = at.sinceBegin();
       }
@@ -126,7 +128,9 @@ public record Script(List<DisturbEvent> events) {
       }
       if (event.when() instanceof When.CaughtUp && learners.isEmpty()) {
         throw new IllegalArgumentException(
-            "event " + event.text() + ": caught-up requires a learner; put add-member before this event");
+            "event "
+                + event.text()
+                + ": caught-up requires a learner; put add-member before this event");
       }
       switch (event.action()) {
         case ADD -> add(event);
@@ -193,7 +197,9 @@ public record Script(List<DisturbEvent> events) {
     private void promote(DisturbEvent event, boolean unnamed) {
       if (learners.isEmpty() || (!unnamed && !learners.contains(event.who()))) {
         throw new IllegalArgumentException(
-            "event " + event.text() + ": there is no learner to promote at that point; add one with add-member");
+            "event "
+                + event.text()
+                + ": there is no learner to promote at that point; add one with add-member");
       }
       String who = unnamed ? learners.iterator().next() : event.who();
       learners.remove(who);
@@ -202,7 +208,8 @@ public record Script(List<DisturbEvent> events) {
 
     private void remove(DisturbEvent event, boolean unnamed) {
       if (voters.size() + learners.size() == 1) {
-        throw new IllegalArgumentException("event " + event.text() + " would remove the last member");
+        throw new IllegalArgumentException(
+            "event " + event.text() + " would remove the last member");
       }
       String who = unnamed ? voters.iterator().next() : event.who();
       voters.remove(who);

@@ -282,7 +282,9 @@ final class Contradictions {
   }
 
   private void phasesSay(String key, Place place) {
-    problems.add(place, key + " cannot be combined with phases, which define the measurement time; remove it");
+    problems.add(
+        place,
+        key + " cannot be combined with phases, which define the measurement time; remove it");
   }
 
   private void keys() {
@@ -307,19 +309,28 @@ final class Contradictions {
         Operation::hasLeases,
         own.ttl(),
         "ttl applies only to grant, keep-alive, lock, election, takeover and expiry; this scenario uses no leases");
-    belongsTo(Operation::hasKeys, own.keySpace(), "key-space does not apply to this scenario, which has no configurable keys");
-    belongsTo(Operation::hasValues, own.valueSize(), "value-size does not apply to this scenario, which writes no values");
+    belongsTo(
+        Operation::hasKeys,
+        own.keySpace(),
+        "key-space does not apply to this scenario, which has no configurable keys");
+    belongsTo(
+        Operation::hasValues,
+        own.valueSize(),
+        "value-size does not apply to this scenario, which writes no values");
     List<Operation> held = layer.operation().plain().stream().filter(Operation::hasLeases).toList();
     if (held.isEmpty()) {
       return;
     }
     String name = held.get(0).label();
     if (layer.driver().plain().contains(DriverKind.LOOPBACK)) {
-      problems.add(entry, name + " requires an etcd cluster and cannot run with the loopback driver");
+      problems.add(
+          entry, name + " requires an etcd cluster and cannot run with the loopback driver");
     }
     if (held.stream().anyMatch(Operation::endsLeasesAtOnce)) {
       if (!layer.load().rate().given()) {
-        problems.add(entry, "expiry requires rate, the number of writes per second to send while leases expire");
+        problems.add(
+            entry,
+            "expiry requires rate, the number of writes per second to send while leases expire");
       }
       own.measurement()
           .length()

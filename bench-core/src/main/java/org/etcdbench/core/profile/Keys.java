@@ -152,7 +152,10 @@ final class Keys {
   /** What to say of a key that {@code -p} cannot change. */
   static String notOverridable(String key) {
     return TOP.contains(key)
-        ? "'" + key + "' cannot be overridden; -p accepts these keys: " + String.join(", ", OVERRIDE)
+        ? "'"
+            + key
+            + "' cannot be overridden; -p accepts these keys: "
+            + String.join(", ", OVERRIDE)
         : unknown(key, OVERRIDE);
   }
 

@@ -54,7 +54,8 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
 
   private static IterationLength steady(
       Section section, LengthLayer plain, Axis<Duration> window, Axis<Duration> limit) {
-    requireNone(section, "%s cannot be combined with gate: steady; use window and limit", TIME, REQUESTS);
+    requireNone(
+        section, "%s cannot be combined with gate: steady; use window and limit", TIME, REQUESTS);
     int iterations = plain.iterations().only(ONE_WARMUP);
     if (iterations != ONE_WARMUP) {
       throw new IllegalArgumentException(notOneWarmup(iterations));
@@ -64,7 +65,8 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
 
   private static IterationLength byLength(Section section, LengthLayer plain, String gate) {
     requireNone(section, "%s applies only to gate: steady", "window", "limit");
-    requireNone(section, "%s cannot be combined with gate: " + gate, gate.equals(TIME) ? REQUESTS : TIME);
+    requireNone(
+        section, "%s cannot be combined with gate: " + gate, gate.equals(TIME) ? REQUESTS : TIME);
     if (plain.length().values().isEmpty()) {
       throw new IllegalArgumentException("warmup.gate " + gate + " needs warmup." + gate);
     }

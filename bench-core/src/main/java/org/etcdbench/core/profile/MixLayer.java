@@ -71,7 +71,8 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
       }
     }
     if (shared != all && rated != all) {
-      section.complain("mix", "mix: either every call must have a share, or every call must have a rate");
+      section.complain(
+          "mix", "mix: either every call must have a share, or every call must have a rate");
       return false;
     }
     double pct = calls.plain().stream().mapToDouble(call -> call.share().only(0.0)).sum();

@@ -44,7 +44,8 @@ final class Overrides {
     if (!Keys.OVERRIDE.contains(key)) {
       problems.add(place, Keys.notOverridable(key));
     } else if (known.stream().anyMatch(p -> p.key().equals(key))) {
-      problems.add(place, "'" + key + "' is specified twice; put multiple values in one option: name=v1,v2");
+      problems.add(
+          place, "'" + key + "' is specified twice; put multiple values in one option: name=v1,v2");
     } else {
       known.add(new Placed(override, place));
       displaced.addAll(Keys.displacedBy(key));

@@ -52,6 +52,11 @@ record PartedNumber(Place place, String first, String second) {
 
   /** What to say of it. */
   String sentence() {
-    return first + "," + second + " is read as two list items; for one number, write " + first + second;
+    return first
+        + ","
+        + second
+        + " is read as two list items; for one number, write "
+        + first
+        + second;
   }
 }

@@ -222,7 +222,8 @@ final class PlanReader {
     }
     if (drivers.size() > 1) {
       problems.add(
-          Place.of(file), "the loopback driver does not connect to etcd, so it cannot be combined with other drivers");
+          Place.of(file),
+          "the loopback driver does not connect to etcd, so it cannot be combined with other drivers");
     }
     if (!security.equals(EtcdSecurity.NONE)) {
       problems.add(

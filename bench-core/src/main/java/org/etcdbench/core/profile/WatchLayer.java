@@ -39,7 +39,8 @@ record WatchLayer(Axis<Integer> watchers, Axis<Boolean> prevKv, Axis<String> rew
       return Optional.empty();
     }
     if (scenario.driver() == DriverKind.LOOPBACK) {
-      return Optional.of("watchers require an etcd cluster and cannot run with the loopback driver");
+      return Optional.of(
+          "watchers require an etcd cluster and cannot run with the loopback driver");
     }
     if (scenario.operation().catchesUp() && scenario.data().keySpace() > Integer.MAX_VALUE) {
       return Optional.of(

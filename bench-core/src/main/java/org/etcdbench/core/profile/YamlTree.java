@@ -64,7 +64,8 @@ final class YamlTree {
     if (parser.nextToken() != null) {
       throw new ProfileException(
           new Problem(
-              here().where(), "a profile must be a single YAML document, but a second document starts here"));
+              here().where(),
+              "a profile must be a single YAML document, but a second document starts here"));
     }
     if (root instanceof MapNode map) {
       return map;
@@ -104,7 +105,8 @@ final class YamlTree {
         ordered.add(entry);
       } else {
         problems.add(
-            keyPlace, "duplicate key '" + key + "', first defined on line " + earlier.place().major());
+            keyPlace,
+            "duplicate key '" + key + "', first defined on line " + earlier.place().major());
       }
     }
     return new MapNode(place, ordered);

@@ -45,6 +45,7 @@ public enum DriverKind {
         .findFirst()
         .orElseThrow(
             () ->
-                new IllegalArgumentException("unknown driver '" + label + "'; available drivers: " + labels()));
+                new IllegalArgumentException(
+                    "unknown driver '" + label + "'; available drivers: " + labels()));
   }
 }

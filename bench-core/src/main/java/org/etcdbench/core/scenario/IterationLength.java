@@ -92,7 +92,11 @@ public sealed interface IterationLength {
       Duration least = window.plus(CHECKS);
       if (limit.compareTo(least) < 0) {
         throw new IllegalArgumentException(
-            "limit must be >= " + Durations.format(least) + " (the window plus " + Durations.format(CHECKS) + " for a second check), got: "
+            "limit must be >= "
+                + Durations.format(least)
+                + " (the window plus "
+                + Durations.format(CHECKS)
+                + " for a second check), got: "
                 + Durations.format(limit));
       }
     }

@@ -34,7 +34,9 @@ public record Mix(List<Call> calls, @Nullable String name) {
     for (Call call : calls) {
       if (!seen.add(alone(call))) {
         throw new IllegalArgumentException(
-            "the mix has '" + call.label() + "' twice; merge the calls and add up their shares or rates");
+            "the mix has '"
+                + call.label()
+                + "' twice; merge the calls and add up their shares or rates");
       }
     }
     for (Call call : calls) {

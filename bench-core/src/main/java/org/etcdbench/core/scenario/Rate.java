@@ -41,7 +41,8 @@ public sealed interface Rate {
     public Phases {
       phases = List.copyOf(phases);
       if (phases.isEmpty() || phases.size() > MAX) {
-        throw new IllegalArgumentException("the number of phases must be 1.." + MAX + ", got: " + phases.size());
+        throw new IllegalArgumentException(
+            "the number of phases must be 1.." + MAX + ", got: " + phases.size());
       }
       for (int i = 1; i < phases.size(); i++) {
         checkOrder(phases.get(i - 1), phases.get(i));

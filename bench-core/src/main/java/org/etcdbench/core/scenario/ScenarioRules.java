@@ -54,13 +54,15 @@ final class ScenarioRules {
     }
     if (operation.endsLeasesAtOnce() && !(load instanceof OpenLoad)) {
       throw new IllegalArgumentException(
-          operation.label() + " requires rate, the number of writes per second to send while leases expire");
+          operation.label()
+              + " requires rate, the number of writes per second to send while leases expire");
     }
   }
 
   static void checkLengths(Load load, Iterations warmup, Iterations measurement) {
     if (measurement.length() instanceof IterationLength.Steady) {
-      throw new IllegalArgumentException("measurement must set time or requests; gate applies only to warmup");
+      throw new IllegalArgumentException(
+          "measurement must set time or requests; gate applies only to warmup");
     }
     boolean byTime = measurement.length() instanceof IterationLength.Time;
     if (warmup.length() instanceof IterationLength.Steady && !byTime) {
@@ -85,7 +87,8 @@ final class ScenarioRules {
     if (load instanceof OpenLoad open && open.rate() instanceof Rate.Phases phases) {
       Iterations all = new Iterations(1, new IterationLength.Time(phases.length()));
       if (!measurement.equals(all)) {
-        throw new IllegalArgumentException("measurement cannot be combined with phases, which define the measurement time");
+        throw new IllegalArgumentException(
+            "measurement cannot be combined with phases, which define the measurement time");
       }
     }
   }

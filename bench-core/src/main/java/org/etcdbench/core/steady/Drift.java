@@ -45,7 +45,11 @@ record Drift(String quantity, double trend, double halves) {
   String evidence() {
     return Double.isNaN(trend) || Double.isNaN(halves)
         ? quantity + " has too few values"
-        : quantity + " drifts by " + percent(trend) + " and its two halves differ by " + percent(halves);
+        : quantity
+            + " drifts by "
+            + percent(trend)
+            + " and its two halves differ by "
+            + percent(halves);
   }
 
   private static String percent(double share) {

@@ -58,7 +58,8 @@ public record SteadyGate(Duration window, double tolerance) {
   public Finding check(SteadySeries soFar) {
     int now = soFar.seconds();
     if (now < minSeconds()) {
-      return new Finding(false, "only " + now + " s of the required " + minSeconds() + " s have been recorded");
+      return new Finding(
+          false, "only " + now + " s of the required " + minSeconds() + " s have been recorded");
     }
     Finding earlier = endingAt(soFar, now - intervalSeconds());
     Finding latest = endingAt(soFar, now);
@@ -67,7 +68,10 @@ public record SteadyGate(Duration window, double tolerance) {
     }
     return earlier.passed()
         ? latest
-        : new Finding(false, "two consecutive checks must pass, but the check 5 s earlier failed: " + earlier.evidence());
+        : new Finding(
+            false,
+            "two consecutive checks must pass, but the check 5 s earlier failed: "
+                + earlier.evidence());
   }
 
   private Finding endingAt(SteadySeries soFar, int end) {

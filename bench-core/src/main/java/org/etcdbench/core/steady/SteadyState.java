@@ -54,7 +54,11 @@ public record SteadyState(SteadyGate gate) {
         cut = Math.max(cut, found.seconds());
       } else {
         return new SteadyVerdict(
-            false, 0, "performance was still settling for more than half of the " + recorded.seconds() + " s measured");
+            false,
+            0,
+            "performance was still settling for more than half of the "
+                + recorded.seconds()
+                + " s measured");
       }
     }
     return verified(recorded, cut);

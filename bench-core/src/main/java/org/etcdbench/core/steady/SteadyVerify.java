@@ -21,7 +21,11 @@ public final class SteadyVerify {
     int seconds = remainder.seconds();
     return seconds < DriftRule.MIN_SECONDS
         ? new Finding(
-            false, seconds + " s is too short to check for a steady state; the minimum is " + DriftRule.MIN_SECONDS + " s")
+            false,
+            seconds
+                + " s is too short to check for a steady state; the minimum is "
+                + DriftRule.MIN_SECONDS
+                + " s")
         : DriftRule.check(remainder, tolerance);
   }
 }

@@ -29,7 +29,8 @@ final class Encoding {
               "504b0304",
               "is a workbook or another ZIP archive, not text; save spreadsheets as CSV"),
           new Start(
-              "d0cf11e0", "is a legacy Microsoft Office document, not text; save spreadsheets as CSV"),
+              "d0cf11e0",
+              "is a legacy Microsoft Office document, not text; save spreadsheets as CSV"),
           new Start("1f8b", "is compressed; decompress it first, for example with gunzip"),
           new Start("25504446", "is a PDF, not text"));
 

@@ -172,7 +172,9 @@ class TlsFilesTest {
     assertThatThrownBy(() -> TlsFiles.read(own("expired.crt", "expired.key")))
         .isInstanceOf(AccessException.class)
         .hasMessage(
-            "cert " + dir.resolve("expired.crt") + ": the certificate expired at 2020-01-02T00:00:00Z");
+            "cert "
+                + dir.resolve("expired.crt")
+                + ": the certificate expired at 2020-01-02T00:00:00Z");
   }
 
   @Test
@@ -211,7 +213,9 @@ class TlsFilesTest {
     assertThatThrownBy(() -> PasswordFile.read("password-file", file))
         .isInstanceOf(AccessException.class)
         .hasMessage(
-            "password-file " + file + ": the file must contain only the password, on a single line");
+            "password-file "
+                + file
+                + ": the file must contain only the password, on a single line");
   }
 
   @Test

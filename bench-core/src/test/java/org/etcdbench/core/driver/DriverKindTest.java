@@ -27,7 +27,7 @@ class DriverKindTest {
   @ValueSource(strings = {"fast", "jetcd2", ""})
   void namesAllDriversWhenThereIsNone(String label) {
     assertThatThrownBy(() -> DriverKind.parse(label))
-        .hasMessage("no driver '" + label + "'; there are: lean, jetcd, loopback");
+        .hasMessage("unknown driver '" + label + "'; available drivers: lean, jetcd, loopback");
   }
 
   @Test

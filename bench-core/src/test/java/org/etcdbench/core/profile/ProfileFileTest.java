@@ -43,7 +43,8 @@ class ProfileFileTest {
     Files.write(file, "description: größer".getBytes(StandardCharsets.ISO_8859_1));
 
     refused(
-        file, "is not UTF-8 text: line 1 contains a character in a different encoding; save it as UTF-8");
+        file,
+        "is not UTF-8 text: line 1 contains a character in a different encoding; save it as UTF-8");
   }
 
   @Test
@@ -66,7 +67,8 @@ class ProfileFileTest {
   @ValueSource(strings = {"", "\n", "# only a comment\n", "---\n", "~"})
   void isEmpty(String text) {
     assertThat(problems(text))
-        .containsExactly("dir/p.yaml: the profile is empty; it must contain at least the scenarios key");
+        .containsExactly(
+            "dir/p.yaml: the profile is empty; it must contain at least the scenarios key");
   }
 
   @Test

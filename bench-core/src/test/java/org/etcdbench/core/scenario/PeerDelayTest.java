@@ -62,7 +62,7 @@ class PeerDelayTest {
         .hasValue(
             "peer-delay must be <= 100ms (one tenth of the election timeout of 1000ms) to keep the leader stable, got: 101ms; to allow more, raise --election-timeout in etcd.args");
     assertThat(delay("71ms", "10ms").tooLongFor(List.of()).orElse(""))
-        .startsWith("peer-delay + 3 x peer-jitter must be <= 100ms, ")
+        .startsWith("peer-delay + 3 x peer-jitter must be <= 100ms (one tenth")
         .contains("got: 101ms");
     assertThat(
             delay("60ms", "0ms")

@@ -47,7 +47,7 @@ class SteadyGateTest {
                 false,
                 "over 60 s, throughput drifts by +11.2% and its two halves differ by +5.6%; the tolerance is 5%"));
     assertThat(GATE.check(series(65, t -> 100, t -> 1e6 - 2e3 * t, t -> 0)).evidence())
-        .startsWith("over 60 s mean response drifts by -1")
+        .startsWith("over 60 s, mean response time drifts by -1")
         .doesNotContain("throughput");
   }
 
@@ -87,7 +87,8 @@ class SteadyGateTest {
     int once = firstPassOfOneCheck(step);
 
     assertThat(GATE.check(throughput(once, step)).evidence())
-        .startsWith("two consecutive checks must pass, but the check 5 s earlier failed: over 60 s, throughput drifts by ")
+        .startsWith(
+            "two consecutive checks must pass, but the check 5 s earlier failed: over 60 s, throughput drifts by ")
         .endsWith("; the tolerance is 5%");
   }
 

@@ -134,6 +134,8 @@ class SteadyStateTest {
     assertThat(RULE.verdict(recorded(Series.LATE_STEP.at(0))).evidence())
         .startsWith("performance was still settling for more than half of the ");
     assertThat(RULE.verdict(Series.FLAT.at(0).slice(0, 9)))
-        .isEqualTo(new SteadyVerdict(false, 0, "9 s is too short to check for a steady state; the minimum is 10 s"));
+        .isEqualTo(
+            new SteadyVerdict(
+                false, 0, "9 s is too short to check for a steady state; the minimum is 10 s"));
   }
 }
