@@ -42,9 +42,11 @@ class BoundsTest {
         refusal("value-size must be 0..1500000, got: -1", () -> data(1, -1, 1)),
         refusal("value-size must be 0..1500000, got: 1500001", () -> data(1, 1_500_001, 1)),
         refusal("key-space must be >= 1, got: 0", () -> data(1, 1, 0)),
-        refusal("key-space 63 does not fit in key-size 1, which allows at most 62 keys", () -> data(1, 1, 63)),
         refusal(
-            "key-space 3845 does not fit in key-size 2: at most 3844 keys",
+            "key-space 63 does not fit in key-size 1, which allows at most 62 keys",
+            () -> data(1, 1, 63)),
+        refusal(
+            "key-space 3845 does not fit in key-size 2, which allows at most 3844 keys",
             () -> data(2, 1, 3845)));
   }
 

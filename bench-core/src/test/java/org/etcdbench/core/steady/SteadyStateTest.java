@@ -126,7 +126,7 @@ class SteadyStateTest {
     assertThat(verdict.steady()).isTrue();
     assertThat(verdict.trimmedSeconds()).isBetween(40, 260);
     assertThat(verdict.evidence())
-        .startsWith("over " + (520 - verdict.trimmedSeconds()) + " s throughput drifts by ");
+        .startsWith("over " + (520 - verdict.trimmedSeconds()) + " s, throughput drifts by ");
   }
 
   @Test
