@@ -386,7 +386,7 @@ class RunCommandTest {
     refusedRun(
         at("https://a:1", "--key", "x"), "--cert and key must be specified together, got only key");
     refusedRun(
-        at("https://a:1", "--cacert", "x", "--insecure-skip-tls-verify"), "--cacert", "leave one");
+        at("https://a:1", "--cacert", "x", "--insecure-skip-tls-verify"), "--cacert", "remove one");
     refusedRun(at("http://a:1", "--password-file", "x"), "--password-file", "user");
     refusedRun(at("http://a:1", "--tls"), "--tls and --auth apply only to managed members");
     refusedRun(loopback("--user", "bench"), "--user requires --endpoints");
