@@ -81,7 +81,7 @@ class ExistingClusterIT {
 
   @Test
   void refusesAUserWithoutPermissionBeforeItWrites() {
-    requireRefusal(puts("stranger"), "user stranger may not read, write and delete");
+    requireRefusal(puts("stranger"), "user stranger is not permitted to read, write and delete");
   }
 
   @Test

@@ -142,9 +142,9 @@ class WorkersIT {
 
   @ParameterizedTest
   @CsvSource({
-    "2/3, 'workers, not of'",
-    "2/2 -p seed=7, 'has another command, profile'",
-    "1/2, two runs have this name"
+    "2/3, 'workers, not '",
+    "2/2 -p seed=7, 'has a different command, profile'",
+    "1/2, two runs have the same name"
   })
   void workersThatDoNotBelongTogetherAllRefuse(String second, String why) throws IOException {
     assertThat(together("run", "{ operation: put }", "1/2", second))
@@ -159,6 +159,6 @@ class WorkersIT {
                 .get(0)
                 .endsWith(ExitCode.FAILED)
                 .err())
-        .contains("did not come within 1s: 1, 3");
+        .contains("workers joined within 1s (missing: 1, 3)");
   }
 }

@@ -53,7 +53,7 @@ class SlurmIT {
       slurm.signal(2, "KILL");
       job.waitFor();
 
-      assertThat(slurm.log().lines().filter(line -> line.startsWith("worker 2 on w2 is lost")))
+      assertThat(slurm.log().lines().filter(line -> line.startsWith("worker 2 on w2 was lost")))
           .as(slurm.log())
           .hasSize(3);
     }

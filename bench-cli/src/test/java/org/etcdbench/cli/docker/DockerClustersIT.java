@@ -173,7 +173,7 @@ class DockerClustersIT extends ClusterProviderContract {
           .hasMessageStartingWith(
               "member m1 did not start: its container exited with code 2; its log:\n")
           .hasMessageContaining("flag provided but not defined: -no-such-flag")
-          .hasMessageContaining("\nThe members' logs: " + directory.resolve("failed"));
+          .hasMessageContaining("\nMember logs: " + directory.resolve("failed"));
       requireNothingLeft();
     }
     try (Stream<Path> kept = Files.walk(directory.resolve("failed"))) {

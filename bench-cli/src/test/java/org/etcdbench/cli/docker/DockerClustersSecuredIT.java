@@ -101,7 +101,7 @@ class DockerClustersSecuredIT {
             .singleElement()
             .extracting(status -> String.join("; ", status.errors()))
             .asString()
-            .contains("it demands a certificate of ours");
+            .contains("the server requires a client certificate");
       }
       try (RawEtcd user = new RawEtcd(cluster.endpoints().get(0), known)) {
         assertThat(user.count()).isZero();

@@ -55,7 +55,7 @@ public final class Board implements AutoCloseable {
     this.lease =
         calls
             .any(
-                "hold a lease",
+                "acquire a lease",
                 channel ->
                     Calls.within(Calls.SMALL, LeaseGrpc.newBlockingStub(channel))
                         .leaseGrant(request))
@@ -154,7 +154,7 @@ public final class Board implements AutoCloseable {
       RangeRequest piece = RangeRequest.newBuilder().setKey(key(PARCELS + name + "/" + i)).build();
       RangeResponse found = ask(kv -> kv.range(piece));
       if (found.getKvsCount() == 0) {
-        throw new ClusterException(name + " has gone with its sender");
+        throw new ClusterException(name + " no longer exists because the worker that sent it has exited");
       }
       content = content.concat(found.getKvs(0).getValue());
     }

@@ -42,11 +42,11 @@ public final class CaughtUp {
   private static String sentence(MemberStatus status, long committed) {
     return "member "
         + status.name()
-        + " has applied entry "
+        + " has only applied up to Raft index "
         + status.raftAppliedIndex()
-        + " only, "
+        + ", which is "
         + (committed - status.raftAppliedIndex())
-        + " behind what was committed "
+        + " behind the commit index of "
         + LIMIT.toSeconds()
         + " s ago";
   }

@@ -35,7 +35,7 @@ final class DistinctMembers {
 
   private <T> Answer<T> judge(MemberLink link, Answer<T> answer) {
     if (answer instanceof Answer.Refused<T> refused) {
-      String advice = refused.elsewhere() ? "; name its own URL among the endpoints" : "";
+      String advice = refused.elsewhere() ? "; add the member's own URL to the endpoints" : "";
       return new Answer.Refused<>(
           link.subject() + refused.reason() + advice, refused.code(), refused.tookNs());
     }
@@ -59,11 +59,11 @@ final class DistinctMembers {
       firstUrl = url;
     }
     if (!from.clusterId().equals(clusterId)) {
-      return Optional.of("it belongs to another cluster than " + firstUrl);
+      return Optional.of("it belongs to a different cluster than " + firstUrl);
     }
     String before = urls.putIfAbsent(from.memberId(), url);
     return before == null
         ? Optional.empty()
-        : Optional.of("it leads to the same member as " + before + ", " + from.memberId());
+        : Optional.of("it points to the same member as " + before + ", " + from.memberId());
   }
 }

@@ -92,7 +92,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
                         .setPassword(root.password())
                         .build()));
     calls.any(
-        "let user " + root.user() + " do everything",
+        "grant the root role to user " + root.user(),
         channel ->
             auth(channel)
                 .userGrantRole(
@@ -182,7 +182,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
     }
     if (leaders.size() != 1) {
       throw new ClusterException(
-          "the members have no leader that they agree on: " + describe(statuses));
+          "the members do not agree on a leader: " + describe(statuses));
     }
     return new Leadership(leaders.iterator().next(), term);
   }
@@ -197,7 +197,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
       return Patience.ask(time, this::leadership);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ClusterException("interrupted while members are asked who leads", e);
+      throw new ClusterException("interrupted while waiting for a leader", e);
     }
   }
 
@@ -239,7 +239,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
                             + (status.leader() ? "leader" : "follower")
                             + " in term "
                             + status.raftTerm()
-                        : " does not answer (" + String.join("; ", status.errors()) + ")"))
+                        : " does not respond (" + String.join("; ", status.errors()) + ")"))
         .collect(Collectors.joining(", "));
   }
 
@@ -271,7 +271,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
       new Compaction(links(), time).upTo(revision);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ClusterException("interrupted while members remove history", e);
+      throw new ClusterException("interrupted while compacting history", e);
     }
   }
 
@@ -316,7 +316,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
       return links().first("list the members", MemberLink::members).getMembersList();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ClusterException("interrupted while members are listed", e);
+      throw new ClusterException("interrupted while listing members", e);
     }
   }
 

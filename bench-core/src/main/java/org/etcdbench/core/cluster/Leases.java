@@ -33,7 +33,7 @@ public final class Leases {
   /** Whether somebody holds it. */
   public boolean held(long id) throws ClusterException {
     LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-    return calls.any("ask for a lease", channel -> lease(channel).leaseTimeToLive(request)).getTTL()
+    return calls.any("look up a lease", channel -> lease(channel).leaseTimeToLive(request)).getTTL()
         > 0;
   }
 
@@ -45,7 +45,7 @@ public final class Leases {
   public void hold(long id, Duration ttl) throws ClusterException {
     LeaseGrantRequest request =
         LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl.toSeconds()).build();
-    String what = "hold a lease";
+    String what = "acquire a lease";
     if (calls.any(what, channel -> keepAlive(channel, id)) <= 0) {
       calls.any(what, channel -> granted(channel, request));
     }
@@ -53,7 +53,7 @@ public final class Leases {
 
   /** Holds on to it; returns false if it is lost. */
   boolean renew(long id) throws ClusterException {
-    return calls.any("hold a lease", channel -> keepAlive(channel, id)) > 0;
+    return calls.any("renew a lease", channel -> keepAlive(channel, id)) > 0;
   }
 
   /** A member that did not answer in time may have granted it nevertheless. */
@@ -88,7 +88,7 @@ public final class Leases {
                   @Override
                   public void onCompleted() {
                     ttl.completeExceptionally(
-                        Status.UNAVAILABLE.withDescription("no answer").asRuntimeException());
+                        Status.UNAVAILABLE.withDescription("no response").asRuntimeException());
                   }
                 });
     requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build());
@@ -106,6 +106,6 @@ public final class Leases {
   /** Gives it back. */
   public void release(long id) throws ClusterException {
     LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
-    calls.any("give a lease back", channel -> lease(channel).leaseRevoke(request));
+    calls.any("revoke a lease", channel -> lease(channel).leaseRevoke(request));
   }
 }

@@ -61,7 +61,7 @@ final class LoopbackServer implements AutoCloseable {
       // adds the brackets that an IPv6 address needs
       return new URI("http", null, host, server.getPort(), null, null, null);
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("no URL can be made of the loopback address " + host, e);
+      throw new IllegalStateException("cannot build a URL from the loopback address " + host, e);
     }
   }
 

@@ -357,7 +357,7 @@ public final class MemberLink implements AutoCloseable {
     return other.isEmpty()
         ? new Answer.Given<>(value, from.orElse(null), tookNs)
         : new Answer.Refused<>(
-            nameOf(other.get()) + " answers there", Status.Code.NOT_FOUND, tookNs);
+            nameOf(other.get()) + " responded at this URL instead", Status.Code.NOT_FOUND, tookNs);
   }
 
   private <T> Answer<T> refused(Throwable failure, long tookNs) {

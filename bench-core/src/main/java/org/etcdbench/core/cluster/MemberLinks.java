@@ -130,7 +130,7 @@ public final class MemberLinks implements AutoCloseable {
     try {
       return answer.get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a call always ends with an answer", e);
+      throw new IllegalStateException("a call failed without returning a result", e);
     }
   }
 

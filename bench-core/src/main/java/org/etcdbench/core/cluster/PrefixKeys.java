@@ -88,7 +88,7 @@ public final class PrefixKeys {
           LongStream.range(from, Math.min(count, from + AT_ONCE))
               .mapToObj(i -> PairWriter.put(keys.apply(i), values.apply(i)).getRequestPut())
               .toList();
-      calls.any("write the history that watchers need", channel -> putAll(channel, puts));
+      calls.any("write the history for the watchers", channel -> putAll(channel, puts));
     }
   }
 
@@ -105,17 +105,16 @@ public final class PrefixKeys {
 
   private boolean commit(List<RequestOp> puts) throws ClusterException {
     TxnRequest batch = TxnRequest.newBuilder().addAllSuccess(puts).build();
-    String what = "write the keys that the reads need";
+    String what = "prefill the keys for the reads";
     try {
       return calls.any(what, channel -> commit(channel, batch));
     } catch (ClusterException e) {
       if (tooLarge(String.valueOf(e.getMessage()))) {
         throw new ClusterException(
             e.getMessage()
-                + "; members take no request of "
+                + "; the members reject a request of "
                 + batch.getSerializedSize()
-                + " bytes, which is one key with its value: raise their --max-request-bytes, or"
-                + " read smaller values",
+                + " bytes (one key and its value): increase their --max-request-bytes, or use smaller values",
             e);
       }
       throw e;
@@ -173,7 +172,7 @@ public final class PrefixKeys {
                             .setRangeEnd(KeyRange.behind(key))))
             .build();
     calls.any(
-        "ask for the permission to use " + prefix, channel -> kv(Calls.SMALL, channel).txn(never));
+        "check the permission to use " + prefix, channel -> kv(Calls.SMALL, channel).txn(never));
   }
 
   /**

@@ -32,18 +32,18 @@ public final class SharedHosts {
           here.add(endpoint.member());
         }
       } catch (IOException e) {
-        log.debug("cannot tell where {} is", endpoint, e);
+        log.debug("cannot determine the host of {}", endpoint, e);
       }
     }
     if (!here.isEmpty()) {
       return Optional.of(
-          new SharedHost(here, String.join(", ", here) + " and the generator run on one machine"));
+          new SharedHost(here, String.join(", ", here) + " and the generator run on the same machine"));
     }
     return byAddress.values().stream()
         .filter(members -> members.size() > 1)
         .findFirst()
         .map(
             members ->
-                new SharedHost(List.of(), String.join(", ", members) + " run on one machine"));
+                new SharedHost(List.of(), String.join(", ", members) + " run on the same machine"));
   }
 }

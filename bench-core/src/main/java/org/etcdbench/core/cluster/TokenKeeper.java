@@ -136,7 +136,7 @@ final class TokenKeeper implements Tokens, AutoCloseable {
       replace(old);
       renewing.updateAndGet(token -> old.equals(token) ? null : token);
     } catch (ClusterException e) {
-      log.warn("no new token yet: {}", e.getMessage());
+      log.warn("cannot renew the authentication token, will retry: {}", e.getMessage());
       later(old, AFTER_FAILURE);
     }
   }

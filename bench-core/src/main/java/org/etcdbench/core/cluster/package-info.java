@@ -1,10 +1,10 @@
 /**
- * What is under test: members, where they come from (there already, or started by us), and the
- * questions and chores that a run has for them.
+ * The system under test: the members, their source (an existing cluster or managed members), and
+ * the queries and maintenance operations that a run performs on them.
  *
- * <p>Must not know the load, a recorder or a result's file.
+ * <p>Must not depend on the load, recorders or result files.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster;

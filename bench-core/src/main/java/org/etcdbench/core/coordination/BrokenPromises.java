@@ -18,6 +18,6 @@ public final class BrokenPromises {
   public synchronized Optional<String> sentence() {
     return count == 0
         ? Optional.empty()
-        : Optional.of(first + (count == 1 ? "" : " (and " + (count - 1) + " more of that kind)"));
+        : Optional.of(first + (count == 1 ? "" : " (and " + (count - 1) + " more like this)"));
   }
 }

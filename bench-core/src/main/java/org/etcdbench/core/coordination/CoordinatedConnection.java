@@ -83,7 +83,7 @@ final class CoordinatedConnection implements Connection {
               .use(heir -> takeover.run(name + "/" + Long.toHexString(heir), heir))
               .thenApply(OptionalLong::of);
       default ->
-          throw new IllegalArgumentException("no client needs a lease for " + request.operation());
+          throw new IllegalArgumentException(request.operation() + " does not use a lease");
     };
   }
 
@@ -121,7 +121,7 @@ final class CoordinatedConnection implements Connection {
 
     void ended(@Nullable OptionalLong tookNs, @Nullable Throwable failure) {
       if (failure != null || tookNs == null) {
-        Throwable why = failure == null ? new IllegalStateException("no answer") : failure;
+        Throwable why = failure == null ? new IllegalStateException("no response") : failure;
         completion.failed(GrpcFailures.outcome(why), GrpcFailures.message(why));
       } else if (submitter == Thread.currentThread()) {
         CompletableFuture.runAsync(() -> succeeded(tookNs));

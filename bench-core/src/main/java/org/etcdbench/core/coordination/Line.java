@@ -26,7 +26,7 @@ final class Line {
   synchronized long taken(long askedNs, long nowNs) {
     holders++;
     if (holders > 1) {
-      broken.add(holders + " clients held " + name + " at a time");
+      broken.add(holders + " clients held " + name + " at the same time");
     }
     return nowNs - Math.max(askedNs, leftNs);
   }
@@ -38,7 +38,7 @@ final class Line {
   synchronized void numbered(long revision) {
     if (revision <= lastRevision) {
       broken.add(
-          name + " went to revision " + revision + " after " + lastRevision + ", which came later");
+          name + " was acquired out of order: revision " + revision + " after revision " + lastRevision);
     }
     lastRevision = Math.max(lastRevision, revision);
   }

@@ -214,7 +214,7 @@ public final class MassExpiry implements AutoCloseable {
     try {
       CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new)).get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("failures are told one by one", e);
+      throw new IllegalStateException("unexpected failure outside an individual request", e);
     }
   }
 
@@ -238,7 +238,7 @@ public final class MassExpiry implements AutoCloseable {
       broken.add(
           String.format(
               Locale.ROOT,
-              "a lease of %d s ended %.1f s after it was renewed",
+              "a lease with a TTL of %d s expired %.1f s after it was renewed",
               ttl.toSeconds(),
               (nowNs - lease.askedNs()) / NS_PER_S));
     }

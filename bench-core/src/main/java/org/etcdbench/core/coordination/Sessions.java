@@ -41,9 +41,9 @@ final class Sessions {
               giveBack(granted(lease), true);
               if (lease.ttlSeconds() != ttlSeconds) {
                 throw new IllegalStateException(
-                    "the cluster grants no lease shorter than "
+                    "the cluster's minimum lease TTL is "
                         + lease.ttlSeconds()
-                        + " s, one and a half of its election timeouts; ttl is "
+                        + " s (1.5 times its election timeout), but ttl is "
                         + ttlSeconds
                         + "s");
               }

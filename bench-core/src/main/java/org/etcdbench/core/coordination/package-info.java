@@ -1,10 +1,10 @@
 /**
- * What clients do with leases, locks and elections, as requests of a load: which calls make up one,
- * which part of its time counts, and whether etcd kept what it promises meanwhile. {@link
- * org.etcdbench.core.coordination.CoordinatedDriver} is its door.
+ * Lease, lock and election operations as requests of a load: which calls make up a request, which
+ * part of its time is measured, and whether etcd upheld its guarantees. The entry point is {@link
+ * org.etcdbench.core.coordination.CoordinatedDriver}.
  *
- * <p>Must not know the load, nor what is thought of its figures. Internal: may change with every
- * version.
+ * <p>Must not depend on the load or on how its measurements are evaluated. Internal: may change in
+ * any version.
  */
 @NullMarked
 package org.etcdbench.core.coordination;

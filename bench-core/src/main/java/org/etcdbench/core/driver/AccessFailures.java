@@ -41,8 +41,7 @@ public final class AccessFailures {
       "Connection closed while SSL/TLS handshake was in progress";
 
   private static final String NO_HANDSHAKE =
-      "it closed the connection in the TLS handshake, as a member does that does not speak TLS: is"
-          + " its URL http://? A proxy that does not pass on HTTP/2 may do so too";
+      "the server closed the connection during the TLS handshake, which suggests that it does not use TLS; try an http:// URL, and check that any proxy forwards HTTP/2";
 
   /** The beginning of HTTP/1's answers, as Netty prints it. */
   private static final String HTTP_1_IN_HEX = "485454502f";
@@ -56,9 +55,8 @@ public final class AccessFailures {
    * 21811.
    */
   public static final String STATUS_NOT_PERMITTED =
-      "the user may not ask for its status: etcd 3.4.42 to 3.4.45, 3.5.28 to 3.5.31 and 3.6.0 to"
-          + " 3.6.11 tell it to users with the role root alone; give --user one of these, or update"
-          + " etcd";
+      "the user is not permitted to read the member's status: etcd 3.4.42 to 3.4.45, 3.5.28 to 3.5.31 and 3.6.0 to"
+          + " 3.6.11 require the root role for this; set --user to a user with that role, or upgrade etcd";
 
   private AccessFailures() {}
 
@@ -107,8 +105,7 @@ public final class AccessFailures {
     }
     return closedAtOnce(status)
         ? Optional.of(
-            "it closed the connection before HTTP/2 began, as a member does that expects TLS: is"
-                + " its URL https://?")
+            "the server closed the connection before HTTP/2 started, which suggests that it expects TLS; try an https:// URL")
         : resetAtOnce(status);
   }
 
@@ -121,13 +118,11 @@ public final class AccessFailures {
                 .collect(Collectors.joining());
     if (NO_HTTP_2_OVER_TLS.stream().anyMatch(words::contains)) {
       return Optional.of(
-          "it speaks TLS, but not HTTP/2 over it, as every member does: a proxy before it must pass"
-              + " on HTTP/2, or TLS itself");
+          "the server supports TLS but not HTTP/2, which every etcd member supports; a proxy in front of the member must forward HTTP/2 or pass TLS through");
     }
-    return words.contains(HTTP_1_IN_HEX) || words.contains("it answered: HTTP/1")
+    return words.contains(HTTP_1_IN_HEX) || words.contains("it responded with: HTTP/1")
         ? Optional.of(
-            "it answers in HTTP/1: that is no client URL of a member, but perhaps that of its"
-                + " metrics, or of a proxy that does not pass on HTTP/2")
+            "the server responded with HTTP/1, so this is not a member's client URL; it may be a metrics URL or a proxy that does not forward HTTP/2")
         : Optional.empty();
   }
 
@@ -135,7 +130,7 @@ public final class AccessFailures {
   private static Optional<String> resetAtOnce(Status status) {
     String words = GrpcFailures.message(status);
     return words.contains("Connection reset")
-        ? Optional.of(words + "; if it expects TLS, is its URL https://?")
+        ? Optional.of(words + "; if the server expects TLS, try an https:// URL")
         : Optional.empty();
   }
 
@@ -151,7 +146,7 @@ public final class AccessFailures {
       return Optional.empty();
     }
     if (NO_TLS.stream().anyMatch(words::contains)) {
-      return Optional.of("it does not speak TLS: is its URL http://?");
+      return Optional.of("the server does not use TLS; try an http:// URL");
     }
     Matcher alert = ALERT.matcher(words);
     return alert.find() ? Optional.of(ofAlert(access, alert.group(1))) : Optional.empty();
@@ -160,7 +155,7 @@ public final class AccessFailures {
   /** Then grpc-java names the handler that was still at work; the lean driver says it. */
   private static Optional<String> resetInHandshake(Status status) {
     String words = String.valueOf(status.getDescription());
-    return words.contains("ClientTlsHandler") || words.contains("in the TLS handshake")
+    return words.contains("ClientTlsHandler") || words.contains("during the TLS handshake")
         ? Optional.of(NO_HANDSHAKE)
         : Optional.empty();
   }
@@ -169,13 +164,13 @@ public final class AccessFailures {
     String words = alert.replace('_', ' ');
     return OF_CERTIFICATE.contains(alert)
         ? ofOwnCertificate(access, words)
-        : "it broke off the TLS handshake: " + words;
+        : "the server aborted the TLS handshake: " + words;
   }
 
   private static String ofOwnCertificate(Access access, String words) {
     return access.tls().chain().isEmpty()
-        ? "it demands a certificate of ours; give --cert and --key (" + words + ")"
-        : "it does not accept our certificate in "
+        ? "the server requires a client certificate; specify --cert and --key (" + words + ")"
+        : "the server does not accept the client certificate in "
             + access.tls().files().cert()
             + ", issued by "
             + access.tls().chain().get(0).getIssuerX500Principal().getName()
@@ -187,7 +182,7 @@ public final class AccessFailures {
   /** With TLS 1.3 a member's refusal can get lost when it closes the connection right after it. */
   private static Optional<String> ofSilence(Access access, Status status) {
     return closedAtOnce(status)
-        ? Optional.of(ofOwnCertificate(access, "it closed the connection right after TLS began"))
+        ? Optional.of(ofOwnCertificate(access, "it closed the connection right after the TLS handshake"))
         : Optional.empty();
   }
 
@@ -195,32 +190,32 @@ public final class AccessFailures {
   private static Optional<String> ofReset(Access access, Status status) {
     String words = GrpcFailures.message(status);
     return words.contains("Connection reset")
-        ? Optional.of("perhaps " + ofOwnCertificate(access, words))
+        ? Optional.of("possible cause: " + ofOwnCertificate(access, words))
         : Optional.empty();
   }
 
   private static boolean closedAtOnce(Status status) {
     String words = String.valueOf(status.getDescription());
     return status.getCode() == Status.Code.UNAVAILABLE
-        && (words.contains("without a word of HTTP/2")
+        && (words.contains("without sending any HTTP/2 data")
             || words.contains("the server expects TLS")
             || words.contains("Network closed for unknown reason"));
   }
 
   private static Optional<String> ofUser(@Nullable Credentials credentials, String words) {
-    String user = credentials == null ? "nobody" : "user " + credentials.user();
+    String user = credentials == null ? "an unauthenticated client" : "user " + credentials.user();
     if (words.contains("user name is empty")) {
-      return Optional.of("the cluster requires authentication; give --user");
+      return Optional.of("the cluster requires authentication; specify --user");
     }
     if (words.contains("authentication is not enabled")) {
-      return Optional.of("the cluster knows no users: authentication is off; leave --user out");
+      return Optional.of("authentication is not enabled on the cluster; omit --user");
     }
     if (words.contains("invalid user ID or password")) {
       return Optional.of(
-          "there is no " + user + ", or its password is another one; etcd does not tell which");
+          user + " does not exist or the password is wrong; etcd does not report which");
     }
     if (words.contains("permission denied")) {
-      return Optional.of(user + " may not do this (permission denied)");
+      return Optional.of(user + " is not permitted to do this (permission denied)");
     }
     return Optional.empty();
   }

@@ -16,6 +16,6 @@ public final class ConnectFailedException extends Exception {
   /** Watchers could not be had there. */
   static ConnectFailedException ofWatch(Endpoint endpoint, String reason) {
     return new ConnectFailedException(
-        "cannot watch keys at member " + endpoint.member() + ", " + endpoint.uri() + ": " + reason);
+        "cannot watch keys on member " + endpoint.member() + " at " + endpoint.uri() + ": " + reason);
   }
 }

@@ -45,7 +45,7 @@ public interface Connection extends AutoCloseable {
    * @throws UnsupportedOperationException if nobody there has any
    */
   default Coordinator coordinator() {
-    throw new UnsupportedOperationException("there are no leases without members");
+    throw new UnsupportedOperationException("leases require an etcd cluster");
   }
 
   /** Closes the connection; requests in flight are completed as failed. */

@@ -24,7 +24,7 @@ public interface Driver extends AutoCloseable {
    */
   default WatchConnection watch(
       Endpoint endpoint, WatchedKeys keys, int watchers, WatchListener listener) {
-    throw new UnsupportedOperationException("this driver has no watchers");
+    throw new UnsupportedOperationException("this driver does not support watchers");
   }
 
   /**

@@ -53,6 +53,6 @@ public final class Drivers {
   }
 
   private static IllegalArgumentException notOurs() {
-    return new IllegalArgumentException("other tools send their own requests; no driver is theirs");
+    return new IllegalArgumentException("other tools send their own requests and have no driver");
   }
 }

@@ -49,7 +49,7 @@ public final class GrpcFailures {
   /** The same for a status. */
   static String message(Status status) {
     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-      return "no answer within the deadline";
+      return "no response within the deadline";
     }
     String code = status.getCode().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     return code + Optional.ofNullable(reason(status)).map(reason -> ": " + reason).orElse("");

@@ -64,7 +64,7 @@ final class JetcdWatch implements WatchConnection {
 
   private final class Watcher implements Watch.Listener {
     private final int number;
-    private volatile String why = "jetcd ended the watch";
+    private volatile String why = "jetcd closed the watch";
 
     Watcher(int number) {
       this.number = number;

@@ -58,9 +58,9 @@ final class LeanWatch implements WatchConnection {
   static String notConfirmed(boolean asked, Duration timeout) {
     String within = "within " + timeout.toMillis() / 1000.0 + " s";
     return asked
-        ? "it did not confirm them "
+        ? "the member did not confirm the watches "
             + within
-            + ": a proxy before it may hold back what a stream carries until there is more of it"
+            + ": a proxy in front of it may be buffering the stream"
         : "no connection " + within;
   }
 

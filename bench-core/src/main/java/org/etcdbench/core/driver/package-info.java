@@ -1,10 +1,10 @@
 /**
- * How a request reaches a member: the driver SPI and the drivers behind it.
+ * Sends requests to members: the driver SPI and its implementations.
  *
- * <p>Must not know a clock, the load or a recorder: the caller of the SPI measures, a driver only
- * sends and tells how it ended.
+ * <p>Must not depend on a clock, the load or a recorder: the caller of the SPI measures, and a
+ * driver only sends a request and reports its outcome.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.driver;

@@ -83,7 +83,7 @@ public final class CatchUpDriver implements Driver {
     if (failure == null) {
       completion.succeeded();
     } else if (failure instanceof TimeoutException) {
-      completion.failed(Outcome.TIMEOUT, "the watcher had not caught up by its deadline");
+      completion.failed(Outcome.TIMEOUT, "the watcher did not catch up within the deadline");
     } else {
       completion.failed(Outcome.FAILED, String.valueOf(failure.getMessage()));
     }
@@ -120,7 +120,7 @@ public final class CatchUpDriver implements Driver {
     return disordered.sum() == 0
         ? Optional.empty()
         : Optional.of(
-            "watchers that caught up got " + disordered.sum() + " events twice or out of order");
+            "watchers that were catching up received " + disordered.sum() + " duplicate or out-of-order events");
   }
 
   @Override

@@ -191,16 +191,16 @@ public final class Watchers implements AutoCloseable {
       return Optional.empty();
     }
     return Optional.of(
-        "of the events for watchers "
+        "watch events were not delivered correctly: "
             + missing
-            + " were missing, "
+            + " missing, "
             + doubled.sum()
-            + " doubled and "
+            + " duplicated and "
             + disordered.sum()
             + " out of order"
             + (missing == 0
                 ? ""
-                : ": a proxy before the members may hold back what a stream carries"));
+                : "; a proxy in front of the members may be buffering the stream"));
   }
 
   @Override

@@ -1,9 +1,10 @@
 /**
- * Watchers that follow the keys of a load: what they receive, how late, and whether it is all, once
- * and in order. {@link org.etcdbench.core.watch.Watchers} is its door.
+ * Watchers on the keys of a load: which events they receive, with what latency, and whether every
+ * event arrives exactly once and in order. The entry point is {@link
+ * org.etcdbench.core.watch.Watchers}.
  *
- * <p>Must not know how writes are made or sent, but for the marks in their values, nor what is
- * thought of the figures. Internal: may change with every version.
+ * <p>Must not depend on how writes are generated or sent, except for the markers in their values,
+ * or on how the measurements are evaluated. Internal: may change in any version.
  */
 @NullMarked
 package org.etcdbench.core.watch;

@@ -74,7 +74,7 @@ public final class Crew implements AutoCloseable {
       Optional<String> objection = own.objection(helloOf(other));
       if (objection.isPresent()) {
         throw new IllegalArgumentException(
-            name(other) + " " + objection.get() + ": all workers need the same");
+            name(other) + " " + objection.get() + ": this must be the same for all workers");
       }
     }
     String absent =
@@ -92,20 +92,13 @@ public final class Crew implements AutoCloseable {
     }
     if (!absent.isEmpty()) {
       throw new ClusterException(
-          "of "
-              + seat.workers()
-              + " workers these did not come within "
-              + Durations.format(patience)
-              + ": "
-              + absent
-              + "; nothing was sent");
+          "not all " + seat.workers() + " workers joined within " + Durations.format(patience) + " (missing: " + absent + "); no load was sent");
     }
   }
 
   private static IllegalArgumentException clash() {
     return new IllegalArgumentException(
-        "two runs have this name, or two workers one number: give each run a name of its own;"
-            + " that of one that was killed is free after "
+        "two runs have the same name, or two workers have the same number: use a unique name for each run; the name of a killed run can be reused after "
             + Durations.format(Board.TTL));
   }
 
@@ -150,7 +143,7 @@ public final class Crew implements AutoCloseable {
               i ->
                   lose(
                       name(i)
-                          + " is lost: it ended, or was not heard of for "
+                          + " was lost: it exited or did not respond for "
                           + Durations.format(Board.TTL)));
     }
     return Optional.ofNullable(lost.get());

@@ -26,13 +26,13 @@ public record Hello(int workers, String version, String work, String host) {
   /** Why another cannot work with this one, as what is said of the other; empty if it can. */
   Optional<String> objection(Hello other) {
     if (!version.equals(other.version)) {
-      return Optional.of("has " + other.version + ", not " + version);
+      return Optional.of("runs " + other.version + ", not " + version);
     }
     if (workers != other.workers) {
-      return Optional.of("is one of " + other.workers + " workers, not of " + workers);
+      return Optional.of("expects " + other.workers + " workers, not " + workers);
     }
     return work.equals(other.work)
         ? Optional.empty()
-        : Optional.of("has another command, profile, override or cluster");
+        : Optional.of("has a different command, profile, override or cluster");
   }
 }

@@ -53,7 +53,7 @@ public final class Round {
     for (int i = 1; i < crew.seat().workers(); i++) {
       String ready = of("ready", i);
       if (!notices.await(() -> notices.came(ready) || crew.lost().isPresent(), PATIENCE)) {
-        crew.lose(crew.name(i) + " did not get ready");
+        crew.lose(crew.name(i) + " did not become ready");
       }
     }
   }
@@ -83,7 +83,7 @@ public final class Round {
     long atNs =
         notices
                 .get(start)
-                .orElseThrow(() -> new ClusterException(crew.lost().orElse("the load never began")))
+                .orElseThrow(() -> new ClusterException(crew.lost().orElse("the load never started")))
                 .seenNs()
             + RUN_UP.toNanos();
     if (!first) {
@@ -147,7 +147,7 @@ public final class Round {
     if (notices.came(report) && !notices.gone(report)) {
       return Optional.of(PackedJson.unpack(board.read(report), WorkerReport.class));
     }
-    crew.lose(crew.lost().orElse(crew.name(index) + " did not report"));
+    crew.lose(crew.lost().orElse(crew.name(index) + " did not report its results"));
     return Optional.empty();
   }
 

@@ -1,7 +1,7 @@
 /**
- * Several processes that send one load. They meet at an etcd; the first decides all that is done,
- * and merges what the others report, so that the rest of a run knows of one load alone. Starts no
- * process, and knows no plan.
+ * Generates one load from several processes. The workers coordinate through an etcd cluster. The
+ * first worker makes all decisions and merges the reports of the others, so the rest of the run
+ * sees a single load. This package does not start processes and does not depend on the plan.
  *
  * <p>Internal.
  */

@@ -236,7 +236,7 @@ class CaptureIT {
           .contains("The etcd user can read only some keys; the other keys are omitted");
       assertThatExceptionOfType(NotPermittedException.class)
           .isThrownBy(() -> look(cluster.endpoints(), as("nobody"), () -> {}))
-          .withMessageStartingWith("user nobody may not read any key: ");
+          .withMessageStartingWith("user nobody is not permitted to read any key: ");
     }
   }
 

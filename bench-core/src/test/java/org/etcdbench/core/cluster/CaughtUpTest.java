@@ -47,7 +47,7 @@ class CaughtUpTest {
 
     assertThat(CaughtUp.await(cluster, time))
         .containsExactly(
-            "member m2 has applied entry 40 only, 10 behind what was committed 10 s ago");
+            "member m2 has only applied up to Raft index 40, which is 10 behind the commit index of 10 s ago");
   }
 
   @Test

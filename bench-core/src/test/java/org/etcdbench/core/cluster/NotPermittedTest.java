@@ -90,8 +90,8 @@ class NotPermittedTest {
 
     assertThatThrownBy(existing::size)
         .isInstanceOf(ClusterException.class)
-        .hasMessageContaining("may not ask for its status")
-        .hasMessageContaining("give --user one of these, or update etcd");
+        .hasMessageContaining("is not permitted to read the member's status")
+        .hasMessageContaining("set --user to a user with that role, or upgrade etcd");
   }
 
   @Test

@@ -93,7 +93,7 @@ class PrefillIT {
             () -> cluster.control().prefill(1, number -> new byte[1], n -> new byte[1_700_000]))
         .isExactlyInstanceOf(ClusterException.class)
         .hasMessageStartingWith(
-            "cannot write the keys that the reads need through " + cluster.endpoints().get(0).uri())
+            "cannot prefill the keys for the reads through " + cluster.endpoints().get(0).uri())
         .hasMessageContaining("request is too large");
     assertThat(raw.count()).isZero();
   }

@@ -40,7 +40,7 @@ class LineTest {
     line.taken(0, 1);
     line.taken(0, 2);
 
-    assertThat(broken.sentence()).hasValue("2 clients held the lock at a time");
+    assertThat(broken.sentence()).hasValue("2 clients held the lock at the same time");
   }
 
   @Test
@@ -51,7 +51,7 @@ class LineTest {
     line.taken(0, 3);
     line.numbered(7);
 
-    assertThat(broken.sentence()).hasValue("the lock went to revision 7 after 9, which came later");
+    assertThat(broken.sentence()).hasValue("the lock was acquired out of order: revision 7 after revision 9");
   }
 
   @Test
@@ -62,6 +62,6 @@ class LineTest {
     line.taken(0, 4);
 
     assertThat(broken.sentence())
-        .hasValue("2 clients held the lock at a time (and 2 more of that kind)");
+        .hasValue("2 clients held the lock at the same time (and 2 more like this)");
   }
 }

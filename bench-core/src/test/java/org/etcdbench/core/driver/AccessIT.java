@@ -206,7 +206,7 @@ class AccessIT {
     Refusals.letsNobodyIn(
         member(),
         over(new Tls(tls().caCert(), null, null, false, null)),
-        "demands a certificate of ours; give --cert and --key");
+        "requires a client certificate; specify --cert and --key");
   }
 
   @Test
@@ -217,7 +217,7 @@ class AccessIT {
     Refusals.letsNobodyIn(
         member(),
         over(new Tls(tls().caCert(), cert, key, false, null)),
-        "does not accept our certificate in " + cert,
+        "does not accept the client certificate in " + cert,
         "issued by CN=etcd-bench local authority");
   }
 
@@ -225,7 +225,7 @@ class AccessIT {
   void tellsThatTheMemberSpeaksTls() throws Exception {
     Endpoint open = new Endpoint("m1", URI.create("http://127.0.0.1:" + member().uri().getPort()));
 
-    Refusals.letsNobodyIn(open, Access.OPEN, "is its URL https://?");
+    Refusals.letsNobodyIn(open, Access.OPEN, "try an https:// URL");
   }
 
   @Test
@@ -239,7 +239,7 @@ class AccessIT {
       Refusals.letsNobodyIn(
           new Endpoint("m1", URI.create("https://127.0.0.1:" + port)),
           cluster.access(),
-          "does not speak TLS: is its URL http://?");
+          "does not use TLS; try an http:// URL");
     }
   }
 
@@ -262,7 +262,7 @@ class AccessIT {
       assertThatThrownBy(() -> existing(access).open(1, "r1"))
           .isInstanceOf(ClusterException.class)
           .hasMessageStartingWith("cannot authenticate user " + user)
-          .hasMessageContaining("there is no user " + user + ", or its password is another one")
+          .hasMessageContaining("user " + user + " does not exist or the password is wrong")
           .hasMessageNotContaining("wrong pass");
     }
   }
@@ -273,12 +273,12 @@ class AccessIT {
 
     assertThatThrownBy(() -> existing(nobody).open(1, "r1"))
         .isInstanceOf(ClusterException.class)
-        .hasMessageContaining("the cluster requires authentication; give --user");
+        .hasMessageContaining("the cluster requires authentication; specify --user");
     try (LocalClusters plain = secured("plain", false, true);
         Cluster open = plain.open(1, "plain")) {
       assertThatThrownBy(() -> existing(open.endpoints().get(0), Access.OPEN).open(1, "r1"))
           .isInstanceOf(ClusterException.class)
-          .hasMessageContaining("the cluster requires authentication; give --user");
+          .hasMessageContaining("the cluster requires authentication; specify --user");
     }
   }
 
@@ -289,7 +289,7 @@ class AccessIT {
 
       assertThatThrownBy(() -> existing(open.endpoints().get(0), access).open(1, "r1"))
           .isInstanceOf(ClusterException.class)
-          .hasMessageContaining("authentication is off; leave --user out");
+          .hasMessageContaining("authentication is not enabled on the cluster; omit --user");
     }
   }
 
@@ -300,8 +300,7 @@ class AccessIT {
     assertThatThrownBy(() -> existing(as("weak", "of weak")).open(1, "r1"))
         .isInstanceOf(ClusterException.class)
         .hasMessage(
-            "user weak may not read, write and delete the keys under /etcd-bench/access/; grant a"
-                + " role of that user readwrite on the prefix /etcd-bench/");
+            "user weak is not permitted to read, write and delete the keys under /etcd-bench/access/; grant readwrite on the prefix /etcd-bench/ to one of the user's roles");
     existing(as("bench", "of bench")).open(1, "r1").close();
     assertThat(raw.revision()).isEqualTo(before);
   }
@@ -367,7 +366,7 @@ class AccessIT {
       assertThat(control.statuses().get(0).errors())
           .singleElement()
           .asString()
-          .contains("demands a certificate of ours");
+          .contains("requires a client certificate");
     }
   }
 }

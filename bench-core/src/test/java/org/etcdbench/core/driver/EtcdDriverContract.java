@@ -293,7 +293,7 @@ abstract class EtcdDriverContract extends DriverContract {
         List<Answer> answers = Answer.toAll(connection, List.of(PUT, RANGE, PUT, RANGE, PUT));
         for (Answer answer : answers) {
           assertThat(answer.outcome()).isEqualTo(Outcome.TIMEOUT);
-          assertThat(answer.message()).isEqualTo("no answer within the deadline");
+          assertThat(answer.message()).isEqualTo("no response within the deadline");
         }
         assertThat(sinceNs(sentNs)).isBetween(SHORT, SHORT.multipliedBy(6));
         EtcdProcesses.resume(process);

@@ -128,7 +128,7 @@ class LeanDriverTest {
   void saysThatAServerExpectsTls(@TempDir Path dir) throws Exception {
     Server server = Store.start(new Certificates(dir).server(Certificates.protocols("h2")));
     try (Driver driver = driver(Peer.ALL_STREAMS)) {
-      assertCannotConnect(driver, at(server.getPort()), "is its URL https://?");
+      assertCannotConnect(driver, at(server.getPort()), "try an https:// URL");
     } finally {
       server.shutdownNow();
     }

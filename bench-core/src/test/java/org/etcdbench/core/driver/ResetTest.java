@@ -12,7 +12,7 @@ class ResetTest {
   void inPlaceOfTheTlsHandshakeIsOfAMemberWithoutTls() throws Exception {
     try (ResettingServer server = new ResettingServer(null)) {
       Refusals.letsNobodyIn(
-          server.endpoint("https"), Access.OPEN, "does not speak TLS: is its URL http://?");
+          server.endpoint("https"), Access.OPEN, "does not use TLS; try an http:// URL");
     }
   }
 
@@ -20,7 +20,7 @@ class ResetTest {
   void inPlaceOfHttp2IsOfAMemberThatExpectsTls() throws Exception {
     try (ResettingServer server = new ResettingServer(null)) {
       Refusals.letsNobodyIn(
-          server.endpoint("http"), Access.OPEN, "expects TLS", "is its URL https://?");
+          server.endpoint("http"), Access.OPEN, "expects TLS", "try an https:// URL");
     }
   }
 
@@ -34,7 +34,7 @@ class ResetTest {
       Refusals.letsNobodyIn(
           server.endpoint("https"),
           new Access(trusting, null),
-          "demands a certificate of ours; give --cert and --key");
+          "requires a client certificate; specify --cert and --key");
     }
   }
 }

@@ -205,7 +205,7 @@ class StateChecksTest {
             .sharedHost();
 
     assertThat(check.verdict()).isEqualTo(Verdict.WARN);
-    assertThat(check.found()).isEqualTo("m1 and the generator run on one machine");
+    assertThat(check.found()).isEqualTo("m1 and the generator run on the same machine");
   }
 
   @Test

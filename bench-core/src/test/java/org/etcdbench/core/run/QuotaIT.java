@@ -71,7 +71,7 @@ class QuotaIT extends RunsOnExistingMembers {
           .satisfies(
               text ->
                   assertThat(text)
-                      .contains("NOSPACE is raised on member", "etcdctl alarm disarm", "--allow-"));
+                      .contains("NOSPACE alarm is active on member", "etcdctl alarm disarm", "--allow-"));
       assertThat(raw.get("theirs")).containsExactly("theirs");
       assertThat(raw.count()).isEqualTo(1);
     }
@@ -95,9 +95,9 @@ class QuotaIT extends RunsOnExistingMembers {
       assertThat(String.join("\n", of(run, Code.AFTERMATH)))
           .contains(
               "history of all keys was compacted up to revision",
-              "was defragmented, from",
+              "was defragmented from",
               "was disarmed, as allowed by --allow-disarm",
-              "no alarm is raised now");
+              "no alarm is active now");
       raw.put("again", "possible");
       assertThat(raw.count()).isEqualTo(1);
     }

@@ -179,8 +179,8 @@ class SharedScheduleIT {
     Future<Crew> second = beside(() -> crew("versions", 1, "2.0"));
 
     assertThatThrownBy(() -> crew("versions", 0, "1.0"))
-        .hasMessageContaining("worker 2 on here has 2.0, not 1.0");
-    assertThatThrownBy(second::get).hasMessageContaining("worker 1 on here has 1.0, not 2.0");
+        .hasMessageContaining("worker 2 on here runs 2.0, not 1.0");
+    assertThatThrownBy(second::get).hasMessageContaining("worker 1 on here runs 1.0, not 2.0");
   }
 
   @Test

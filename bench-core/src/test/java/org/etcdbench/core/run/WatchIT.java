@@ -161,7 +161,7 @@ class WatchIT {
     assertThat(brokenPromises(measured))
         .singleElement()
         .asString()
-        .contains("3 were missing, 2 doubled and 1 out of order", "a proxy");
+        .contains("3 missing, 2 duplicated and 1 out of order", "a proxy");
   }
 
   @ParameterizedTest

@@ -56,7 +56,7 @@ final class AptMachine {
             .distinct()
             .collect(Collectors.joining("\n"));
     if (text.isEmpty()) {
-      throw new UnavailableException("the machine's package sources name no Debian mirror");
+      throw new UnavailableException("this machine's package sources do not include a Debian mirror");
     }
     return text;
   }

@@ -99,7 +99,7 @@ final class AptView {
       return files
           .filter(file -> file.toString().endsWith(".deb"))
           .findFirst()
-          .orElseThrow(() -> new UnavailableException("apt-get download left no package behind"));
+          .orElseThrow(() -> new UnavailableException("apt-get download did not produce a package file"));
     }
   }
 

@@ -88,7 +88,7 @@ final class BinaryCache {
       EtcdVersion version = probeUnpacked(unpacked);
       if (!wanted.matches(version)) {
         throw new UnavailableException(
-            "what was unpacked is etcd " + version + ", not " + wanted.text());
+            "the unpacked binary is etcd " + version + ", not " + wanted.text());
       }
       Path entry = Files.createDirectory(staging.path().resolve("entry"));
       Files.move(unpacked, entry.resolve(EXECUTABLE));
@@ -104,7 +104,7 @@ final class BinaryCache {
     try {
       return probe.versionOf(file);
     } catch (UnavailableException e) {
-      throw new UnavailableException("what was unpacked " + e.reason(), e);
+      throw new UnavailableException("the unpacked binary " + e.reason(), e);
     }
   }
 

@@ -32,7 +32,7 @@ final class CacheSource implements EtcdSource {
       try {
         return cached(version);
       } catch (UnavailableException e) {
-        reasons.add(version + " there " + e.reason());
+        reasons.add("the cached " + version + " " + e.reason());
       }
     }
     throw new UnavailableException(reasons.isEmpty() ? "empty" : summary(reasons));

@@ -89,10 +89,10 @@ final class Commands {
   private static Output judge(String name, Duration limit, Optional<Integer> exit, Output output)
       throws UnavailableException {
     if (exit.isEmpty()) {
-      throw new UnavailableException(name + " did not end within " + limit.toSeconds() + " s");
+      throw new UnavailableException(name + " did not finish within " + limit.toSeconds() + " s");
     }
     if (exit.get() != 0) {
-      String said = line(output.stderr()).or(() -> line(output.stdout())).orElse("it said nothing");
+      String said = line(output.stderr()).or(() -> line(output.stdout())).orElse("no output");
       throw new UnavailableException(name + " failed (exit " + exit.get() + "): " + said);
     }
     return output;

@@ -74,6 +74,6 @@ final class DefaultSearch {
                 binary.path(),
                 binary.version(),
                 binary.origin() + ", instead of " + WANTED.text(),
-                "etcd " + binary.version() + " instead of " + WANTED.text() + ": it " + why));
+                "using etcd " + binary.version() + " instead of " + WANTED.text() + ", which " + why));
   }
 }

@@ -43,7 +43,7 @@ final class DistributionSource implements EtcdSource {
     try (Scratch scratch = Scratch.temporary()) {
       return new Search(AptView.machine(commands, scratch.path()), wanted).run();
     } catch (IOException e) {
-      throw new UnavailableException("cannot be read or kept: " + e, e);
+      throw new UnavailableException("cannot be read or saved: " + e, e);
     }
   }
 
@@ -73,13 +73,13 @@ final class DistributionSource implements EtcdSource {
       } catch (UnavailableException e) {
         reasons.add(e.reason());
       }
-      progress.accept("fetching package lists of this machine's sources");
+      progress.accept("fetching package lists from this machine's sources");
       return fresh(own.withPrivateLists("own"), "this machine's release", "");
     }
 
     private Optional<EtcdBinary> fromOtherReleases() throws IOException, InterruptedException {
       for (String release : machine.otherReleases()) {
-        progress.accept("fetching package lists of Debian's " + release);
+        progress.accept("fetching package lists for Debian " + release);
         Optional<EtcdBinary> found = fresh(release);
         if (found.isPresent()) {
           return found;
@@ -91,7 +91,7 @@ final class DistributionSource implements EtcdSource {
     private Optional<EtcdBinary> fresh(String release) throws IOException, InterruptedException {
       try {
         AptView view = own.withSources(release, machine.sourcesFor(release));
-        return fresh(view, release, " of Debian's " + release);
+        return fresh(view, release, " from Debian " + release);
       } catch (UnavailableException e) {
         reasons.add(release + ": " + e.reason());
         return Optional.empty();
@@ -119,7 +119,7 @@ final class DistributionSource implements EtcdSource {
         throws IOException, UnavailableException, InterruptedException {
       List<String> offered = view.versions(PACKAGE);
       if (offered.isEmpty()) {
-        throw new UnavailableException(name + " lists no " + PACKAGE);
+        throw new UnavailableException(name + " does not list " + PACKAGE);
       }
       Optional<String> version =
           offered.stream()

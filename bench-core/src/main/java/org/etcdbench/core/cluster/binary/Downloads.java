@@ -44,13 +44,13 @@ final class Downloads {
     try {
       HttpResponse<T> response = answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
       if (response.statusCode() != 200) {
-        throw new UnavailableException(uri + " answers HTTP " + response.statusCode());
+        throw new UnavailableException(uri + " returned HTTP " + response.statusCode());
       }
       return response.body();
     } catch (ExecutionException e) {
       throw new UnavailableException(uri + " cannot be fetched: " + e.getCause(), e);
     } catch (TimeoutException e) {
-      throw new UnavailableException(uri + " did not end within " + limit.toSeconds() + " s", e);
+      throw new UnavailableException(uri + " could not be downloaded within " + limit.toSeconds() + " s", e);
     } finally {
       answer.cancel(true);
     }

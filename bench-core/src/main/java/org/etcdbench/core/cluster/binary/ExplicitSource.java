@@ -30,7 +30,7 @@ final class ExplicitSource implements EtcdSource {
   public EtcdBinary find(VersionPrefix wanted)
       throws UnavailableException, EtcdNotFoundException, InterruptedException {
     if (path == null) {
-      throw new UnavailableException("not given");
+      throw new UnavailableException("not set");
     }
     EtcdVersion version = version(path);
     if (!wanted.matches(version)) {
@@ -40,7 +40,7 @@ final class ExplicitSource implements EtcdSource {
               + version
               + ", but etcd "
               + wanted.text()
-              + " is asked for (--etcd-version or etcd.version)");
+              + " was requested (--etcd-version or etcd.version)");
     }
     return new EtcdBinary(path.toAbsolutePath(), version.toString(), "named by " + name);
   }

@@ -42,9 +42,9 @@ final class FailedFetch {
       return Optional.of(
           "could not be fetched "
               + passed.toMinutes()
-              + " min ago, and is tried again in "
+              + " min ago (next attempt in "
               + KEPT.minus(passed).toMinutes()
-              + " min: "
+              + " min): "
               + parts[1]);
     } catch (IOException | DateTimeException e) {
       return Optional.empty();

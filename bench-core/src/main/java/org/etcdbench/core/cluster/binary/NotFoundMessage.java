@@ -17,24 +17,24 @@ final class NotFoundMessage {
    */
   static String text(VersionPrefix wanted, List<String> reasons, Path cacheRoot) {
     StringBuilder text = new StringBuilder("no etcd binary found");
-    text.append(wanted.isAny() ? "" : " of version " + wanted.text()).append("; looked at:");
+    text.append(wanted.isAny() ? "" : " for version " + wanted.text()).append("; searched:");
     reasons.forEach(reason -> text.append("\n  ").append(reason));
     boolean known = wanted.isAny() || wanted.isFull();
     String asked = wanted.isAny() ? EtcdBinaries.DEFAULT_VERSION : wanted.text();
     String version = known ? asked : "<x.y.z>";
-    text.append("\nany one of these helps:");
-    line(text, "name a binary: --etcd <path>, or ETCD_BENCH_ETCD=<path> in the environment");
+    text.append("\nto fix this, do one of the following:");
+    line(text, "specify a binary with --etcd <path> or the environment variable ETCD_BENCH_ETCD=<path>");
     line(
-        text, "install etcd so that the PATH has it, as from https://etcd.io/docs/latest/install/");
-    line(text, "copy a binary, also without a network, to " + cacheRoot.resolve(version + "/etcd"));
-    line(text, "on Debian or Ubuntu: make apt-get, apt-cache, dpkg-deb and the mirror reachable");
+        text, "install etcd on the PATH, see https://etcd.io/docs/latest/install/");
+    line(text, "copy a binary (works offline) to " + cacheRoot.resolve(version + "/etcd"));
+    line(text, "on Debian or Ubuntu: make sure that apt-get, apt-cache and dpkg-deb are installed and the mirror is reachable");
     line(
         text,
         known
-            ? "make github.com reachable, for upstream's release v" + version
-            : "fetch upstream's release: --etcd-version <x.y.z>");
+            ? "allow access to github.com to download the upstream release v" + version
+            : "download an upstream release with --etcd-version <x.y.z>");
     if (!wanted.isAny()) {
-      line(text, "take any version: leave --etcd-version out");
+      line(text, "omit --etcd-version to accept any version");
     }
     return text.toString();
   }

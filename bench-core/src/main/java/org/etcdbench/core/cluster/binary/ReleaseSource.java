@@ -53,21 +53,21 @@ final class ReleaseSource implements EtcdSource {
 
   @Override
   public String name() {
-    return "upstream's release";
+    return "upstream release";
   }
 
   @Override
   public EtcdBinary find(VersionPrefix wanted) throws UnavailableException, InterruptedException {
     if (!wanted.isFull()) {
-      throw new UnavailableException("name a full version with --etcd-version");
+      throw new UnavailableException("specify a full version with --etcd-version");
     }
     Platform here =
         platform.orElseThrow(
-            () -> new UnavailableException("there is none for this kind of machine"));
+            () -> new UnavailableException("not available for this platform"));
     Path tar = commands.require("tar");
     String version = wanted.text();
     return cache.install(
-        "unpacked from upstream's release v" + version,
+        "unpacked from the upstream release v" + version,
         wanted,
         directory -> unpack(tar, here, version, directory));
   }
@@ -83,7 +83,7 @@ final class ReleaseSource implements EtcdSource {
     String actual = sha256(file);
     if (!actual.equals(expected)) {
       throw new UnavailableException(
-          name + " has SHA-256 " + actual + ", published is " + expected + "; nothing was kept");
+          name + " has SHA-256 " + actual + ", but the published checksum is " + expected + "; the download was discarded");
     }
     // macOS's tar unpacks zip files too
     List<String> command =
@@ -103,7 +103,7 @@ final class ReleaseSource implements EtcdSource {
         .filter(part -> part.length == 2 && part[1].equals(name))
         .map(part -> part[0].toLowerCase(Locale.ROOT))
         .findFirst()
-        .orElseThrow(() -> new UnavailableException(sums + " lists no " + name));
+        .orElseThrow(() -> new UnavailableException(sums + " does not list " + name));
   }
 
   private static String sha256(Path file) throws IOException {

@@ -33,6 +33,6 @@ final class SearchPathSource implements EtcdSource {
         reasons.add(file + " " + e.reason());
       }
     }
-    throw new UnavailableException(reasons.isEmpty() ? "none there" : String.join("; ", reasons));
+    throw new UnavailableException(reasons.isEmpty() ? "not found" : String.join("; ", reasons));
   }
 }

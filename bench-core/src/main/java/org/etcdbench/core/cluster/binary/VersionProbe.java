@@ -31,7 +31,7 @@ final class VersionProbe {
       throw new UnavailableException("does not exist");
     }
     if (!Files.isRegularFile(executable)) {
-      throw new UnavailableException("is no file");
+      throw new UnavailableException("is not a file");
     }
     if (!Files.isExecutable(executable)) {
       throw new UnavailableException("is not executable");
@@ -40,11 +40,11 @@ final class VersionProbe {
     String answer = ask(file);
     Matcher matcher = ANSWER.matcher(answer);
     if (!matcher.matches()) {
-      throw new UnavailableException("is no etcd: its --version answers '" + answer + "'");
+      throw new UnavailableException("is not an etcd binary: --version printed '" + answer + "'");
     }
     return EtcdVersion.parse(matcher.group(1))
         .orElseThrow(
-            () -> new UnavailableException("has a version that is none: '" + answer + "'"));
+            () -> new UnavailableException("reports an invalid version: '" + answer + "'"));
   }
 
   /** etcd parses all of its flags before it prints its version. */
@@ -65,7 +65,7 @@ final class VersionProbe {
     try {
       return commands.run(LIMIT, directory, List.of(file.toString(), "--version")).firstLine();
     } catch (UnavailableException e) {
-      throw new UnavailableException("is no etcd that runs here: " + e.reason(), e);
+      throw new UnavailableException("is not an etcd binary that runs on this machine: " + e.reason(), e);
     }
   }
 }

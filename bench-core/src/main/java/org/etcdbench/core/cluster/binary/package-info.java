@@ -1,10 +1,10 @@
 /**
- * Finds an etcd server binary to run a local cluster with, or fetches one into the user's cache,
- * and tells which one it is and where it came from.
+ * Finds an etcd server binary for a local cluster, or downloads one into the user's cache, and
+ * reports its version and origin.
  *
- * <p>Must not know how members are started, what is measured, or who reads the messages.
+ * <p>Must not depend on how members are started, what is measured or how messages are displayed.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.binary;

@@ -26,7 +26,7 @@ record OwnMemberControl(List<? extends OwnMember> members) implements MemberCont
     OwnMember member = named(name);
     String gone = member.gone().orElse("");
     if (!gone.isEmpty()) {
-      throw new ClusterException("member " + name + " is gone: " + gone);
+      throw new ClusterException("member " + name + " is not running: " + gone);
     }
     return member;
   }
@@ -35,6 +35,6 @@ record OwnMemberControl(List<? extends OwnMember> members) implements MemberCont
     return members.stream()
         .filter(member -> member.endpoint().member().equals(name))
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("no member is called " + name));
+        .orElseThrow(() -> new IllegalArgumentException("there is no member named " + name));
   }
 }

@@ -1,10 +1,10 @@
 /**
- * Clusters that we are connected to: what is the same of them whoever runs their members, and of
- * ours wherever their members run.
+ * Connected clusters: the behavior that all clusters share, and the behavior that all managed
+ * members share, wherever they run.
  *
- * <p>Must not know whether a member is a process or a container, nor how one is started.
+ * <p>Must not depend on whether a member is a process or a container, or on how it is started.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.connected;

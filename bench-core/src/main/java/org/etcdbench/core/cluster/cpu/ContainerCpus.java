@@ -41,7 +41,7 @@ public record ContainerCpus(MemberCpus memberCpus, @Nullable Quota limit) {
       return new ContainerCpus(machine.tooMany(largest).memberCpus(), null);
     }
     if (!enforced) {
-      String why = "the container engine cannot limit them on this kernel";
+      String why = "the container engine cannot limit CPUs on this kernel";
       if (asked instanceof CpuShare.Cpus) {
         throw new IllegalArgumentException("member-cpus is " + asked.label() + ", but " + why);
       }
@@ -49,7 +49,7 @@ public record ContainerCpus(MemberCpus memberCpus, @Nullable Quota limit) {
     }
     Share share = new Share(cpus.getAsDouble(), largest);
     return new ContainerCpus(
-        new MemberCpus(share.cpus(), "held to " + share.text() + " by the container engine"),
+        new MemberCpus(share.cpus(), "limited to " + share.text() + " by the container engine"),
         new Quota(share.quotaUs(), share.periodUs(), share.threads()));
   }
 

@@ -53,7 +53,7 @@ final class ControlGroups implements CpuLimits {
     Place place =
         machine
             .placeOfSelf()
-            .orElseThrow(() -> new IOException("this system has no control groups for CPUs"));
+            .orElseThrow(() -> new IOException("this system has no CPU control groups"));
     Path above = writable(place);
     GroupGuard.removeAbandoned(above);
     Path parent = above.resolve(GroupGuard.nameOfUs());
@@ -84,7 +84,7 @@ final class ControlGroups implements CpuLimits {
         return group;
       }
     }
-    throw new IOException("control groups below " + place.top() + " cannot be written (not root?)");
+    throw new IOException("cannot write to the control groups under " + place.top() + " (not running as root?)");
   }
 
   private static boolean passesOn(Path group) {
@@ -95,7 +95,7 @@ final class ControlGroups implements CpuLimits {
       allowBelow(group);
       return true;
     } catch (IOException e) {
-      log.debug("{} cannot have groups with limits below it", group, e);
+      log.debug("cannot create groups with CPU limits under {}", group, e);
       return false;
     }
   }
@@ -113,7 +113,7 @@ final class ControlGroups implements CpuLimits {
 
   @Override
   public MemberCpus memberCpus() {
-    return new MemberCpus(share.cpus(), "held to " + share.text() + " by a control group");
+    return new MemberCpus(share.cpus(), "limited to " + share.text() + " by a control group");
   }
 
   @Override
@@ -181,7 +181,7 @@ final class ControlGroups implements CpuLimits {
         remove(group);
       }
     } catch (IOException e) {
-      log.debug("nothing to remove of {}", cluster, e);
+      log.debug("no control groups to remove for {}", cluster, e);
     }
   }
 

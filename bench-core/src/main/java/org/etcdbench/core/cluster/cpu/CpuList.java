@@ -49,7 +49,7 @@ record CpuList(Path root) {
     }
     if (capacities.values().stream().distinct().count() > 1
         || Files.exists(root.resolve("sys/devices/cpu_atom"))) {
-      throw new IOException("the machine's CPUs are not all of one kind");
+      throw new IOException("this machine has more than one type of CPU");
     }
     return List.copyOf(capacities.keySet());
   }
@@ -87,7 +87,7 @@ record CpuList(Path root) {
       }
       return new ArrayList<>(cpus);
     } catch (NumberFormatException e) {
-      throw new IOException("no list of CPUs: " + text, e);
+      throw new IOException("invalid CPU list: " + text, e);
     }
   }
 

@@ -88,7 +88,7 @@ final class GroupGuard implements AutoCloseable {
       }
       Files.deleteIfExists(directory);
     } catch (IOException e) {
-      log.debug("{} stays", directory, e);
+      log.debug("cannot remove {}", directory, e);
     }
   }
 
@@ -98,10 +98,10 @@ final class GroupGuard implements AutoCloseable {
     try {
       shell.getOutputStream().close();
       if (!shell.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
-        log.warn("control groups of members may stay");
+        log.warn("control groups of members may not have been removed");
       }
     } catch (IOException e) {
-      log.warn("control groups of members may stay: {}", e.getMessage());
+      log.warn("control groups of members may not have been removed: {}", e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -36,7 +36,7 @@ record Means(CpuQuotas machine, Time time) {
         reasons.add(e.getMessage());
       }
     }
-    String why = "they cannot be limited here: " + String.join("; ", reasons);
+    String why = "CPU limits are not available on this machine: " + String.join("; ", reasons);
     if (asked instanceof CpuShare.Cpus cpus) {
       throw new IllegalArgumentException(
           "member-cpus is " + cpus.label() + " for each member, but " + why);

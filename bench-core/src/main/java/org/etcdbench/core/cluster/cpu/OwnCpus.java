@@ -33,7 +33,7 @@ final class OwnCpus implements CpuLimits {
   static OwnCpus open(CpuList cpus, Share share) throws IOException, InterruptedException {
     int each = (int) share.cpus();
     if (each != share.cpus()) {
-      throw new IOException("a share of less than a CPU cannot be a CPU of its own");
+      throw new IOException("CPU affinity cannot assign a fraction of a CPU");
     }
     List<Integer> allowed = cpus.allowed("self");
     List<List<Integer>> members = split(cpus.cores(), each, share.largest());
@@ -62,7 +62,7 @@ final class OwnCpus implements CpuLimits {
     int coresEach = each / threads;
     if (each % threads != 0 || cores.size() < coresEach * members + 1) {
       throw new IOException(
-          "too few cores for " + members + " members with " + each + " CPUs of their own");
+          "too few cores for " + members + " members with " + each + " dedicated CPUs each");
     }
     List<List<Integer>> split = new ArrayList<>();
     int next = cores.size() - coresEach * members;
@@ -82,19 +82,19 @@ final class OwnCpus implements CpuLimits {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
     if (taskset.waitFor() != 0) {
-      throw new IOException(MEANS + " does not move the generator away from members' CPUs");
+      throw new IOException(MEANS + " failed to move the generator off the members' CPUs");
     }
   }
 
   @Override
   public MemberCpus memberCpus() {
-    return new MemberCpus(share.cpus(), "on CPUs of its own");
+    return new MemberCpus(share.cpus(), "reserved by CPU affinity");
   }
 
   @Override
   public List<String> within(String cluster, int member, List<String> command) throws IOException {
     if (member >= members.size()) {
-      throw new IOException("no CPUs are left that one more member could have for itself");
+      throw new IOException("no dedicated CPUs are left for another member");
     }
     List<String> whole = new ArrayList<>(List.of(MEANS, "-c", CpuList.format(members.get(member))));
     whole.addAll(share.withThreads(command));
@@ -116,7 +116,7 @@ final class OwnCpus implements CpuLimits {
     try {
       moveUsTo(before);
     } catch (IOException e) {
-      log.warn("the generator stays on its CPUs: {}", e.getMessage());
+      log.warn("cannot restore the generator's CPU affinity: {}", e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -33,7 +33,7 @@ record Share(double cpus, int largest) {
 
   /** The quota, in words. */
   String text() {
-    return ms(quotaUs()) + " ms in every " + ms(periodUs()) + " ms";
+    return ms(quotaUs()) + " ms per " + ms(periodUs()) + " ms";
   }
 
   private static String ms(long us) {

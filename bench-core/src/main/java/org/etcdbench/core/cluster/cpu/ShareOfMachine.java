@@ -41,7 +41,7 @@ record ShareOfMachine(double usable) {
         throw new IllegalArgumentException(
             "member-cpus must be <= "
                 + text()
-                + ", the CPUs that can be used here, got: "
+                + ", the number of available CPUs, got: "
                 + cpus.label());
       }
       return OptionalDouble.of(cpus.count());

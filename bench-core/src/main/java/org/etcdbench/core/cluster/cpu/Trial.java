@@ -36,7 +36,7 @@ final class Trial {
       }
       limits.hold(NAME);
       if (!holds.test(process.pid())) {
-        throw new IOException(means + " sets no limit, and does not say so");
+        throw new IOException(means + " reported success but did not set a limit");
       }
     } finally {
       process.getOutputStream().close();

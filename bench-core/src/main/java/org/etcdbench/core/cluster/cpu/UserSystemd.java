@@ -29,16 +29,16 @@ record UserSystemd(Share share, Path runtimeDirectory, long id) implements CpuLi
     Path runtime = Path.of("/run/user/" + user);
     if (!Files.exists(runtime.resolve("systemd/private"))
         && !Files.exists(runtime.resolve("bus"))) {
-      throw new IOException("this user has no systemd of its own");
+      throw new IOException("no systemd user instance is running");
     }
     if (!controllers(manager).contains("cpu")) {
-      throw new IOException("the user's systemd may not limit CPUs (version 252 and later may)");
+      throw new IOException("the systemd user instance is not allowed to limit CPUs (systemd 252 and later allow it)");
     }
     UserSystemd systemd = new UserSystemd(share, runtime, ProcessHandle.current().pid());
     Trial.require(
         systemd,
         process -> machine.of(process).filter(quota -> quota.isOf(share.cpus())).isPresent(),
-        "the user's systemd");
+        "the systemd user instance");
     return systemd;
   }
 
@@ -51,7 +51,7 @@ record UserSystemd(Share share, Path runtimeDirectory, long id) implements CpuLi
 
   @Override
   public MemberCpus memberCpus() {
-    return new MemberCpus(share.cpus(), "held to " + share.text() + " by the user's systemd");
+    return new MemberCpus(share.cpus(), "limited to " + share.text() + " by the systemd user instance");
   }
 
   @Override

@@ -1,10 +1,10 @@
 /**
- * How much CPU time processes of this machine may use: reads the limits that hold for them, and
- * gives each managed member the same share, by the first means that this machine allows.
+ * CPU limits on this machine: reads the limits that apply to a process, and assigns each managed
+ * member an equal share using the first mechanism that is available.
  *
- * <p>Must not know how a member is started, nor the load or the result.
+ * <p>Must not depend on how a member is started, on the load or on the result.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.cpu;

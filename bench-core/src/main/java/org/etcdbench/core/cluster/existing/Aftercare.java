@@ -70,7 +70,7 @@ final class Aftercare {
       if (allowed.contains(Allowance.COMPACT) && cluster.revision().isPresent()) {
         compaction.upTo(cluster.revision().getAsLong());
         sentences.add(
-            "history of all keys was compacted up to revision "
+            "the history of all keys was compacted up to revision "
                 + cluster.revision().getAsLong()
                 + ", as allowed by "
                 + Allowance.COMPACT.option());
@@ -100,13 +100,13 @@ final class Aftercare {
   private static String size(MemberStatus member) {
     return "the database of "
         + member.name()
-        + " has "
+        + " uses "
         + ByteSizes.format(member.dbSizeBytes())
         + " of its quota of "
         + ByteSizes.format(member.quota().orElseThrow())
         + ", of which "
         + ByteSizes.format(member.dbSizeInUseBytes())
-        + " are in use";
+        + " is live data";
   }
 
   private void defragment(Operator operator) throws InterruptedException {
@@ -115,7 +115,7 @@ final class Aftercare {
       sentences.add(
           step.outcome() == DefragStep.Outcome.DONE
               ? step.endpoint()
-                  + " was defragmented, from "
+                  + " was defragmented from "
                   + size(step.sizeBeforeBytes())
                   + " to "
                   + size(step.sizeAfterBytes())
@@ -124,7 +124,7 @@ final class Aftercare {
               : step.endpoint() + " was not defragmented" + because(step.error()));
     }
     if (!report.trouble().isEmpty()) {
-      sentences.add("defragmenting the members met trouble" + because(report.trouble()));
+      sentences.add("defragmentation ran into a problem" + because(report.trouble()));
     }
   }
 
@@ -146,7 +146,7 @@ final class Aftercare {
     }
     operator.disarm();
     sentences.add(
-        "the alarm NOSPACE of member "
+        "the NOSPACE alarm on member "
             + raised.stream().map(ActiveAlarm::memberId).collect(Collectors.joining(", "))
             + " was disarmed, as allowed by "
             + Allowance.DISARM.option());
@@ -156,28 +156,28 @@ final class Aftercare {
     List<ActiveAlarm> raised = noSpace(cluster);
     Optional<String> full = fullest(cluster, QuotaLimits.START_PCT);
     if (raised.isEmpty() && full.isEmpty()) {
-      sentences.add("no alarm is raised now, and no database is full");
+      sentences.add("no alarm is active now and no database is full");
       return;
     }
     if (!raised.isEmpty()) {
       sentences.add(
-          "the alarm NOSPACE is raised on member "
+          "the NOSPACE alarm is active on member "
               + raised.stream().map(ActiveAlarm::memberId).collect(Collectors.joining(", "))
-              + ", so the cluster refuses writes: compact its history ("
+              + ", so the cluster rejects writes: compact its history ("
               + "etcdctl compact "
               + cluster.revision().orElse(0)
               + "), defragment its members (etcdctl defrag --cluster, or etcd-bench cluster"
-              + " defrag), then disarm it (etcdctl alarm disarm, or etcd-bench cluster alarms"
+              + " defrag), then disarm the alarm (etcdctl alarm disarm, or etcd-bench cluster alarms"
               + " --disarm); "
               + Allowance.COMPACT.option()
               + ", "
               + Allowance.DEFRAG.option()
               + " and "
               + Allowance.DISARM.option()
-              + " have a run do that itself");
+              + " let a run do this automatically");
     }
     full.ifPresent(
         size ->
-            sentences.add(size + "; compact history and defragment to have the rest of it free"));
+            sentences.add(size + "; compact the history and defragment to free the remaining space"));
   }
 }

@@ -103,11 +103,11 @@ final class ExistingCluster extends ConnectedCluster {
 
   private String leftBehind(ClusterException reason) {
     RunPrefix prefix = new RunPrefix(settings.prefix());
-    return "keys may be left under "
+    return "keys may remain under "
         + prefix.text()
         + " ("
         + reason.getMessage()
-        + "); remove them with the following, and your authentication options: "
+        + "); remove them with this command, adding your authentication options: "
         + prefix.deletion(settings.urls());
   }
 

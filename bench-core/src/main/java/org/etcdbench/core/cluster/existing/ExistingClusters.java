@@ -203,7 +203,7 @@ public final class ExistingClusters implements ClusterProvider {
   }
 
   private String notPermitted() {
-    String what = " may not read, write and delete the keys under " + settings.prefix();
+    String what = " is not permitted to read, write and delete the keys under " + settings.prefix();
     return access
         .user()
         .map(
@@ -211,8 +211,8 @@ public final class ExistingClusters implements ClusterProvider {
                 "user "
                     + user.user()
                     + what
-                    + "; grant a role of that user readwrite on the prefix /etcd-bench/")
-        .orElse("without a user we" + what + ": the cluster requires authentication; give --user");
+                    + "; grant readwrite on the prefix /etcd-bench/ to one of the user's roles")
+        .orElse("an unauthenticated client" + what + ": the cluster requires authentication; specify --user");
   }
 
   private void requireNoForeignKeys(GrpcControlPlane control) throws ClusterException {
@@ -221,9 +221,9 @@ public final class ExistingClusters implements ClusterProvider {
       throw new ClusterException(
           "the prefix "
               + settings.prefix()
-              + " holds "
+              + " already contains "
               + keys
-              + " keys that are not ours; nothing was written");
+              + " keys that this run did not create; nothing was written");
     }
     if (leftovers != null && !prefixIsOurs) {
       leftovers.beforeRun(control.keys(), settings.urls());
@@ -263,7 +263,7 @@ public final class ExistingClusters implements ClusterProvider {
       throw new ClusterException(
           "the member at "
               + status.endpoint()
-              + " belongs to another cluster than the first endpoint");
+              + " belongs to a different cluster than the first endpoint");
     }
     return GrpcControlPlane.nameOf(member);
   }
@@ -289,7 +289,7 @@ public final class ExistingClusters implements ClusterProvider {
     List<MemberStatus> statuses = control.awaitStatuses();
     if (!statuses.stream().allMatch(MemberStatus::answered)) {
       throw new ClusterException(
-          "not every endpoint answers: "
+          "some endpoints do not respond: "
               + GrpcControlPlane.describe(
                   statuses.stream().filter(status -> !status.answered()).toList()));
     }

@@ -78,9 +78,9 @@ public final class Fitness {
             member ->
                 "the quota of "
                     + member.name()
-                    + " is unknown, so its database may grow by only "
+                    + " is unknown, so database growth is limited to "
                     + ByteSizes.format(blindGrowth(member))
-                    + ", and this run may need "
+                    + ", but this run may need "
                     + ByteSizes.format(growthBytes)
                     + "; "
                     + QuotaLimits.HOW_TO_STATE);
@@ -131,9 +131,9 @@ public final class Fitness {
         ? Optional.empty()
         : Optional.of(
             member
-                + " cannot be reached, and no other member tells whether it is there"
+                + " is unreachable, and no other member reports whether it is running"
                 + whyNotReached(entry)
-                + "; name its endpoint, or give "
+                + "; specify its endpoint, or use "
                 + Allowance.UNREACHABLE.option());
   }
 
@@ -158,11 +158,11 @@ public final class Fitness {
         .map(
             entry ->
                 member.endpoint()
-                    + " leads to member "
+                    + " was served first by member "
                     + member.name()
-                    + " once and to "
+                    + " and then by "
                     + entry.name()
-                    + " another time, as a balancer does; name the members' own URLs");
+                    + ", which suggests a load balancer; specify each member's own URL");
   }
 
   /** What is said against members' versions: that another was asked for; empty if it was not. */
@@ -174,7 +174,7 @@ public final class Fitness {
             .collect(Collectors.joining(", "));
     return wanted.equals(VersionPrefix.ANY) || others.isEmpty()
         ? Optional.empty()
-        : Optional.of("the profile asks for etcd " + wanted.text() + ", " + others);
+        : Optional.of("the profile requires etcd " + wanted.text() + ", but " + others);
   }
 
   /** What is said against its versions: that they differ; empty if they do not. */
@@ -189,9 +189,9 @@ public final class Fitness {
             + cluster.answered().stream()
                 .map(member -> member.name() + " " + member.version())
                 .collect(Collectors.joining(", "))
-            + "; give "
+            + "; use "
             + Allowance.MIXED_VERSIONS.option()
-            + " to measure the mixture");
+            + " to measure a mixed-version cluster");
   }
 
   /** Whether a database is fuller than a share of its quota, in percent, as far as is known. */
@@ -230,18 +230,18 @@ public final class Fitness {
         .map(
             quota ->
                 size(member)
-                    + ", what is to be written will need about "
+                    + " and this run will add about "
                     + ByteSizes.format(growthBytes)
-                    + " more, and together that is more than "
+                    + ", which together exceeds "
                     + QuotaLimits.STOP_PCT
                     + "% of its quota of "
                     + ByteSizes.format(quota)
-                    + "; write less, or give "
+                    + "; write less, or use "
                     + Allowance.GROWTH.option()
-                    + " if history is compacted meanwhile");
+                    + " if the history is compacted during the run");
   }
 
   private static String size(MemberStatus member) {
-    return "the database of " + member.name() + " has " + ByteSizes.format(member.dbSizeBytes());
+    return "the database of " + member.name() + " is " + ByteSizes.format(member.dbSizeBytes());
   }
 }

@@ -92,7 +92,7 @@ final class KeyCleanup {
         return;
       }
     }
-    throw new ClusterException("keys came back " + deletions + " times");
+    throw new ClusterException("keys reappeared after each of " + deletions + " deletions");
   }
 
   /** Returns whether that could be done: members that cannot now may be able to soon. */
@@ -121,18 +121,18 @@ final class KeyCleanup {
     if (!silent.isEmpty()) {
       tell.accept(
           String.join("; ", silent)
-              + "; waiting for up to "
+              + "; waiting up to "
               + patience.toSeconds()
-              + " s, as writes that were sent before may still be carried out");
+              + " s because writes sent earlier may still be applied");
     }
     while (!silent.isEmpty()) {
       if (time.nanoTime() - startedNs >= patience.toNanos()) {
         keys.delete();
         throw new ClusterException(
             String.join("; ", silent)
-                + "; that was so for "
+                + "; still no response "
                 + patience.toSeconds()
-                + " s after the load, and writes that were sent before may still be carried out");
+                + " s after the load ended, so writes sent earlier may still be applied");
       }
       time.sleep(POLL);
       silent = silence.now();

@@ -25,13 +25,13 @@ public record Leftover(RunPrefix prefix, long keys, Origin origin) {
   /** What is known of the run that wrote keys. */
   public enum Origin {
     /** It is over, and nobody needs its keys: it was killed, or could not delete them. */
-    OVER("left by a run that is over"),
+    OVER("left by a run that has ended"),
     /** It goes on, or was killed just now: its lease lasts a little longer. */
-    RUNNING("of a run that goes on, or was killed less than a minute ago"),
+    RUNNING("from a run that is still active or was killed less than a minute ago"),
     /** It was told to keep them. */
     KEPT("left by a run with --keep"),
     /** It holds no lease that would tell: it is of an earlier release, or no run of ours. */
-    UNKNOWN("of which it is not known whether a run still uses them");
+    UNKNOWN("possibly still in use by another run");
 
     private final String words;
 
@@ -55,9 +55,9 @@ public record Leftover(RunPrefix prefix, long keys, Origin origin) {
     return text()
         + switch (origin) {
           case OVER -> "; remove them with --remove-leftovers, or: " + command;
-          case RUNNING -> "; if it goes on, two runs at once disturb each other";
-          case KEPT -> "; when nobody needs them any more: " + command;
-          case UNKNOWN -> "; if none does: " + command;
+          case RUNNING -> "; if it is still active, the two runs will interfere with each other";
+          case KEPT -> "; when they are no longer needed, remove them with: " + command;
+          case UNKNOWN -> "; if no run uses them, remove them with: " + command;
         };
   }
 }

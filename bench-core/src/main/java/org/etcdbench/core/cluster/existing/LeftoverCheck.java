@@ -55,7 +55,7 @@ public final class LeftoverCheck {
       }
     }
     if (left.size() == PrefixKeys.MOST_PARTS) {
-      tell.accept("there may be keys under more prefixes: only so many are looked at");
+      tell.accept("more prefixes may contain leftover keys: only the first " + PrefixKeys.MOST_PARTS + " were checked");
     }
     return left;
   }
@@ -68,7 +68,7 @@ public final class LeftoverCheck {
       if (remove) {
         throw e;
       }
-      tell.accept("whether earlier runs left keys is not known: " + e.getMessage());
+      tell.accept("cannot check for keys left by earlier runs: " + e.getMessage());
     }
   }
 

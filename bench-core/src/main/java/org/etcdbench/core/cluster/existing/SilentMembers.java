@@ -52,7 +52,7 @@ final class SilentMembers implements KeyCleanup.Silence {
       String reason = failures.get(i).orElse(ENDED);
       if (!reason.contains(ENDED)) {
         Endpoint endpoint = endpoints.get(i);
-        silent.add("member " + endpoint.member() + " did not answer (" + reason + ")");
+        silent.add("member " + endpoint.member() + " did not respond (" + reason + ")");
         packetsLost |= !accepts(endpoint.uri());
       }
     }

@@ -1,10 +1,11 @@
 /**
- * Members that were there before and are somebody else's: whether they are fit to be measured, keys
- * of ours among theirs, and what is done about a database that a load has filled.
+ * Existing clusters, which etcd-bench does not manage: checking that they are fit to be measured,
+ * keeping benchmark keys separate from their data, and recovering a database that the load has
+ * filled.
  *
- * <p>Must not know the load, nor members of ours.
+ * <p>Must not depend on the load or on managed members.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.existing;

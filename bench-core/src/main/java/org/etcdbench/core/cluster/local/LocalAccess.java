@@ -56,7 +56,7 @@ public final class LocalAccess {
       return make(security.get(), names, time.now());
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot secure members with files in "
+          "cannot create the members' security files in "
               + security.get().directory()
               + ": "
               + LocalClusters.describe(e),

@@ -62,7 +62,7 @@ final class LocalCertificates {
       Files.deleteIfExists(store);
       new LocalCertificates(store, now).write(directory, names);
     } catch (GeneralSecurityException e) {
-      throw new IOException("cannot make certificates: " + e.getMessage(), e);
+      throw new IOException("cannot generate certificates: " + e.getMessage(), e);
     } finally {
       Files.deleteIfExists(store);
     }
@@ -102,7 +102,7 @@ final class LocalCertificates {
     keytool.getOutputStream().close();
     String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (keytool.onExit().join().exitValue() != 0) {
-      throw new IOException("keytool cannot make certificates: " + said.strip());
+      throw new IOException("keytool cannot generate certificates: " + said.strip());
     }
   }
 }

@@ -80,7 +80,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
       }
       return place;
     } catch (IOException e) {
-      throw new ClusterException("no port for another member: " + e.getMessage(), e);
+      throw new ClusterException("cannot find a free port for another member: " + e.getMessage(), e);
     }
   }
 
@@ -126,7 +126,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
     long id = id(to);
     try (GrpcControlPlane control = control()) {
       String leader = control.awaitLeadership().leader();
-      one(control, leader, "have " + to + " lead", link -> link.moveLeader(id));
+      one(control, leader, "transfer leadership to " + to, link -> link.moveLeader(id));
     }
   }
 
@@ -139,7 +139,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
   public synchronized void start(String member) throws ClusterException, InterruptedException {
     int index = index(member);
     if (processes.get(index).gone().isEmpty()) {
-      throw new ClusterException("member " + member + " runs");
+      throw new ClusterException("member " + member + " is already running");
     }
     // a member that has data knows the others from there
     Map<String, String> peerUrls = new HashMap<>();
@@ -160,8 +160,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
     Relay relay = launcher.common().relay();
     if (relay == null) {
       throw new ClusterException(
-          "only members with a peer-delay can be cut off: what they send each other then passes by"
-              + " us");
+          "cutting off a member requires peer-delay, which routes peer traffic through etcd-bench");
     }
     members.forEach(this::index);
     SocketOwners.require(SocketOwners.PROC);
@@ -208,7 +207,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
               .filter(known -> known != null)
               .mapToLong(known -> known)
               .max()
-              .orElseThrow(() -> new ClusterException("no member says its revision"));
+              .orElseThrow(() -> new ClusterException("no member reported its revision"));
       control.compact(revision);
     }
   }
@@ -236,7 +235,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
         control.links().links().stream()
             .filter(one -> one.endpoint().member().equals(member))
             .findFirst()
-            .orElseThrow(() -> new ClusterException("member " + member + " does not run"));
+            .orElseThrow(() -> new ClusterException("member " + member + " is not running"));
     Answer<T> answer = MemberLinks.await(call.apply(link));
     if (answer instanceof Answer.Given<T> given) {
       return given.value();
@@ -272,7 +271,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
             .filter(endpoint -> !endpoint.member().equals(without))
             .toList();
     if (running.isEmpty()) {
-      throw new ClusterException("no member runs");
+      throw new ClusterException("no member is running");
     }
     return running;
   }
@@ -303,7 +302,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
         return i;
       }
     }
-    throw new IllegalArgumentException("no member is called " + name);
+    throw new IllegalArgumentException("there is no member named " + name);
   }
 
   /** Ends the ways to members that joined. */

@@ -153,7 +153,7 @@ public final class LocalClusters implements ClusterProvider {
     try {
       access.forget();
     } catch (IOException e) {
-      log.warn("cannot remove a password that opens nothing any more: {}", e.getMessage());
+      log.warn("cannot remove a password file that is no longer in use: {}", e.getMessage());
     }
     Relay relay = starter.relay();
     if (relay != null) {

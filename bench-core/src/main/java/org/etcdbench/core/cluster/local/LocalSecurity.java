@@ -35,7 +35,7 @@ public record LocalSecurity(boolean tls, boolean auth, Path directory) {
    */
   public Tls client() {
     if (!tls) {
-      throw new IllegalStateException("members do not speak TLS");
+      throw new IllegalStateException("the members do not use TLS");
     }
     return new Tls(
         directory.resolve("ca.crt"),

@@ -109,7 +109,7 @@ final class LocalStart {
               .toList());
     } catch (IOException e) {
       throw new PortTakenException(
-          "the way between members could not be opened: " + e.getMessage());
+          "cannot start the relay for peer traffic: " + e.getMessage());
     }
   }
 
@@ -134,7 +134,7 @@ final class LocalStart {
       throw new PortTakenException(
           "member "
               + member.endpoint().member()
-              + " could not listen: a port that was free was taken by somebody else");
+              + " could not listen: the port is already in use");
     }
   }
 }

@@ -45,7 +45,7 @@ public record MemberLog(Path file) {
     }
     List<String> some = new ArrayList<>();
     some.add(lines.get(0));
-    some.add("(" + more + " lines)");
+    some.add("(" + more + " lines omitted)");
     some.addAll(lines.subList(1 + more, lines.size()));
     return some;
   }

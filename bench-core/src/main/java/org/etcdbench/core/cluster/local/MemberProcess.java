@@ -163,7 +163,7 @@ final class MemberProcess implements OwnMember {
               killed.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
           .get(KILL_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      log.debug("{} may live on", endpoint.member(), e);
+      log.debug("{} may still be running", endpoint.member(), e);
     }
   }
 }

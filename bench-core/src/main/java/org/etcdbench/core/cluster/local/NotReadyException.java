@@ -24,10 +24,10 @@ public final class NotReadyException extends ClusterException {
   public ClusterException keeping(Logs logs, Path directory) {
     try {
       logs.writeTo(directory);
-      return new ClusterException(getMessage() + "\nThe members' logs: " + directory, this);
+      return new ClusterException(getMessage() + "\nMember logs: " + directory, this);
     } catch (IOException e) {
       return new ClusterException(
-          getMessage() + "\nThe members' logs could not be kept: " + LocalClusters.describe(e),
+          getMessage() + "\nMember logs could not be saved: " + LocalClusters.describe(e),
           this);
     }
   }

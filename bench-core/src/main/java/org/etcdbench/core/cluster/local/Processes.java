@@ -45,7 +45,7 @@ record Processes(Path directory) {
     try {
       CompletableFuture.allOf(ends).get(KILL_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      log.warn("a killed process did not end within {} s", KILL_SECONDS);
+      log.warn("a killed process did not exit within {} s", KILL_SECONDS);
     }
   }
 }

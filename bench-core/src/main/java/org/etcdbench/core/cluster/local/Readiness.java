@@ -64,7 +64,7 @@ public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time)
       watch.requireAll();
       if (time.nanoTime() - startedNs > LIMIT.toNanos()) {
         throw new NotReadyException(
-            "the members were not healthy within "
+            "the members did not become healthy within "
                 + LIMIT.toSeconds()
                 + " s: "
                 + GrpcControlPlane.describe(control.statuses()));

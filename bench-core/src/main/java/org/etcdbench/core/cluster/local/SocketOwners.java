@@ -32,9 +32,9 @@ final class SocketOwners {
   static void require(Path proc) throws ClusterException {
     if (!Files.isReadable(proc.resolve("net/tcp")) || !Files.isDirectory(proc.resolve("self/fd"))) {
       throw new ClusterException(
-          "cut-off needs Linux: it finds each member's connections in "
+          "cut-off requires Linux: it looks up each member's connections in "
               + proc
-              + ", which cannot be read here");
+              + ", which cannot be read on this machine");
     }
   }
 

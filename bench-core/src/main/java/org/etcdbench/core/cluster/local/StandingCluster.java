@@ -57,7 +57,7 @@ public record StandingCluster(
     try {
       return security == null ? Access.OPEN : security.access();
     } catch (AccessException e) {
-      throw new ClusterException("cannot enter the cluster " + name + ": " + e.getMessage(), e);
+      throw new ClusterException("cannot access the cluster " + name + ": " + e.getMessage(), e);
     }
   }
 

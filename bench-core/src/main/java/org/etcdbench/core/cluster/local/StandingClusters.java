@@ -55,13 +55,13 @@ public final class StandingClusters {
   public StandingCluster up(String name, int members, LocalSettings settings, Life life)
       throws ClusterException, InterruptedException {
     if (!settings.machine().peerDelay().none()) {
-      throw new IllegalArgumentException("peer-delay is for members that end with us");
+      throw new IllegalArgumentException("peer-delay is not supported for members that keep running after etcd-bench exits");
     }
     try (StandingFile file = StandingFile.lock(directory, checked(name))) {
       Optional<StandingCluster> there = StandingFile.read(directory, name);
       if (there.isPresent() && !there.get().members().isEmpty()) {
         throw new ClusterException(
-            "a cluster named " + name + " exists already, with " + running(there.get()));
+            "a cluster named " + name + " already exists, with " + running(there.get()));
       }
       if (there.isPresent()) {
         // whoever was starting it was killed, else the file were locked
@@ -126,7 +126,7 @@ public final class StandingClusters {
       return StandingFile.read(directory, checked(name)).filter(c -> !c.members().isEmpty());
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot read the file of the cluster " + name + ": " + LocalClusters.describe(e), e);
+          "cannot read the state file of the cluster " + name + ": " + LocalClusters.describe(e), e);
     }
   }
 
@@ -160,7 +160,7 @@ public final class StandingClusters {
       return there;
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot end the cluster " + name + ": " + LocalClusters.describe(e), e);
+          "cannot stop the cluster " + name + ": " + LocalClusters.describe(e), e);
     }
   }
 
@@ -169,9 +169,9 @@ public final class StandingClusters {
     String directory = String.valueOf(cluster.directory().getFileName());
     if (!directory.startsWith(PREFIX + cluster.name() + "-")) {
       throw new ClusterException(
-          "the file of the cluster "
+          "the state file of the cluster "
               + cluster.name()
-              + " names a directory that is not ours: "
+              + " refers to a directory that etcd-bench did not create: "
               + cluster.directory());
     }
   }
@@ -179,7 +179,7 @@ public final class StandingClusters {
   private static String checked(String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "name must be letters, digits, '_', '.' and '-', at most 40, got: '" + name + "'");
+          "name must be at most 40 characters (letters, digits, '_', '.' and '-'), got: '" + name + "'");
     }
     return name;
   }

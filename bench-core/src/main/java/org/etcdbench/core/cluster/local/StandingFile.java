@@ -52,7 +52,7 @@ final class StandingFile implements AutoCloseable {
     }
     lock.close();
     throw new ClusterException(
-        "another command is just now starting or ending the cluster " + name);
+        "another command is currently starting or stopping the cluster " + name);
   }
 
   private static Path path(Path directory, String name) {

@@ -21,7 +21,7 @@ interface Tie {
       probe.destroyForcibly();
       return ended && probe.exitValue() == 0;
     } catch (IOException e) {
-      log.debug("{} is not to be had", this, e);
+      log.debug("{} is not available", this, e);
       return false;
     }
   }

@@ -78,7 +78,7 @@ public final class WorkDirectory implements AutoCloseable {
       Path path = Files.createTempDirectory(root, PREFIX);
       FileChannel lockFile = open(path.resolve(LOCK));
       if (lockFile.tryLock() == null) {
-        throw new IOException("somebody else holds " + path);
+        throw new IOException("another process holds the lock on " + path);
       }
       OURS.add(path);
       return new WorkDirectory(path, lockFile);
@@ -106,7 +106,7 @@ public final class WorkDirectory implements AutoCloseable {
     try {
       estate.remove(directory);
     } catch (IOException e) {
-      log.warn("cannot remove all that {} stands for: {}", directory, e.getMessage());
+      log.warn("cannot remove all resources that belong to {}: {}", directory, e.getMessage());
       return;
     }
     delete(directory);
@@ -118,7 +118,7 @@ public final class WorkDirectory implements AutoCloseable {
         FileLock lock = channel.tryLock()) {
       return lock != null;
     } catch (IOException e) {
-      log.debug("{} is not ours to remove", directory, e);
+      log.debug("cannot lock {}, so it is not removed", directory, e);
       return false;
     }
   }

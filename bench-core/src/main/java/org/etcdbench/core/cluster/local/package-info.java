@@ -1,11 +1,11 @@
 /**
- * Clusters of our own on this machine: etcd processes on loopback, each cluster on fresh data, all
- * of which end with us however we end. Also what secures members of ours, and what tells that they
- * are ready, wherever on this machine they run.
+ * Managed clusters on this machine: etcd processes on loopback. Each cluster starts with fresh data
+ * and stops when etcd-bench exits, for whatever reason. Also contains the security setup and the
+ * readiness check for all managed members on this machine.
  *
- * <p>Must not know where the etcd binary came from, the load or the result.
+ * <p>Must not depend on the origin of the etcd binary, on the load or on the result.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.local;

@@ -49,7 +49,7 @@ final class Defragmentation {
     }
     String reason = trouble.orElse("");
     for (MemberLink link : waiting) {
-      steps.add(DefragStep.notDone(link.url(), "stopped before it"));
+      steps.add(DefragStep.notDone(link.url(), "stopped before reaching this member"));
     }
     steps.addAll(learners);
     return new DefragReport(steps, reason);
@@ -177,6 +177,6 @@ final class Defragmentation {
   }
 
   private static String silent(MemberStatus status) {
-    return status.endpoint() + " does not answer (" + String.join("; ", status.errors()) + ")";
+    return status.endpoint() + " does not respond (" + String.join("; ", status.errors()) + ")";
   }
 }

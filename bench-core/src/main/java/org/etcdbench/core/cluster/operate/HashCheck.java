@@ -91,7 +91,7 @@ record HashCheck(MemberLinks members, Time time) {
 
   private static DataHashes unsettled(DataHashes hashes) {
     String why =
-        "hashes still change, as they do while members remove compacted history; ask later";
+        "the hashes are still changing, which is normal while members remove compacted history; try again later";
     return new DataHashes(
         hashes.revision(),
         hashes.members().stream()
@@ -185,7 +185,7 @@ record HashCheck(MemberLinks members, Time time) {
     HashKVResponse response = given.value();
     long revision = response.getHeader().getRevision();
     if (latest && revision != reached.getAsLong()) {
-      return new MemberHash(link.url(), null, null, "it has come to revision " + revision);
+      return new MemberHash(link.url(), null, null, "it has advanced to revision " + revision);
     }
     // etcd says -1 of history that was never compacted
     Long compacted = response.getCompactRevision() < 0 ? null : response.getCompactRevision();

@@ -58,7 +58,7 @@ record HealthCheck(MemberLinks members) {
   private String alarms() throws InterruptedException {
     AlarmRequest all = AlarmRequest.getDefaultInstance();
     try {
-      return words(members.first("ask for alarms", link -> link.alarm(all)).getAlarmsList());
+      return words(members.first("list the alarms", link -> link.alarm(all)).getAlarmsList());
     } catch (NotPermittedException e) {
       return "";
     } catch (ClusterException e) {

@@ -102,10 +102,10 @@ record MemberSearch(
     boolean plain = member.clientUrls().stream().anyMatch(url -> usable(url).isPresent());
     return "member "
         + member.name()
-        + " is not asked: of the client URLs that it advertises, "
+        + " was skipped because it advertises no usable client URL (advertised: "
         + (member.clientUrls().isEmpty() ? "none" : String.join(", ", member.clientUrls()))
-        + ", none can be used"
-        + (plain ? ": the user's password would cross the network in plain text" : "")
-        + "; name its endpoint";
+        + ")"
+        + (plain ? ": the user's password would be sent in plain text" : "")
+        + "; specify its endpoint";
   }
 }

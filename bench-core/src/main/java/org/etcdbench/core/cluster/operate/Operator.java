@@ -231,7 +231,7 @@ public final class Operator implements AutoCloseable {
 
   private List<AlarmMember> alarmMembers() throws ClusterException, InterruptedException {
     AlarmRequest all = AlarmRequest.getDefaultInstance();
-    return members.first("ask for alarms", link -> link.alarm(all)).getAlarmsList();
+    return members.first("list the alarms", link -> link.alarm(all)).getAlarmsList();
   }
 
   private static ActiveAlarm alarm(AlarmMember alarm) {

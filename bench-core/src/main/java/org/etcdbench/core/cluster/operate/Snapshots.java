@@ -140,7 +140,7 @@ public final class Snapshots {
   private static MemberStatus other(Operator operator, MemberEntry entry)
       throws InterruptedException {
     MemberStatus answer =
-        MemberStatus.silent(entry.name(), "", "it advertises no client URL that could be used");
+        MemberStatus.silent(entry.name(), "", "it advertises no usable client URL");
     for (String url : entry.clientUrls()) {
       Optional<URI> uri = MemberSearch.usable(url);
       if (uri.isPresent() && !answer.answered()) {
@@ -155,9 +155,9 @@ public final class Snapshots {
     long largest = members.stream().mapToLong(MemberStatus::dbSizeBytes).max().orElse(0);
     return largest <= hashUpToBytes
         ? ""
-        : "databases have up to "
+        : "the largest database is "
             + ByteSizes.format(largest)
-            + ", and members read all of it for that; they are asked up to "
+            + " and hashing reads all of it, so hashes are only requested up to "
             + ByteSizes.format(hashUpToBytes);
   }
 }

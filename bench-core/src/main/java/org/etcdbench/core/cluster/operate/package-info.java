@@ -1,11 +1,11 @@
 /**
- * What an operator asks and tells the members of a cluster, each over a connection of its own, so
- * that one that is down hides no other: status, health, the member list, hashes, alarms,
- * defragmentation.
+ * Operator requests to the members of a cluster: status, health, the member list, hashes, alarms
+ * and defragmentation. Each member has its own connection, so a member that is down does not hide
+ * the others.
  *
- * <p>Must not know the load, nor how anything is shown.
+ * <p>Must not depend on the load or on how results are displayed.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.operate;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * before, which a member would have to read. Safe for use by several threads.
  */
 public final class DataWatch implements AutoCloseable {
-  private static final String ENDED = "the member ended it";
+  private static final String ENDED = "the member closed the watch";
 
   /** Number of the field {@code fragment}, which our library does not know. */
   private static final int FRAGMENT = 8;
@@ -172,6 +172,6 @@ public final class DataWatch implements AutoCloseable {
       closed = true;
     }
     // a member goes on with a watch whose client has merely nothing more to ask
-    requests.cancel("nobody watches any more", null);
+    requests.cancel("the client closed the watch", null);
   }
 }

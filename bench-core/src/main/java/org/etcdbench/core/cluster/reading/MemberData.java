@@ -78,7 +78,7 @@ public final class MemberData implements AutoCloseable {
         throw new NotPermittedException(
             "user "
                 + name
-                + " may not read any key: grant a role of that user read on some prefix");
+                + " is not permitted to read any key: grant read on a prefix to one of the user's roles");
       }
       return permitted;
     }
@@ -120,7 +120,7 @@ public final class MemberData implements AutoCloseable {
    */
   public DataWatch watch(BiConsumer<byte[], KeyChange> listener)
       throws ClusterException, InterruptedException {
-    String what = "watch what is written";
+    String what = "watch for writes";
     DataWatch watch =
         member.ask(
             what,
@@ -133,7 +133,7 @@ public final class MemberData implements AutoCloseable {
     CompletableFuture<Optional<String>> begun = watch.begun();
     Optional<String> failure =
         begun
-            .completeOnTimeout(Optional.of("no answer"), BEGINS.toMillis(), TimeUnit.MILLISECONDS)
+            .completeOnTimeout(Optional.of("no response"), BEGINS.toMillis(), TimeUnit.MILLISECONDS)
             .join();
     if (failure.isPresent()) {
       watch.close();

@@ -34,7 +34,7 @@ final class Permitted {
       throws ClusterException, InterruptedException {
     AuthUserGetRequest request = AuthUserGetRequest.newBuilder().setName(user).build();
     return member
-        .ask("ask for the roles of user " + user, channel -> auth(channel).userGet(request))
+        .ask("get the roles of user " + user, channel -> auth(channel).userGet(request))
         .getRolesList();
   }
 
@@ -42,7 +42,7 @@ final class Permitted {
       throws ClusterException, InterruptedException {
     AuthRoleGetRequest request = AuthRoleGetRequest.newBuilder().setRole(role).build();
     return member
-        .ask("ask what role " + role + " permits", channel -> auth(channel).roleGet(request))
+        .ask("get the permissions of role " + role, channel -> auth(channel).roleGet(request))
         .getPermList();
   }
 

@@ -1,8 +1,8 @@
 /**
- * Reads what a cluster holds and what is written to it, through one member and without writing
- * anything. {@link org.etcdbench.core.cluster.reading.MemberData} is its door.
+ * Reads the keys of a cluster and watches writes to them, through one member and without writing
+ * anything. The entry point is {@link org.etcdbench.core.cluster.reading.MemberData}.
  *
- * <p>Must not know what anybody makes of the keys. Internal: may change with every version.
+ * <p>Must not depend on how the keys are interpreted. Internal: may change in any version.
  */
 @NullMarked
 package org.etcdbench.core.cluster.reading;

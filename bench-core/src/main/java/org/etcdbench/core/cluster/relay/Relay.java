@@ -90,7 +90,7 @@ public final class Relay implements AutoCloseable {
    */
   public static Relay start(PeerDelay delay, Time time) {
     if (delay.none()) {
-      throw new IllegalArgumentException("there is no delay to keep");
+      throw new IllegalArgumentException("the relay requires a peer delay");
     }
     return new Relay(delay, time);
   }

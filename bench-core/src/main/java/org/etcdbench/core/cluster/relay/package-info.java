@@ -1,11 +1,11 @@
 /**
- * The way between members of ours: what one sends to another passes here and is held back for as
- * long as it would be under way between two places.
+ * The relay between managed members. Peer traffic passes through it and is delayed to simulate the
+ * network latency between two sites.
  *
- * <p>Must not know what passes, who the members are or how they are started: it copies bytes from
- * port to port, so that TLS passes too.
+ * <p>Must not depend on the content of the traffic, on the identity of the members or on how they
+ * are started. It copies bytes from port to port, so it also works with TLS.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.relay;

@@ -49,7 +49,7 @@ final class DeletionStream implements StreamObserver<WatchResponse> {
     if (response.getCanceled()) {
       onError(
           Status.UNAVAILABLE
-              .withDescription("the member ended the watch: " + response.getCancelReason())
+              .withDescription("the member closed the watch: " + response.getCancelReason())
               .asRuntimeException());
       return;
     }
@@ -68,6 +68,6 @@ final class DeletionStream implements StreamObserver<WatchResponse> {
 
   @Override
   public void onCompleted() {
-    onError(Status.UNAVAILABLE.withDescription("the member ended the watch").asRuntimeException());
+    onError(Status.UNAVAILABLE.withDescription("the member closed the watch").asRuntimeException());
   }
 }

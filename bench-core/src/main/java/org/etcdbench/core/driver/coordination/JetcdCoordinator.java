@@ -93,7 +93,7 @@ public final class JetcdCoordinator implements Coordinator {
 
   @Override
   public CompletableFuture<Void> resign(Place held) {
-    long revision = Objects.requireNonNull(held.revision(), "a lock cannot be resigned");
+    long revision = Objects.requireNonNull(held.revision(), "cannot resign from a lock");
     return elections
         .resign(new LeaderKey(bytes(held.name()), bytes(held.key()), revision, held.lease()))
         .thenAccept(resigned -> {});
@@ -109,7 +109,7 @@ public final class JetcdCoordinator implements Coordinator {
 
   private static long created(GetResponse response) {
     if (response.getKvs().isEmpty()) {
-      throw Status.NOT_FOUND.withDescription("the key of a lock is gone").asRuntimeException();
+      throw Status.NOT_FOUND.withDescription("the lock key no longer exists").asRuntimeException();
     }
     return response.getKvs().get(0).getCreateRevision();
   }

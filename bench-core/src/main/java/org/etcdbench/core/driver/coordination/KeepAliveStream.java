@@ -77,7 +77,7 @@ final class KeepAliveStream {
         renewal.complete(null);
       } else {
         renewal.completeExceptionally(
-            Status.NOT_FOUND.withDescription("the lease has ended").asRuntimeException());
+            Status.NOT_FOUND.withDescription("the lease has expired or was revoked").asRuntimeException());
       }
     }
 
@@ -90,7 +90,7 @@ final class KeepAliveStream {
     @Override
     public void onCompleted() {
       onError(
-          Status.UNAVAILABLE.withDescription("the member ended the stream").asRuntimeException());
+          Status.UNAVAILABLE.withDescription("the member closed the stream").asRuntimeException());
     }
   }
 }

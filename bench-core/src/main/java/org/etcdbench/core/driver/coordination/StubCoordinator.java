@@ -84,7 +84,7 @@ public final class StubCoordinator implements Coordinator {
       R message = received;
       if (message == null) {
         answer.completeExceptionally(
-            Status.INTERNAL.withDescription("the answer holds no message").asRuntimeException());
+            Status.INTERNAL.withDescription("the response contains no message").asRuntimeException());
       } else {
         answer.complete(read.apply(message));
       }
@@ -178,7 +178,7 @@ public final class StubCoordinator implements Coordinator {
 
   private static long created(RangeResponse response) {
     if (response.getKvsCount() == 0) {
-      throw Status.NOT_FOUND.withDescription("the key of a lock is gone").asRuntimeException();
+      throw Status.NOT_FOUND.withDescription("the lock key no longer exists").asRuntimeException();
     }
     return response.getKvs(0).getCreateRevision();
   }

@@ -1,9 +1,9 @@
 /**
- * The calls that clients make to hold leases, take locks and win elections, over one connection
- * each: with the stubs of etcd's own API, and with jetcd's clients.
+ * The calls that clients make for leases, locks and elections, each client over one connection. One
+ * implementation uses the stubs of etcd's gRPC API, and the other uses the jetcd clients.
  *
- * <p>Must not know the driver SPI, the load or a clock: it only sends, and tells how that ended.
- * Internal: may change with every version.
+ * <p>Must not depend on the driver SPI, the load or a clock: it only sends calls and reports their
+ * outcome. Internal: may change in any version.
  */
 @NullMarked
 package org.etcdbench.core.driver.coordination;

@@ -33,10 +33,10 @@ final class Greeting {
     String text =
         in.toString(at, Math.min(in.readableBytes(), MAX_SHOWN_TEXT), StandardCharsets.US_ASCII);
     if (text.startsWith("HTTP/1")) {
-      return "the server does not speak HTTP/2 here, it answered: "
+      return "the server does not support HTTP/2 at this URL; it responded with: "
           + text.replaceAll("\\s+", " ").strip();
     }
-    return "the server does not speak HTTP/2, its first bytes are 0x"
+    return "the server does not support HTTP/2; its first bytes are 0x"
         + ByteBufUtil.hexDump(in, at, Math.min(in.readableBytes(), MAX_SHOWN_BYTES));
   }
 }

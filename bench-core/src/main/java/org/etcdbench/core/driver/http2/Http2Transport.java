@@ -35,9 +35,9 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
   private static final int GO_AWAY_BYTES = 32;
 
   private static final String CLOSED_WITHOUT_A_WORD =
-      "the server closed the connection without a word of HTTP/2";
+      "the server closed the connection without sending any HTTP/2 data";
   private static final String RESET_IN_HANDSHAKE =
-      "the server reset the connection in the TLS handshake";
+      "the server reset the connection during the TLS handshake";
 
   /** Told what becomes of it. */
   interface Owner {
@@ -172,7 +172,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     call.transport = this;
     wired().sender.send(call);
     if (streams.opened() >= peer.maxStreams()) {
-      retire(Status.UNAVAILABLE.withDescription("all streams of the connection are used up"));
+      retire(Status.UNAVAILABLE.withDescription("the connection has run out of stream IDs"));
     }
   }
 

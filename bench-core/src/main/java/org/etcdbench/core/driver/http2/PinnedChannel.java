@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class PinnedChannel implements Http2Transport.Owner {
   private static final Status OVERDUE =
-      Status.DEADLINE_EXCEEDED.withDescription("no answer within the deadline");
+      Status.DEADLINE_EXCEEDED.withDescription("no response within the deadline");
   private static final Status CLOSED =
       Status.UNAVAILABLE.withDescription("the connection is closed");
   private static final Status SILENT =
-      Status.UNAVAILABLE.withDescription("the server did not begin to speak within the deadline");
+      Status.UNAVAILABLE.withDescription("the server did not send any data within the deadline");
 
   private final EventLoop loop;
   private final Ticks ticks;

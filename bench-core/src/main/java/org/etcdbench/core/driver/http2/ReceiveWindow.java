@@ -23,7 +23,7 @@ final class ReceiveWindow {
     connectionReceived += bytes;
     if (connectionReceived > CONNECTION_BYTES) {
       throw Http2Exception.connectionError(
-          Http2Error.FLOW_CONTROL_ERROR, "the server exceeded the window of the connection");
+          Http2Error.FLOW_CONTROL_ERROR, "the server exceeded the connection's flow-control window");
     }
     if (connectionReceived >= CONNECTION_BYTES / 2) {
       FrameWriter.windowUpdate(outbox.open(), 0, connectionReceived);
@@ -38,7 +38,7 @@ final class ReceiveWindow {
       throw Http2Exception.streamError(
           call.streamId,
           Http2Error.FLOW_CONTROL_ERROR,
-          "the server exceeded the window of a stream");
+          "the server exceeded a stream's flow-control window");
     }
     if (call.receivedBytes >= STREAM_BYTES / 2 && !endOfStream) {
       FrameWriter.windowUpdate(outbox.open(), call.streamId, call.receivedBytes);

@@ -114,7 +114,7 @@ final class RequestSender {
   void streamWindowUpdate(UnaryCall call, int increment) throws Http2Exception {
     if (call.sendWindow + (long) increment > Integer.MAX_VALUE) {
       throw Http2Exception.streamError(
-          call.streamId, Http2Error.FLOW_CONTROL_ERROR, "the window of a stream overflows");
+          call.streamId, Http2Error.FLOW_CONTROL_ERROR, "a stream's flow-control window overflowed");
     }
     call.sendWindow += increment;
     if (call.unsentBytes() > 0) {
@@ -126,7 +126,7 @@ final class RequestSender {
   void connectionWindowUpdate(int increment) throws Http2Exception {
     if (connectionWindow + (long) increment > Integer.MAX_VALUE) {
       throw Http2Exception.connectionError(
-          Http2Error.FLOW_CONTROL_ERROR, "the window of the connection overflows");
+          Http2Error.FLOW_CONTROL_ERROR, "the connection's flow-control window overflowed");
     }
     connectionWindow += increment;
     sendBlocked();
@@ -165,7 +165,7 @@ final class RequestSender {
         });
     if (overflow[0]) {
       throw Http2Exception.connectionError(
-          Http2Error.FLOW_CONTROL_ERROR, "a changed initial window makes a stream's overflow");
+          Http2Error.FLOW_CONTROL_ERROR, "the new initial window size overflows a stream's flow-control window");
     }
   }
 }

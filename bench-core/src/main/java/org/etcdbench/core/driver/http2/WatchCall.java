@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class WatchCall extends UnaryCall {
   private static final byte[] NONE = {};
   private static final Status ENDED =
-      Status.UNAVAILABLE.withDescription("the member ended the stream of watches");
+      Status.UNAVAILABLE.withDescription("the member closed the watch stream");
 
   private final byte[] beginning;
 

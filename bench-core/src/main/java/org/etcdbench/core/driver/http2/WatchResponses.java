@@ -66,7 +66,7 @@ final class WatchResponses {
         if (begun.readableBytes() == PREFIX_BYTES && size(begun, 0) > LARGEST_BYTES) {
           over =
               Status.RESOURCE_EXHAUSTED.withDescription(
-                  "a response of " + size(begun, 0) + " bytes");
+                  "a response of " + size(begun, 0) + " bytes is too large");
         } else if (missing() == 0) {
           over = message(begun, 0);
           begun.clear();
@@ -93,7 +93,7 @@ final class WatchResponses {
 
   private @Nullable Status message(ByteBuf in, int at) {
     if (in.getByte(at) != 0) {
-      return Status.INTERNAL.withDescription("a compressed message, which nobody asked for");
+      return Status.INTERNAL.withDescription("received a compressed message although compression was not requested");
     }
     long watchId = 0;
     boolean created = false;
@@ -105,7 +105,7 @@ final class WatchResponses {
         case WATCH_ID -> watchId = response.number();
         case CREATED -> created = response.number() != 0;
         case CANCELED -> canceled = response.number() != 0;
-        case COMPACT_REVISION -> reason = "its history begins at revision " + response.number();
+        case COMPACT_REVISION -> reason = "the history is compacted up to revision " + response.number();
         case CANCEL_REASON ->
             reason = in.toString(response.contentAt(), response.length(), StandardCharsets.UTF_8);
         case EVENTS -> event(watchId, in);
@@ -113,10 +113,10 @@ final class WatchResponses {
       }
     }
     if (response.malformed() || event.malformed() || pair.malformed()) {
-      return Status.INTERNAL.withDescription("a watch response is no valid message");
+      return Status.INTERNAL.withDescription("received a malformed watch response");
     }
     if (canceled) {
-      return Status.FAILED_PRECONDITION.withDescription("the member ended a watch: " + reason);
+      return Status.FAILED_PRECONDITION.withDescription("the member canceled a watch: " + reason);
     }
     if (created) {
       receiver.created(watchId);

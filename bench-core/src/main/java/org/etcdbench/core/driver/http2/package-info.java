@@ -1,11 +1,12 @@
 /**
- * A thin client for unary gRPC calls to etcd over HTTP/2: frames written and read, streams, flow
- * control, HPACK, deadlines, and a connection that replaces itself when it is lost.
+ * A thin client for unary gRPC calls to etcd over HTTP/2: frame encoding and decoding, streams,
+ * flow control, HPACK, deadlines and automatic reconnection.
  *
- * <p>Must not know the driver SPI, the load or a clock: deadlines are in the event loop's own time,
- * which its timers go by too. Everything here belongs to one event loop and is called on it alone.
+ * <p>Must not depend on the driver SPI, the load or a clock: deadlines use the event loop's own
+ * time, as its timers do. Every object here belongs to one event loop and is called only on that
+ * loop.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.driver.http2;

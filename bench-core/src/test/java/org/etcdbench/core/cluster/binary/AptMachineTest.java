@@ -83,7 +83,7 @@ class AptMachineTest {
 
     assertThatThrownBy(() -> new AptMachine(root).sourcesFor("sid"))
         .isInstanceOf(UnavailableException.class)
-        .hasMessage("the machine's package sources name no Debian mirror");
+        .hasMessage("this machine's package sources do not include a Debian mirror");
   }
 
   @Test

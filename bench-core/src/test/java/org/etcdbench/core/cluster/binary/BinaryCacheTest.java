@@ -45,7 +45,7 @@ class BinaryCacheTest {
                         VersionPrefix.parse("3.5"),
                         into -> Scripts.etcd(into.resolve("etcd"), "3.4.23")))
         .isInstanceOf(UnavailableException.class)
-        .hasMessage("what was unpacked is etcd 3.4.23, not 3.5");
+        .hasMessage("the unpacked binary is etcd 3.4.23, not 3.5");
 
     assertThat(names(dir.resolve("etcd"))).isEmpty();
   }
@@ -68,7 +68,7 @@ class BinaryCacheTest {
                 cache(dir)
                     .install("a test", ANY, into -> Scripts.etcd(into.resolve("etcd"), "3.5.16")))
         .isInstanceOf(UnavailableException.class)
-        .hasMessageContaining("is no etcd that runs here")
+        .hasMessageContaining("is not an etcd binary that runs on this machine")
         .hasMessageEndingWith("; delete " + dir.resolve("etcd/3.5.16"));
   }
 

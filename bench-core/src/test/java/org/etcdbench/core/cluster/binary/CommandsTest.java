@@ -57,7 +57,7 @@ class CommandsTest {
                 new Commands(Map.of())
                     .run(Duration.ofSeconds(2), dir, List.of(script.toString(), "now")))
         .isInstanceOf(UnavailableException.class)
-        .hasMessage("slow now did not end within 2 s");
+        .hasMessage("slow now did not finish within 2 s");
 
     assertThat(ended(Files.readString(pid))).isTrue();
   }

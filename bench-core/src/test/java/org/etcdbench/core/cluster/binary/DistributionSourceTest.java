@@ -39,7 +39,7 @@ class DistributionSourceTest {
             + " echo 'etcd-server | 3.4.23-4 | http://example.org bookworm/main Packages';; esac");
 
     assertThat(source(dir).find(VersionPrefix.parse("3.4")).version()).isEqualTo("3.4.23");
-    assertThat(progress).contains("fetching package lists of this machine's sources");
+    assertThat(progress).contains("fetching package lists from this machine's sources");
   }
 
   @Test
@@ -56,7 +56,7 @@ class DistributionSourceTest {
     assertThat(binary.version()).isEqualTo("3.5.16");
     assertThat(binary.origin())
         .isEqualTo(
-            "unpacked from the distribution's package etcd-server 3.5.16-4 of Debian's trixie");
+            "unpacked from the distribution's package etcd-server 3.5.16-4 from Debian trixie");
   }
 
   @Test

@@ -59,8 +59,8 @@ class EtcdBinariesTest {
                 newest,
                 "3.5.10",
                 "found in the cache, instead of 3.5.16",
-                "etcd 3.5.10 instead of 3.5.16: it could not be fetched: the distribution's package"
-                    + " etcd-server: apt-get is not on the PATH; upstream's release: tar is not on"
+                "using etcd 3.5.10 instead of 3.5.16, which could not be fetched: the distribution's package"
+                    + " etcd-server: apt-get is not on the PATH; upstream release: tar is not on"
                     + " the PATH"));
   }
 
@@ -73,7 +73,7 @@ class EtcdBinariesTest {
     EtcdBinary found = binaries(path(dir), dir).resolve(BinaryRequest.any());
 
     assertThat(found.version()).isEqualTo("3.5.30");
-    assertThat(found.notice()).startsWith("etcd 3.5.30 instead of 3.5.16: it could not be fetched");
+    assertThat(found.notice()).startsWith("using etcd 3.5.30 instead of 3.5.16, which could not be fetched");
   }
 
   @Test
@@ -97,9 +97,8 @@ class EtcdBinariesTest {
     time.advance(Duration.ofMinutes(12));
     assertThat(binaries.resolve(BinaryRequest.any()).notice())
         .startsWith(
-            "etcd 3.4.23 instead of 3.5.16: it could not be fetched 12 min ago, and is tried again"
-                + " in 48 min: the distribution's package etcd-server: apt-get is not on the PATH;"
-                + " upstream's release: http://127.0.0.1:1/");
+            "using etcd 3.4.23 instead of 3.5.16, which could not be fetched 12 min ago (next attempt in 48 min): the distribution's package etcd-server: apt-get is not on the PATH;"
+                + " upstream release: http://127.0.0.1:1/");
     assertThat(steps).hasSize(1);
 
     time.advance(Duration.ofMinutes(48));
@@ -116,7 +115,7 @@ class EtcdBinariesTest {
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(() -> binaries.resolve(BinaryRequest.any()))
           .isInstanceOf(EtcdNotFoundException.class)
-          .hasMessageContaining("make github.com reachable, for upstream's release v3.5.16");
+          .hasMessageContaining("allow access to github.com to download the upstream release v3.5.16");
     }
     assertThat(steps).hasSize(2);
   }
@@ -157,21 +156,20 @@ class EtcdBinariesTest {
     Path cache = dir.resolve("cache/etcd");
     assertThat(error.getMessage().lines())
         .containsExactly(
-            "no etcd binary found of version 3.5; looked at:",
-            "  --etcd: not given",
-            "  ETCD_BENCH_ETCD: not given",
-            "  etcd on the PATH: none there",
+            "no etcd binary found for version 3.5; searched:",
+            "  --etcd: not set",
+            "  ETCD_BENCH_ETCD: not set",
+            "  etcd on the PATH: not found",
             "  cache " + cache + ": empty",
             "  the distribution's package etcd-server: apt-get is not on the PATH",
-            "  upstream's release: name a full version with --etcd-version",
-            "any one of these helps:",
-            "  - name a binary: --etcd <path>, or ETCD_BENCH_ETCD=<path> in the environment",
-            "  - install etcd so that the PATH has it, as from"
-                + " https://etcd.io/docs/latest/install/",
-            "  - copy a binary, also without a network, to " + cache + "/<x.y.z>/etcd",
-            "  - on Debian or Ubuntu: make apt-get, apt-cache, dpkg-deb and the mirror reachable",
-            "  - fetch upstream's release: --etcd-version <x.y.z>",
-            "  - take any version: leave --etcd-version out");
+            "  upstream release: specify a full version with --etcd-version",
+            "to fix this, do one of the following:",
+            "  - specify a binary with --etcd <path> or the environment variable ETCD_BENCH_ETCD=<path>",
+            "  - install etcd on the PATH, see https://etcd.io/docs/latest/install/",
+            "  - copy a binary (works offline) to " + cache + "/<x.y.z>/etcd",
+            "  - on Debian or Ubuntu: make sure that apt-get, apt-cache and dpkg-deb are installed and the mirror is reachable",
+            "  - download an upstream release with --etcd-version <x.y.z>",
+            "  - omit --etcd-version to accept any version");
   }
 
   @Test
@@ -182,8 +180,8 @@ class EtcdBinariesTest {
 
     assertThatThrownBy(() -> binaries(environment, dir).resolve(new BinaryRequest(null, "3.5.16")))
         .isInstanceOf(EtcdNotFoundException.class)
-        .hasMessageContaining("upstream's release: http://127.0.0.1:1/v3.5.16/SHA256SUMS cannot be")
-        .hasMessageContaining("make github.com reachable, for upstream's release v3.5.16")
+        .hasMessageContaining("upstream release: http://127.0.0.1:1/v3.5.16/SHA256SUMS cannot be")
+        .hasMessageContaining("allow access to github.com to download the upstream release v3.5.16")
         .hasMessageContaining(dir.resolve("cache/etcd/3.5.16/etcd").toString());
   }
 

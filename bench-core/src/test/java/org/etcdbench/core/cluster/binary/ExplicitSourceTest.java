@@ -27,7 +27,7 @@ class ExplicitSourceTest {
 
   @Test
   void refusesADirectory(@TempDir Path dir) {
-    refuses(dir, ANY, "is no file");
+    refuses(dir, ANY, "is not a file");
   }
 
   @Test
@@ -38,7 +38,7 @@ class ExplicitSourceTest {
   @Test
   void refusesAProgramThatIsNoEtcd(@TempDir Path dir) {
     Path other = Scripts.script(dir.resolve("other"), "echo 'other 1.0'");
-    refuses(other, ANY, "is no etcd: its --version answers 'other 1.0'");
+    refuses(other, ANY, "is not an etcd binary: --version printed 'other 1.0'");
   }
 
   @Test
@@ -47,7 +47,7 @@ class ExplicitSourceTest {
     refuses(
         broken,
         ANY,
-        "is no etcd that runs here: broken --version failed (exit 127): no such library");
+        "is not an etcd binary that runs on this machine: broken --version failed (exit 127): no such library");
   }
 
   @Test
@@ -56,7 +56,7 @@ class ExplicitSourceTest {
     refuses(
         etcd,
         VersionPrefix.parse("3.5"),
-        "is etcd 3.4.23, but etcd 3.5 is asked for (--etcd-version or etcd.version)");
+        "is etcd 3.4.23, but etcd 3.5 was requested (--etcd-version or etcd.version)");
   }
 
   @Test
@@ -65,7 +65,7 @@ class ExplicitSourceTest {
 
     assertThatThrownBy(() -> new ExplicitSource("--etcd", null, probe).find(ANY))
         .isInstanceOf(UnavailableException.class)
-        .hasMessage("not given");
+        .hasMessage("not set");
   }
 
   private static ExplicitSource source(Path path) {

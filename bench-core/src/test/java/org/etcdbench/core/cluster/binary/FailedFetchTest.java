@@ -27,7 +27,7 @@ class FailedFetchTest {
 
     time.advance(Duration.ofMinutes(59));
     assertThat(failed.recent())
-        .hasValue("could not be fetched 59 min ago, and is tried again in 1 min: no network");
+        .hasValue("could not be fetched 59 min ago (next attempt in 1 min): no network");
     time.advance(Duration.ofMinutes(1));
     assertThat(failed.recent()).isEmpty();
   }

@@ -56,7 +56,7 @@ class ReleaseSourceTest {
             new EtcdBinary(
                 dir.resolve("cache/etcd/9.9.9/etcd"),
                 "9.9.9",
-                "unpacked from upstream's release v9.9.9"));
+                "unpacked from the upstream release v9.9.9"));
     assertThat(kept(dir)).containsExactly("9.9.9");
   }
 
@@ -68,7 +68,7 @@ class ReleaseSourceTest {
     assertThatThrownBy(() -> source(dir).find(WANTED))
         .isInstanceOf(UnavailableException.class)
         .hasMessage(
-            "%s has SHA-256 %s, published is %s; nothing was kept",
+            "%s has SHA-256 %s, but the published checksum is %s; the download was discarded",
             FILE, sha256(release), "0".repeat(64));
     assertThat(kept(dir)).isEmpty();
   }
@@ -79,14 +79,14 @@ class ReleaseSourceTest {
 
     assertThatThrownBy(() -> source(dir).find(WANTED))
         .isInstanceOf(UnavailableException.class)
-        .hasMessage("%s lists no %s", base().resolve("v9.9.9/SHA256SUMS"), FILE);
+        .hasMessage("%s does not list %s", base().resolve("v9.9.9/SHA256SUMS"), FILE);
   }
 
   @Test
   void tellsThatThereIsNoSuchRelease(@TempDir Path dir) {
     assertThatThrownBy(() -> source(dir).find(WANTED))
         .isInstanceOf(UnavailableException.class)
-        .hasMessage("%s answers HTTP 404", base().resolve("v9.9.9/SHA256SUMS"));
+        .hasMessage("%s returned HTTP 404", base().resolve("v9.9.9/SHA256SUMS"));
   }
 
   @Test
@@ -106,7 +106,7 @@ class ReleaseSourceTest {
 
     assertThatThrownBy(() -> source(dir).find(WANTED))
         .isInstanceOf(UnavailableException.class)
-        .hasMessage("what was unpacked is etcd 9.9.8, not 9.9.9");
+        .hasMessage("the unpacked binary is etcd 9.9.8, not 9.9.9");
     assertThat(kept(dir)).isEmpty();
   }
 
@@ -114,7 +114,7 @@ class ReleaseSourceTest {
   void needsAFullVersion(@TempDir Path dir) {
     assertThatThrownBy(() -> source(dir).find(VersionPrefix.parse("9.9")))
         .isInstanceOf(UnavailableException.class)
-        .hasMessage("name a full version with --etcd-version");
+        .hasMessage("specify a full version with --etcd-version");
   }
 
   private void answer(HttpExchange exchange) throws IOException {

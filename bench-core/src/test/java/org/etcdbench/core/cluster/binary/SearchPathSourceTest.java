@@ -27,7 +27,7 @@ class SearchPathSourceTest {
     assertThatThrownBy(() -> source(dir).find(VersionPrefix.parse("3.5")))
         .isInstanceOf(UnavailableException.class)
         .hasMessage(
-            "%s is 3.4.23; %s is no etcd: its --version answers 'hello'",
+            "%s is 3.4.23; %s is not an etcd binary: --version printed 'hello'",
             dir.resolve("a/etcd"), dir.resolve("b/etcd"));
   }
 
@@ -35,7 +35,7 @@ class SearchPathSourceTest {
   void tellsThatThereIsNone(@TempDir Path dir) {
     assertThatThrownBy(() -> source(dir).find(VersionPrefix.parse("")))
         .isInstanceOf(UnavailableException.class)
-        .hasMessage("none there");
+        .hasMessage("not found");
   }
 
   private static SearchPathSource source(Path dir) {

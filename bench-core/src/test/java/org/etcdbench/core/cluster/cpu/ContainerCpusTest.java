@@ -16,7 +16,7 @@ class ContainerCpusTest {
 
     assertThat(cpus.quota()).contains(new ContainerCpus.Quota(4000, 40_000, 1));
     assertThat(cpus.memberCpus())
-        .isEqualTo(new MemberCpus(0.1, "held to 4 ms in every 40 ms by the container engine"));
+        .isEqualTo(new MemberCpus(0.1, "limited to 4 ms per 40 ms by the container engine"));
   }
 
   @Test
@@ -25,10 +25,10 @@ class ContainerCpusTest {
 
     assertThat(cpus.quota()).isEmpty();
     assertThat(cpus.memberCpus().sentence())
-        .isEqualTo("Members share all CPUs: the container engine cannot limit them on this kernel");
+        .isEqualTo("Members share all CPUs: the container engine cannot limit CPUs on this kernel");
     assertThatThrownBy(() -> ContainerCpus.of(TENTH, 1, false))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("member-cpus is 0.1, but the container engine cannot limit them");
+        .hasMessageContaining("member-cpus is 0.1, but the container engine cannot limit CPUs");
   }
 
   @Test

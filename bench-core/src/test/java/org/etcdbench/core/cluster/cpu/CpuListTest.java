@@ -44,7 +44,7 @@ class CpuListTest {
     file("sys/devices/system/cpu/cpu0/cpu_capacity", "446\n");
     file("sys/devices/system/cpu/cpu1/cpu_capacity", "1024\n");
 
-    assertThatThrownBy(() -> new CpuList(root).cores()).hasMessageContaining("not all of one kind");
+    assertThatThrownBy(() -> new CpuList(root).cores()).hasMessageContaining("more than one type of CPU");
   }
 
   @Test
@@ -54,7 +54,7 @@ class CpuListTest {
     assertThat(OwnCpus.split(cores, 2, 3))
         .containsExactly(List.of(1, 5), List.of(2, 6), List.of(3, 7));
     assertThatThrownBy(() -> OwnCpus.split(cores, 2, 4))
-        .hasMessage("too few cores for 4 members with 2 CPUs of their own");
+        .hasMessage("too few cores for 4 members with 2 dedicated CPUs each");
     assertThatThrownBy(() -> OwnCpus.split(cores, 1, 2))
         .as("half a core has a neighbour")
         .hasMessageContaining("too few cores");

@@ -40,7 +40,7 @@ class ShareOfMachineTest {
 
     assertThat(two.of(new CpuShare.Cpus(0.5), 7)).as("more than all have").hasValue(0.5);
     assertThatThrownBy(() -> two.of(new CpuShare.Cpus(2.5), 1))
-        .hasMessage("member-cpus must be <= 2, the CPUs that can be used here, got: 2.5");
+        .hasMessage("member-cpus must be <= 2, the number of available CPUs, got: 2.5");
   }
 
   @ParameterizedTest
@@ -63,6 +63,6 @@ class ShareOfMachineTest {
 
   @Test
   void saysTheQuotaInMilliseconds() {
-    assertThat(new Share(0.2, 7).text()).isEqualTo("4 ms in every 20 ms");
+    assertThat(new Share(0.2, 7).text()).isEqualTo("4 ms per 20 ms");
   }
 }

@@ -121,7 +121,7 @@ class ExistingClustersIT {
       assertThat(opened.sharedHost())
           .contains(
               new SharedHost(
-                  List.of("m1", "m2", "m3"), "m1, m2, m3 and the generator run on one machine"));
+                  List.of("m1", "m2", "m3"), "m1, m2, m3 and the generator run on the same machine"));
     }
   }
 
@@ -168,7 +168,7 @@ class ExistingClustersIT {
         existing(urls(cluster)),
         "the prefix /etcd-bench/"
             + runId
-            + "/ holds 2 keys that are not ours; nothing was written");
+            + "/ already contains 2 keys that this run did not create; nothing was written");
     assertThat(raw.count()).isEqualTo(4);
     raw.delete("/etcd-bench/" + runId + "/0");
     raw.delete("/etcd-bench/" + runId + "/1");
@@ -179,7 +179,7 @@ class ExistingClustersIT {
     String key = "/etcd-bench/" + runId + "/theirs";
     raw.put(key, "theirs");
 
-    refuses(existing(urls(cluster)), "holds 1 keys that are not ours");
+    refuses(existing(urls(cluster)), "already contains 1 keys that this run did not create");
     assertThat(raw.get(key)).containsExactly("theirs");
     raw.delete(key);
     requireForeignKeysOnly();
@@ -204,9 +204,9 @@ class ExistingClustersIT {
     urls.add(URI.create("http://127.0.0.1:" + FreePorts.next()));
     ExistingClusters clusters = existing(urls);
 
-    fails(clusters::size, "not every endpoint answers", urls.get(3).toString(), "refused");
-    fails(clusters::names, "not every endpoint answers", urls.get(3).toString(), "refused");
-    refuses(clusters, "not every endpoint answers", urls.get(3).toString(), "refused");
+    fails(clusters::size, "some endpoints do not respond", urls.get(3).toString(), "refused");
+    fails(clusters::names, "some endpoints do not respond", urls.get(3).toString(), "refused");
+    refuses(clusters, "some endpoints do not respond", urls.get(3).toString(), "refused");
   }
 
   @Test
@@ -217,7 +217,7 @@ class ExistingClustersIT {
 
       // it has 5 s each time, as a member of a busy machine may need them
       assertThatThrownBy(existing(List.of(silent))::size)
-          .hasMessageContainingAll(silent.toString(), "no answer within the deadline");
+          .hasMessageContainingAll(silent.toString(), "no response within the deadline");
     }
   }
 
@@ -237,7 +237,7 @@ class ExistingClustersIT {
 
     refuses(
         existing(List.of(urls(cluster).get(0), stranger)),
-        stranger + " belongs to another cluster than the first endpoint");
+        stranger + " belongs to a different cluster than the first endpoint");
   }
 
   @Test
@@ -269,9 +269,9 @@ class ExistingClustersIT {
           List.of(EtcdProcesses.member(workRoot, "m1"), EtcdProcesses.member(workRoot, "m2")));
       List<URI> urls = urls(lost);
 
-      refuses(existing(urls), "not every endpoint answers", urls.get(0).toString());
+      refuses(existing(urls), "some endpoints do not respond", urls.get(0).toString());
       awaitNoLeader(lost.endpoints().get(2));
-      refuses(existing(urls.subList(2, 3)), "the members have no leader that they agree on: m3 at");
+      refuses(existing(urls.subList(2, 3)), "the members do not agree on a leader: m3 at");
     }
   }
 
@@ -332,7 +332,7 @@ class ExistingClustersIT {
       refuses(
           new ExistingClusters(
               ExistingSettings.of(named, runId), Access.OPEN, MemberFacts.NONE, Time.SYSTEM),
-          "cannot be reached",
+          "is unreachable",
           "refused",
           "--allow-unreachable");
       new ExistingClusters(allowing, Access.OPEN, MemberFacts.NONE, Time.SYSTEM)
@@ -390,7 +390,7 @@ class ExistingClustersIT {
                   Set.of(),
                   ExistingSettings.DEFAULT_HASH_UP_TO_BYTES,
                   16 * mib)),
-          "what is to be written will need about 16.0 MiB more",
+          "this run will add about 16.0 MiB",
           "--allow-growth");
       for (int n = 0; theirs.control().statuses().get(0).dbSizeBytes() <= 13 * mib; n++) {
         String key = "their" + n;
@@ -435,7 +435,7 @@ class ExistingClustersIT {
 
     refuses(
         existing(ofVersion("3.3")),
-        "the profile asks for etcd 3.3, m1 runs " + version + ", m2 runs " + version);
+        "the profile requires etcd 3.3, but m1 runs " + version + ", m2 runs " + version);
     existing(ofVersion(version)).open(3, "asked").close();
   }
 
@@ -479,7 +479,7 @@ class ExistingClustersIT {
     try (Cluster opened = existing(small).open(3, "r1")) {
       ClusterSnapshot snapshot = opened.snapshot(true);
       assertThat(snapshot.data()).isEmpty();
-      assertThat(snapshot.notHashed()).contains("they are asked up to 1 B");
+      assertThat(snapshot.notHashed()).contains("hashes are only requested up to 1 B");
     }
   }
 }

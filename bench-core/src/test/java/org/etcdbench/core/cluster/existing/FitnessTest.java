@@ -81,8 +81,8 @@ class FitnessTest {
   void refusesAMemberThatNobodyTellsOfUnlessThatIsAllowed() {
     assertThat(refusals(withoutM2()))
         .containsExactly(
-            "member m2 (id-m2) cannot be reached, and no other member tells whether it is there"
-                + " (http://m2:2379: refused); name its endpoint, or give --allow-unreachable");
+            "member m2 (id-m2) is unreachable, and no other member reports whether it is running"
+                + " (http://m2:2379: refused); specify its endpoint, or use --allow-unreachable");
     assertThat(refusals(withoutM2(), Allowance.UNREACHABLE)).isEmpty();
   }
 
@@ -113,8 +113,7 @@ class FitnessTest {
                 cluster(List.of(elsewhere), List.of(), List.of(entry("m1"), entry("m2"))),
                 Allowance.UNREACHABLE))
         .containsExactly(
-            "http://m2:2379 leads to member m1 once and to m2 another time, as a balancer does;"
-                + " name the members' own URLs");
+            "http://m2:2379 was served first by member m1 and then by m2, which suggests a load balancer; specify each member's own URL");
   }
 
   @Test
@@ -138,9 +137,9 @@ class FitnessTest {
     Fitness fitness = new Fitness(cluster, views, EnumSet.of(Allowance.MIXED_VERSIONS));
 
     assertThat(fitness.refusals(0, VersionPrefix.parse("3.5")))
-        .containsExactly("the profile asks for etcd 3.5, m2 runs 3.4.30");
+        .containsExactly("the profile requires etcd 3.5, but m2 runs 3.4.30");
     assertThat(fitness.refusals(0, VersionPrefix.parse("3.5.9")))
-        .containsExactly("the profile asks for etcd 3.5.9, m1 runs 3.5.16, m2 runs 3.4.30");
+        .containsExactly("the profile requires etcd 3.5.9, but m1 runs 3.5.16, m2 runs 3.4.30");
     assertThat(fitness.refusals(0, VersionPrefix.parse("3"))).isEmpty();
   }
 
@@ -154,8 +153,7 @@ class FitnessTest {
 
     assertThat(refusals(cluster))
         .containsExactly(
-            "the members run different versions of etcd: m1 3.5.16, m2 3.4.30; give"
-                + " --allow-mixed-versions to measure the mixture");
+            "the members run different versions of etcd: m1 3.5.16, m2 3.4.30; use --allow-mixed-versions to measure a mixed-version cluster");
     assertThat(refusals(cluster, Allowance.MIXED_VERSIONS)).isEmpty();
   }
 
@@ -198,9 +196,7 @@ class FitnessTest {
 
     assertThat(refusals(cluster))
         .containsExactly(
-            "the database of m1 has 7.0 MiB, what is to be written will need about 10.0 MiB more,"
-                + " and together that is more than 95% of its quota of 17.0 MiB; write less, or"
-                + " give --allow-growth if history is compacted meanwhile");
+            "the database of m1 is 7.0 MiB and this run will add about 10.0 MiB, which together exceeds 95% of its quota of 17.0 MiB; write less, or use --allow-growth if the history is compacted during the run");
     assertThat(refusals(cluster, Allowance.GROWTH)).isEmpty();
   }
 

@@ -57,7 +57,7 @@ class KeyCleanupTest {
 
   /** Goes on after this time, and applies what it still had. */
   private void silence(Duration duration, Duration untilItWrites) {
-    silent = List.of("member m2 did not answer");
+    silent = List.of("member m2 did not respond");
     time.after(
         duration,
         () -> {
@@ -85,13 +85,13 @@ class KeyCleanupTest {
 
     assertThat(keys.count).isZero();
     assertThat(time.passed()).isLessThan(Duration.ofSeconds(45));
-    assertThat(told).singleElement().asString().contains("m2", "waiting for up to 40 s");
+    assertThat(told).singleElement().asString().contains("m2", "waiting up to 40 s");
   }
 
   @Test
   void deletesLaterWhatCannotBeDeletedYet() throws Exception {
     keys.noLeader = true;
-    silent = List.of("member m2 did not answer", "member m3 did not answer");
+    silent = List.of("member m2 did not respond", "member m3 did not respond");
     time.after(
         Duration.ofSeconds(10),
         () -> {
@@ -134,8 +134,7 @@ class KeyCleanupTest {
     assertThatThrownBy(this::cleanUp)
         .isInstanceOf(ClusterException.class)
         .hasMessage(
-            "member m2 did not answer; that was so for 40 s after the load, and writes that were"
-                + " sent before may still be carried out");
+            "member m2 did not respond; still no response 40 s after the load ended, so writes sent earlier may still be applied");
     assertThat(keys.count).isZero();
     assertThat(time.passed()).isEqualTo(KeyCleanup.PATIENCE);
   }
@@ -147,7 +146,7 @@ class KeyCleanupTest {
       time.after(Duration.ofSeconds(second), () -> keys.count = 1);
     }
 
-    assertThatThrownBy(this::cleanUp).hasMessage("keys came back 5 times");
+    assertThatThrownBy(this::cleanUp).hasMessage("keys reappeared after each of 5 deletions");
     assertThat(keys.count).isZero();
   }
 }

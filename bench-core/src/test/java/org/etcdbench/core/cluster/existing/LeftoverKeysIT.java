@@ -164,14 +164,14 @@ class LeftoverKeysIT {
           .contains(
               "2 keys under "
                   + over
-                  + ", left by a run that is over; remove them with --remove-leftovers, or: etcdctl"
+                  + ", left by a run that has ended; remove them with --remove-leftovers, or: etcdctl"
                   + " --endpoints=http://m1:2379,http://m2:2379 del --prefix "
                   + over);
 
       told.clear();
       assertThat(new LeftoverCheck(true, told::add).run(control.keys(), urls)).hasSize(4);
 
-      assertThat(told).contains("removed 2 keys under " + over + ", left by a run that is over");
+      assertThat(told).contains("removed 2 keys under " + over + ", left by a run that has ended");
       assertThat(raw.count()).isEqualTo(5);
       assertThat(raw.under(over)).isEmpty();
       assertThat(running.tidy()).isEmpty();

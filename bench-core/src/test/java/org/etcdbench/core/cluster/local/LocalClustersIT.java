@@ -144,7 +144,7 @@ class LocalClustersIT {
         assertThatThrownBy(() -> clusters.open(3, "never"))
             .isInstanceOf(PortTakenException.class)
             .hasMessage(
-                "member m2 could not listen: a port that was free was taken by somebody else");
+                "member m2 could not listen: the port is already in use");
         assertThat(counts).containsExactly(6, 6, 6);
         requireNothingLeft();
       }
@@ -206,7 +206,7 @@ class LocalClustersIT {
           .isExactlyInstanceOf(ClusterException.class)
           .hasMessageMatching(
               "(?s)member m[1-3] did not start: its process ended with exit code 0;"
-                  + " its log:\\n\\nThe members' logs: \\S+/failed/true-1");
+                  + " its log:\\n\\nMember logs: \\S+/failed/true-1");
       requireNothingLeft();
     }
   }
@@ -223,7 +223,7 @@ class LocalClustersIT {
           .isExactlyInstanceOf(ClusterException.class)
           .hasMessage(
               "member m1 did not start: its process ended with exit code 7;"
-                  + " its log:\nno disk today\nThe members' logs: "
+                  + " its log:\nno disk today\nMember logs: "
                   + logs.resolve("failed/script-1"));
       requireNothingLeft();
     }
@@ -249,7 +249,7 @@ class LocalClustersIT {
     try (LocalClusters clusters = clustersOf(Path.of("/bin/false"), DeathGuard.best())) {
       assertThatThrownBy(() -> clusters.open(1, "false"))
           .hasMessageStartingWith("member m1 did not start: its process ended with exit code 1;")
-          .hasMessageContaining("The members' logs could not be kept: ");
+          .hasMessageContaining("Member logs could not be saved: ");
     }
   }
 
@@ -269,7 +269,7 @@ class LocalClustersIT {
     try (LocalClusters clusters = clusters(argument)) {
       assertThatThrownBy(() -> clusters.open(1, "argument"))
           .isExactlyInstanceOf(ClusterException.class)
-          .hasMessageMatching("(?s).*\nThe members' logs: \\S+/failed/argument-1")
+          .hasMessageMatching("(?s).*\nMember logs: \\S+/failed/argument-1")
           .hasMessageStartingWith("member m1 did not start: its process ended with exit code ")
           .hasMessageContaining(words);
       requireNothingLeft();

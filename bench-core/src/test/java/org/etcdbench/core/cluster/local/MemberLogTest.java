@@ -34,7 +34,7 @@ class MemberLogTest {
   @Test
   void tellsTheFirstLineAndTheEndIfNothingIsGrave() throws IOException {
     assertThat(telltaleLines(numbered(20)).lines())
-        .startsWith("line 1", "(11 lines)", "line 13")
+        .startsWith("line 1", "(11 lines omitted)", "line 13")
         .endsWith("line 20")
         .hasSize(10);
   }

@@ -14,7 +14,7 @@ class SocketOwnersTest {
   void refusesACutOffOnASystemWithoutProc(@TempDir Path empty) {
     assertThatThrownBy(() -> SocketOwners.require(empty))
         .isInstanceOf(ClusterException.class)
-        .hasMessageStartingWith("cut-off needs Linux");
+        .hasMessageStartingWith("cut-off requires Linux");
     assertThatCode(LocalClusters::requireCutOff).doesNotThrowAnyException();
   }
 }

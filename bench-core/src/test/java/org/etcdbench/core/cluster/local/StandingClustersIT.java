@@ -95,7 +95,7 @@ class StandingClustersIT {
 
     assertThatThrownBy(() -> clusters().up("mine", 1, settings(), Life.OUTLIVES_US))
         .isExactlyInstanceOf(ClusterException.class)
-        .hasMessage("a cluster named mine exists already, with 1 of 1 members running");
+        .hasMessage("a cluster named mine already exists, with 1 of 1 members running");
 
     assertThat(first.running()).isEqualTo(1);
     assertThat(EtcdProcesses.etcds(workRoot)).hasSize(1);
@@ -120,7 +120,7 @@ class StandingClustersIT {
     assertThatThrownBy(
             () -> clusters().up("bad", 2, settings("--no-such-option"), Life.OUTLIVES_US))
         .isExactlyInstanceOf(ClusterException.class)
-        .hasMessageContainingAll("did not start", "no-such-option", "The members' logs: ");
+        .hasMessageContainingAll("did not start", "no-such-option", "Member logs: ");
 
     assertThat(EtcdProcesses.all(workRoot)).isEmpty();
     assertThat(left()).isEmpty();
@@ -208,7 +208,7 @@ class StandingClustersIT {
     }
 
     assertThatThrownBy(() -> clusters().down("mine"))
-        .hasMessageContaining("names a directory that is not ours: " + theirs);
+        .hasMessageContaining("refers to a directory that etcd-bench did not create: " + theirs);
 
     assertThat(theirs).exists();
   }
@@ -219,7 +219,7 @@ class StandingClustersIT {
       assertThat(held).isNotNull();
       assertThatThrownBy(() -> clusters().down("mine"))
           .isExactlyInstanceOf(ClusterException.class)
-          .hasMessage("another command is just now starting or ending the cluster mine");
+          .hasMessage("another command is currently starting or stopping the cluster mine");
     }
     assertThat(clusters().down("mine")).isEmpty();
   }
@@ -231,13 +231,13 @@ class StandingClustersIT {
 
     assertThatThrownBy(() -> clusters().up("mine", 1, apart, Life.OUTLIVES_US))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("peer-delay is for members that end with us");
+        .hasMessage("peer-delay is not supported for members that keep running after etcd-bench exits");
   }
 
   @Test
   void refusesANameThatIsNone() {
     assertThatThrownBy(() -> clusters().find("../mine"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContainingAll("name must be letters, digits", "got: '../mine'");
+        .hasMessageContainingAll("name must be at most 40 characters (letters, digits", "got: '../mine'");
   }
 }

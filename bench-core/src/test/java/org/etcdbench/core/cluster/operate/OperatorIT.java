@@ -229,7 +229,7 @@ class OperatorIT {
       assertThat(all.leftOut())
           .singleElement()
           .asString()
-          .startsWith("member m1 is not asked: ")
+          .startsWith("member m1 was skipped because ")
           .contains("unix://localhost:1");
     }
   }
@@ -245,7 +245,7 @@ class OperatorIT {
 
       assertThat(hashes.verdict()).isEqualTo(DataHashes.Verdict.UNKNOWN);
       assertThat(hashes.members().get(1).error())
-          .isEqualTo("it belongs to another cluster than " + urls(one).get(0));
+          .isEqualTo("it belongs to a different cluster than " + urls(one).get(0));
     }
   }
 

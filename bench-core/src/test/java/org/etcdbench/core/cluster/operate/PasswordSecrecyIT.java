@@ -97,7 +97,7 @@ class PasswordSecrecyIT {
                       .startsWith("member m")
                       .contains(
                           eavesdropper.url().toString(),
-                          "the user's password would cross the network in plain text"));
+                          "the user's password would be sent in plain text"));
     }
     assertThat(eavesdropper.heard()).isEmpty();
   }
@@ -109,7 +109,7 @@ class PasswordSecrecyIT {
 
     assertThatThrownBy(() -> Operator.open(List.of(eavesdropper.url()), access, Time.SYSTEM))
         .isInstanceOf(ClusterException.class)
-        .hasMessageContainingAll("cannot authenticate user bench", "no answer within the deadline");
+        .hasMessageContainingAll("cannot authenticate user bench", "no response within the deadline");
 
     assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs))
         .isBetween(Duration.ofSeconds(4), Duration.ofSeconds(10));

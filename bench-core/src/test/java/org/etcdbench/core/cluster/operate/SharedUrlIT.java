@@ -149,7 +149,7 @@ class SharedUrlIT {
     try (Operator operator = Operator.openAt(addresses, Access.OPEN, Time.SYSTEM)) {
       String first = cluster.control().statuses().get(0).id();
       String error =
-          "member m2: member " + first + " answers there; name its own URL among the endpoints";
+          "member m2: member " + first + " responded at this URL instead; add the member's own URL to the endpoints";
       assertThat(operator.statuses().get(1).errors()).containsExactly(error);
       assertThat(operator.health().get(1).error()).isEqualTo(error);
     }
@@ -159,7 +159,7 @@ class SharedUrlIT {
   @Test
   void countsAMemberOnceThatTwoUrlsLeadTo() throws Exception {
     String error =
-        "it leads to the same member as "
+        "it points to the same member as "
             + urls().get(0)
             + ", "
             + cluster.control().statuses().get(0).id();

@@ -287,9 +287,9 @@ class ControlFramesTest {
     assertThat(call.ends())
         .containsExactly(
             words.startsWith("HTTP")
-                ? "UNAVAILABLE: the server does not speak HTTP/2 here, it answered:"
+                ? "UNAVAILABLE: the server does not support HTTP/2 at this URL; it responded with:"
                     + " HTTP/1.1 400 Bad Request Connection: close"
-                : "UNAVAILABLE: the server does not speak HTTP/2, its first bytes are"
+                : "UNAVAILABLE: the server does not support HTTP/2; its first bytes are"
                     + " 0x5353482d322e302d4f70656e5353485f");
   }
 
@@ -309,7 +309,7 @@ class ControlFramesTest {
     server.disconnect();
 
     assertThat(call.ends())
-        .containsExactly("UNAVAILABLE: the server closed the connection without a word of HTTP/2");
+        .containsExactly("UNAVAILABLE: the server closed the connection without sending any HTTP/2 data");
   }
 
   @Test

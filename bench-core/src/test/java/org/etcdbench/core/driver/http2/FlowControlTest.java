@@ -137,7 +137,7 @@ class FlowControlTest {
 
     assertThat(call.ends())
         .containsExactly(
-            "INTERNAL: HTTP/2 error FLOW_CONTROL_ERROR: the window of the connection overflows");
+            "INTERNAL: HTTP/2 error FLOW_CONTROL_ERROR: the connection's flow-control window overflowed");
     assertThat(server.frames()).endsWith("GOAWAY FLOW_CONTROL_ERROR");
   }
 
@@ -151,7 +151,7 @@ class FlowControlTest {
 
     assertThat(call.ends())
         .containsExactly(
-            "INTERNAL: HTTP/2 error FLOW_CONTROL_ERROR: the window of a stream overflows");
+            "INTERNAL: HTTP/2 error FLOW_CONTROL_ERROR: a stream's flow-control window overflowed");
     assertThat(server.frames()).containsExactly("RST_STREAM 1 FLOW_CONTROL_ERROR");
     assertThat(server.open()).isTrue();
   }

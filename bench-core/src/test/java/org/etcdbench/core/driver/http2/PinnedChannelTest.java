@@ -19,7 +19,7 @@ class PinnedChannelTest {
   private static final Duration PAUSE = Duration.ofMillis(120);
 
   private static final Duration TICK = Duration.ofMillis(10);
-  private static final String OVERDUE = "DEADLINE_EXCEEDED: no answer within the deadline";
+  private static final String OVERDUE = "DEADLINE_EXCEEDED: no response within the deadline";
 
   @AutoClose private final Channels channels = new Channels();
   private final FakeServer first = channels.server();
@@ -132,7 +132,7 @@ class PinnedChannelTest {
     assertThat(early.ends()).containsExactly(OVERDUE);
     assertThat(first.open()).isFalse();
     assertThat(submit().ends())
-        .containsExactly("UNAVAILABLE: the server did not begin to speak within the deadline");
+        .containsExactly("UNAVAILABLE: the server did not send any data within the deadline");
     channels.pass(PAUSE);
     assertThat(channels.dialled()).isEqualTo(2);
   }

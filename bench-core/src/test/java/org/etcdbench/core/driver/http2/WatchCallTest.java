@@ -159,7 +159,7 @@ class WatchCallTest implements Dialer {
     assertThat(told)
         .last()
         .isEqualTo(
-            "FAILED_PRECONDITION: the member ended a watch: its history begins at revision 77");
+            "FAILED_PRECONDITION: the member canceled a watch: the history is compacted up to revision 77");
   }
 
   @Test
@@ -167,7 +167,7 @@ class WatchCallTest implements Dialer {
     begin(0, 1);
     server.headers(1, TRAILERS, true);
 
-    assertThat(told).last().isEqualTo("UNAVAILABLE: the member ended the stream of watches");
+    assertThat(told).last().isEqualTo("UNAVAILABLE: the member closed the watch stream");
   }
 
   @Test
@@ -175,7 +175,7 @@ class WatchCallTest implements Dialer {
     server.disconnect();
 
     assertThat(told)
-        .containsExactly("UNAVAILABLE: the server closed the connection without a word of HTTP/2");
+        .containsExactly("UNAVAILABLE: the server closed the connection without sending any HTTP/2 data");
   }
 
   @Test
@@ -183,6 +183,6 @@ class WatchCallTest implements Dialer {
     begin(0, 1);
     server.data(1, Responses.framed(new byte[] {11 << 3 | 2, 100}), false);
 
-    assertThat(told).last().isEqualTo("INTERNAL: a watch response is no valid message");
+    assertThat(told).last().isEqualTo("INTERNAL: received a malformed watch response");
   }
 }

@@ -179,7 +179,7 @@ class DriverFaultsIT {
     connect(SHORT);
     long sentNs = Time.SYSTEM.nanoTime();
     for (Ending ending : endUnder(new Reply.Silence(), Set.of(Outcome.TIMEOUT))) {
-      assertThat(ending.message()).isEqualTo("no answer within the deadline");
+      assertThat(ending.message()).isEqualTo("no response within the deadline");
     }
     assertThat(Time.SYSTEM.nanoTime() - sentNs)
         .isGreaterThanOrEqualTo(SHORT.multipliedBy(2).toNanos());
