@@ -54,7 +54,10 @@ class ClusterCommandTest {
         cluster(command, "--endpoints", NOBODY, "--name", "mine"),
         "--endpoints and --name are mutually exclusive");
     refuses(cluster(command, "--name", "mine"), "--name: no cluster named mine was started");
-    refuses(cluster(command, "--name", "../mine"), "--name must be at most 40 characters (letters", "'../mine'");
+    refuses(
+        cluster(command, "--name", "../mine"),
+        "--name must be at most 40 characters (letters",
+        "'../mine'");
     refuses(cluster(command, "--endpoints", "ftp://x"), "--endpoints must be URLs", "'ftp://x'");
     refuses(cluster(command, "--password-file", "x"), "--password-file requires user");
   }
@@ -63,7 +66,10 @@ class ClusterCommandTest {
   void refusesAClusterThatItCannotStart() {
     refuses(cluster("up", "--members", "0"), "--members must be >= 1 and <= 9, got: 0");
     refuses(cluster("up", "--members", "10"), "--members must be >= 1 and <= 9, got: 10");
-    refuses(cluster("up", "--name", "../mine"), "--name must be at most 40 characters (letters", "'../mine'");
+    refuses(
+        cluster("up", "--name", "../mine"),
+        "--name must be at most 40 characters (letters",
+        "'../mine'");
     refuses(cluster("up", "-w", "xml"), "-w must be one of table, json, simple, got: 'xml'");
     refuses(cluster("up", "--etcd", "/nowhere/etcd"), "/nowhere/etcd");
   }
@@ -81,7 +87,10 @@ class ClusterCommandTest {
 
     assertThat(run.out()).isEqualTo("No cluster named default exists; nothing to stop.\n");
     assertThat(run.err()).isEmpty();
-    refuses(cluster("down", "--name", "../mine"), "--name must be at most 40 characters (letters", "'../mine'");
+    refuses(
+        cluster("down", "--name", "../mine"),
+        "--name must be at most 40 characters (letters",
+        "'../mine'");
   }
 
   @Test

@@ -154,7 +154,8 @@ public final class Board implements AutoCloseable {
       RangeRequest piece = RangeRequest.newBuilder().setKey(key(PARCELS + name + "/" + i)).build();
       RangeResponse found = ask(kv -> kv.range(piece));
       if (found.getKvsCount() == 0) {
-        throw new ClusterException(name + " no longer exists because the worker that sent it has exited");
+        throw new ClusterException(
+            name + " no longer exists because the worker that sent it has exited");
       }
       content = content.concat(found.getKvs(0).getValue());
     }

@@ -47,7 +47,9 @@ record Compaction(MemberLinks members, Time time, Duration each) {
           : new ClusterException(all);
     }
     if (!failures.isEmpty()) {
-      log.warn("compacted history may still be in the database of these members: {}", String.join("; ", failures));
+      log.warn(
+          "compacted history may still be in the database of these members: {}",
+          String.join("; ", failures));
     }
   }
 

@@ -181,8 +181,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
       leaders.addAll(leaderElsewhere(views, term));
     }
     if (leaders.size() != 1) {
-      throw new ClusterException(
-          "the members do not agree on a leader: " + describe(statuses));
+      throw new ClusterException("the members do not agree on a leader: " + describe(statuses));
     }
     return new Leadership(leaders.iterator().next(), term);
   }

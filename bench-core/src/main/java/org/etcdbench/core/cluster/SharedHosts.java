@@ -37,7 +37,8 @@ public final class SharedHosts {
     }
     if (!here.isEmpty()) {
       return Optional.of(
-          new SharedHost(here, String.join(", ", here) + " and the generator run on the same machine"));
+          new SharedHost(
+              here, String.join(", ", here) + " and the generator run on the same machine"));
     }
     return byAddress.values().stream()
         .filter(members -> members.size() > 1)

@@ -82,8 +82,7 @@ final class CoordinatedConnection implements Connection {
           sessions
               .use(heir -> takeover.run(name + "/" + Long.toHexString(heir), heir))
               .thenApply(OptionalLong::of);
-      default ->
-          throw new IllegalArgumentException(request.operation() + " does not use a lease");
+      default -> throw new IllegalArgumentException(request.operation() + " does not use a lease");
     };
   }
 

@@ -38,7 +38,11 @@ final class Line {
   synchronized void numbered(long revision) {
     if (revision <= lastRevision) {
       broken.add(
-          name + " was acquired out of order: revision " + revision + " after revision " + lastRevision);
+          name
+              + " was acquired out of order: revision "
+              + revision
+              + " after revision "
+              + lastRevision);
     }
     lastRevision = Math.max(lastRevision, revision);
   }

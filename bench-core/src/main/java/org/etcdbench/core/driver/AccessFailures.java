@@ -182,7 +182,8 @@ public final class AccessFailures {
   /** With TLS 1.3 a member's refusal can get lost when it closes the connection right after it. */
   private static Optional<String> ofSilence(Access access, Status status) {
     return closedAtOnce(status)
-        ? Optional.of(ofOwnCertificate(access, "it closed the connection right after the TLS handshake"))
+        ? Optional.of(
+            ofOwnCertificate(access, "it closed the connection right after the TLS handshake"))
         : Optional.empty();
   }
 

@@ -16,6 +16,11 @@ public final class ConnectFailedException extends Exception {
   /** Watchers could not be had there. */
   static ConnectFailedException ofWatch(Endpoint endpoint, String reason) {
     return new ConnectFailedException(
-        "cannot watch keys on member " + endpoint.member() + " at " + endpoint.uri() + ": " + reason);
+        "cannot watch keys on member "
+            + endpoint.member()
+            + " at "
+            + endpoint.uri()
+            + ": "
+            + reason);
   }
 }

@@ -66,7 +66,8 @@ final class DeadlineInterceptor implements ClientInterceptor {
       if (!status.isOk()) {
         super.onClose(status, trailers);
       } else if (received == null) {
-        super.onClose(Status.INTERNAL.withDescription("the response contains no message"), trailers);
+        super.onClose(
+            Status.INTERNAL.withDescription("the response contains no message"), trailers);
       } else {
         super.onMessage(received);
         super.onClose(status, trailers);

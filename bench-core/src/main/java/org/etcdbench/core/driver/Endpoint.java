@@ -21,7 +21,8 @@ public record Endpoint(String member, URI uri) {
         || uri.getScheme() == null
         || !SCHEMES.contains(uri.getScheme())) {
       throw new IllegalArgumentException(
-          "an endpoint must be a URL of the form http://host:port or https://host:port, got: " + uri);
+          "an endpoint must be a URL of the form http://host:port or https://host:port, got: "
+              + uri);
     }
   }
 

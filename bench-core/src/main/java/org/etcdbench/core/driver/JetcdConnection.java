@@ -135,7 +135,8 @@ final class JetcdConnection implements Connection {
         case CREATE -> create(request, TxnResponse::isSucceeded, completion);
         case CONFLICT -> create(request, response -> !response.isSucceeded(), completion);
         default ->
-            throw new IllegalArgumentException(request.operation() + " requires more than one call");
+            throw new IllegalArgumentException(
+                request.operation() + " requires more than one call");
       }
     } catch (RuntimeException e) {
       fail(completion, e);

@@ -74,7 +74,8 @@ final class LeanLoop {
             case DELETE -> RequestShape.delete(keyBytes);
             case REMOVE -> RequestShape.remove(keyBytes);
             case CREATE, CONFLICT -> RequestShape.create(keyBytes, valueBytes);
-            default -> throw new IllegalArgumentException(operation + " requires more than one call");
+            default ->
+                throw new IllegalArgumentException(operation + " requires more than one call");
           });
     }
 

@@ -120,7 +120,9 @@ public final class CatchUpDriver implements Driver {
     return disordered.sum() == 0
         ? Optional.empty()
         : Optional.of(
-            "watchers that were catching up received " + disordered.sum() + " duplicate or out-of-order events");
+            "watchers that were catching up received "
+                + disordered.sum()
+                + " duplicate or out-of-order events");
   }
 
   @Override

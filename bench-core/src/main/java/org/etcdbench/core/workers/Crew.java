@@ -92,7 +92,13 @@ public final class Crew implements AutoCloseable {
     }
     if (!absent.isEmpty()) {
       throw new ClusterException(
-          "not all " + seat.workers() + " workers joined within " + Durations.format(patience) + " (missing: " + absent + "); no load was sent");
+          "not all "
+              + seat.workers()
+              + " workers joined within "
+              + Durations.format(patience)
+              + " (missing: "
+              + absent
+              + "); no load was sent");
     }
   }
 

@@ -83,7 +83,8 @@ public final class Round {
     long atNs =
         notices
                 .get(start)
-                .orElseThrow(() -> new ClusterException(crew.lost().orElse("the load never started")))
+                .orElseThrow(
+                    () -> new ClusterException(crew.lost().orElse("the load never started")))
                 .seenNs()
             + RUN_UP.toNanos();
     if (!first) {

@@ -51,7 +51,8 @@ class LineTest {
     line.taken(0, 3);
     line.numbered(7);
 
-    assertThat(broken.sentence()).hasValue("the lock was acquired out of order: revision 7 after revision 9");
+    assertThat(broken.sentence())
+        .hasValue("the lock was acquired out of order: revision 7 after revision 9");
   }
 
   @Test

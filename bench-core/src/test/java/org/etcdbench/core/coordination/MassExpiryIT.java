@@ -114,7 +114,8 @@ class MassExpiryIT {
 
     revokeTheOnlyLease("/early/", Duration.ofMinutes(59), seen, broken);
 
-    assertThat(broken.sentence()).contains("a lease with a TTL of 3600 s expired 3540.0 s after it was renewed");
+    assertThat(broken.sentence())
+        .contains("a lease with a TTL of 3600 s expired 3540.0 s after it was renewed");
     assertThat(seen.lateNs).containsExactly(0L);
   }
 

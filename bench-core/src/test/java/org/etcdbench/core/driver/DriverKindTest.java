@@ -43,6 +43,7 @@ class DriverKindTest {
     assertThatThrownBy(() -> new Endpoint("m1", URI.create(url)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "an endpoint must be a URL of the form http://host:port or https://host:port, got: " + url);
+            "an endpoint must be a URL of the form http://host:port or https://host:port, got: "
+                + url);
   }
 }

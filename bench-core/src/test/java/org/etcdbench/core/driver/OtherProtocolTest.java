@@ -15,7 +15,10 @@ class OtherProtocolTest {
   void isOfAMetricsPortWhereHttp1Answers() throws Exception {
     try (Http1Server server = new Http1Server(null)) {
       Refusals.letsNobodyIn(
-          server.endpoint("http"), Access.OPEN, "the server responded with HTTP/1", "a metrics URL");
+          server.endpoint("http"),
+          Access.OPEN,
+          "the server responded with HTTP/1",
+          "a metrics URL");
     }
   }
 
@@ -27,7 +30,10 @@ class OtherProtocolTest {
         List.of(ApplicationProtocolConfig.DISABLED, Certificates.protocols("http/1.1"))) {
       try (Http1Server server = new Http1Server(certificates.server(protocols))) {
         Refusals.letsNobodyIn(
-            server.endpoint("https"), trusting, "the server supports TLS but not HTTP/2", "a proxy");
+            server.endpoint("https"),
+            trusting,
+            "the server supports TLS but not HTTP/2",
+            "a proxy");
       }
     }
   }
@@ -56,7 +62,8 @@ class OtherProtocolTest {
       proxies.set("https.proxyHost", "127.0.0.1");
       proxies.set("https.proxyPort", "1");
       proxies.set("http.nonProxyHosts", "");
-      Refusals.letsNobodyIn(server.endpoint("http"), Access.OPEN, "the server responded with HTTP/1");
+      Refusals.letsNobodyIn(
+          server.endpoint("http"), Access.OPEN, "the server responded with HTTP/1");
     }
   }
 

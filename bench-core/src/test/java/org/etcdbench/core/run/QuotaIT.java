@@ -71,7 +71,8 @@ class QuotaIT extends RunsOnExistingMembers {
           .satisfies(
               text ->
                   assertThat(text)
-                      .contains("NOSPACE alarm is active on member", "etcdctl alarm disarm", "--allow-"));
+                      .contains(
+                          "NOSPACE alarm is active on member", "etcdctl alarm disarm", "--allow-"));
       assertThat(raw.get("theirs")).containsExactly("theirs");
       assertThat(raw.count()).isEqualTo(1);
     }

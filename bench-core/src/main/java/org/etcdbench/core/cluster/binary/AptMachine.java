@@ -56,7 +56,8 @@ final class AptMachine {
             .distinct()
             .collect(Collectors.joining("\n"));
     if (text.isEmpty()) {
-      throw new UnavailableException("this machine's package sources do not include a Debian mirror");
+      throw new UnavailableException(
+          "this machine's package sources do not include a Debian mirror");
     }
     return text;
   }

@@ -99,7 +99,8 @@ final class AptView {
       return files
           .filter(file -> file.toString().endsWith(".deb"))
           .findFirst()
-          .orElseThrow(() -> new UnavailableException("apt-get download did not produce a package file"));
+          .orElseThrow(
+              () -> new UnavailableException("apt-get download did not produce a package file"));
     }
   }
 

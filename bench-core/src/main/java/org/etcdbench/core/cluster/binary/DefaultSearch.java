@@ -74,6 +74,11 @@ final class DefaultSearch {
                 binary.path(),
                 binary.version(),
                 binary.origin() + ", instead of " + WANTED.text(),
-                "using etcd " + binary.version() + " instead of " + WANTED.text() + ", which " + why));
+                "using etcd "
+                    + binary.version()
+                    + " instead of "
+                    + WANTED.text()
+                    + ", which "
+                    + why));
   }
 }

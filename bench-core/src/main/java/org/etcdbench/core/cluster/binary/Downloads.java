@@ -50,7 +50,8 @@ final class Downloads {
     } catch (ExecutionException e) {
       throw new UnavailableException(uri + " cannot be fetched: " + e.getCause(), e);
     } catch (TimeoutException e) {
-      throw new UnavailableException(uri + " could not be downloaded within " + limit.toSeconds() + " s", e);
+      throw new UnavailableException(
+          uri + " could not be downloaded within " + limit.toSeconds() + " s", e);
     } finally {
       answer.cancel(true);
     }

@@ -23,11 +23,14 @@ final class NotFoundMessage {
     String asked = wanted.isAny() ? EtcdBinaries.DEFAULT_VERSION : wanted.text();
     String version = known ? asked : "<x.y.z>";
     text.append("\nto fix this, do one of the following:");
-    line(text, "specify a binary with --etcd <path> or the environment variable ETCD_BENCH_ETCD=<path>");
     line(
-        text, "install etcd on the PATH, see https://etcd.io/docs/latest/install/");
+        text,
+        "specify a binary with --etcd <path> or the environment variable ETCD_BENCH_ETCD=<path>");
+    line(text, "install etcd on the PATH, see https://etcd.io/docs/latest/install/");
     line(text, "copy a binary (works offline) to " + cacheRoot.resolve(version + "/etcd"));
-    line(text, "on Debian or Ubuntu: make sure that apt-get, apt-cache and dpkg-deb are installed and the mirror is reachable");
+    line(
+        text,
+        "on Debian or Ubuntu: make sure that apt-get, apt-cache and dpkg-deb are installed and the mirror is reachable");
     line(
         text,
         known

@@ -62,8 +62,7 @@ final class ReleaseSource implements EtcdSource {
       throw new UnavailableException("specify a full version with --etcd-version");
     }
     Platform here =
-        platform.orElseThrow(
-            () -> new UnavailableException("not available for this platform"));
+        platform.orElseThrow(() -> new UnavailableException("not available for this platform"));
     Path tar = commands.require("tar");
     String version = wanted.text();
     return cache.install(
@@ -83,7 +82,12 @@ final class ReleaseSource implements EtcdSource {
     String actual = sha256(file);
     if (!actual.equals(expected)) {
       throw new UnavailableException(
-          name + " has SHA-256 " + actual + ", but the published checksum is " + expected + "; the download was discarded");
+          name
+              + " has SHA-256 "
+              + actual
+              + ", but the published checksum is "
+              + expected
+              + "; the download was discarded");
     }
     // macOS's tar unpacks zip files too
     List<String> command =

@@ -65,7 +65,8 @@ final class VersionProbe {
     try {
       return commands.run(LIMIT, directory, List.of(file.toString(), "--version")).firstLine();
     } catch (UnavailableException e) {
-      throw new UnavailableException("is not an etcd binary that runs on this machine: " + e.reason(), e);
+      throw new UnavailableException(
+          "is not an etcd binary that runs on this machine: " + e.reason(), e);
     }
   }
 }

@@ -84,7 +84,8 @@ final class ControlGroups implements CpuLimits {
         return group;
       }
     }
-    throw new IOException("cannot write to the control groups under " + place.top() + " (not running as root?)");
+    throw new IOException(
+        "cannot write to the control groups under " + place.top() + " (not running as root?)");
   }
 
   private static boolean passesOn(Path group) {

@@ -32,7 +32,8 @@ record UserSystemd(Share share, Path runtimeDirectory, long id) implements CpuLi
       throw new IOException("no systemd user instance is running");
     }
     if (!controllers(manager).contains("cpu")) {
-      throw new IOException("the systemd user instance is not allowed to limit CPUs (systemd 252 and later allow it)");
+      throw new IOException(
+          "the systemd user instance is not allowed to limit CPUs (systemd 252 and later allow it)");
     }
     UserSystemd systemd = new UserSystemd(share, runtime, ProcessHandle.current().pid());
     Trial.require(
@@ -51,7 +52,8 @@ record UserSystemd(Share share, Path runtimeDirectory, long id) implements CpuLi
 
   @Override
   public MemberCpus memberCpus() {
-    return new MemberCpus(share.cpus(), "limited to " + share.text() + " by the systemd user instance");
+    return new MemberCpus(
+        share.cpus(), "limited to " + share.text() + " by the systemd user instance");
   }
 
   @Override

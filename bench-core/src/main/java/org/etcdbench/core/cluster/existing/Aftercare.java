@@ -178,6 +178,7 @@ final class Aftercare {
     }
     full.ifPresent(
         size ->
-            sentences.add(size + "; compact the history and defragment to free the remaining space"));
+            sentences.add(
+                size + "; compact the history and defragment to free the remaining space"));
   }
 }

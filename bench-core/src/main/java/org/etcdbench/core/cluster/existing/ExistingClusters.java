@@ -212,7 +212,10 @@ public final class ExistingClusters implements ClusterProvider {
                     + user.user()
                     + what
                     + "; grant readwrite on the prefix /etcd-bench/ to one of the user's roles")
-        .orElse("an unauthenticated client" + what + ": the cluster requires authentication; specify --user");
+        .orElse(
+            "an unauthenticated client"
+                + what
+                + ": the cluster requires authentication; specify --user");
   }
 
   private void requireNoForeignKeys(GrpcControlPlane control) throws ClusterException {

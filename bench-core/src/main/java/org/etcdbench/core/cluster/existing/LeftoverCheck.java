@@ -55,7 +55,10 @@ public final class LeftoverCheck {
       }
     }
     if (left.size() == PrefixKeys.MOST_PARTS) {
-      tell.accept("more prefixes may contain leftover keys: only the first " + PrefixKeys.MOST_PARTS + " were checked");
+      tell.accept(
+          "more prefixes may contain leftover keys: only the first "
+              + PrefixKeys.MOST_PARTS
+              + " were checked");
     }
     return left;
   }

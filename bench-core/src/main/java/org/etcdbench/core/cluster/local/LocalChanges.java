@@ -80,7 +80,8 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
       }
       return place;
     } catch (IOException e) {
-      throw new ClusterException("cannot find a free port for another member: " + e.getMessage(), e);
+      throw new ClusterException(
+          "cannot find a free port for another member: " + e.getMessage(), e);
     }
   }
 

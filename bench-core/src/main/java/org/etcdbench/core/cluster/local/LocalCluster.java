@@ -39,7 +39,12 @@ final class LocalCluster extends OwnCluster<MemberProcess> {
       MemberLauncher launcher,
       List<MemberLauncher.Place> places,
       Relay.Passage passage) {
-    super(members, access, control, snapshots, "all members and the generator run on the same machine");
+    super(
+        members,
+        access,
+        control,
+        snapshots,
+        "all members and the generator run on the same machine");
     this.directory = launcher.directory();
     this.passage = passage;
     this.limits = launcher.common().limits();

@@ -108,8 +108,7 @@ final class LocalStart {
               .map(place -> new Relay.Way(place.reachedAt(), place.peerPort()))
               .toList());
     } catch (IOException e) {
-      throw new PortTakenException(
-          "cannot start the relay for peer traffic: " + e.getMessage());
+      throw new PortTakenException("cannot start the relay for peer traffic: " + e.getMessage());
     }
   }
 
@@ -132,9 +131,7 @@ final class LocalStart {
   private static void requirePort(MemberProcess member) throws PortTakenException {
     if (member.portTaken()) {
       throw new PortTakenException(
-          "member "
-              + member.endpoint().member()
-              + " could not listen: the port is already in use");
+          "member " + member.endpoint().member() + " could not listen: the port is already in use");
     }
   }
 }

@@ -27,8 +27,7 @@ public final class NotReadyException extends ClusterException {
       return new ClusterException(getMessage() + "\nMember logs: " + directory, this);
     } catch (IOException e) {
       return new ClusterException(
-          getMessage() + "\nMember logs could not be saved: " + LocalClusters.describe(e),
-          this);
+          getMessage() + "\nMember logs could not be saved: " + LocalClusters.describe(e), this);
     }
   }
 }

@@ -55,7 +55,8 @@ public final class StandingClusters {
   public StandingCluster up(String name, int members, LocalSettings settings, Life life)
       throws ClusterException, InterruptedException {
     if (!settings.machine().peerDelay().none()) {
-      throw new IllegalArgumentException("peer-delay is not supported for members that keep running after etcd-bench exits");
+      throw new IllegalArgumentException(
+          "peer-delay is not supported for members that keep running after etcd-bench exits");
     }
     try (StandingFile file = StandingFile.lock(directory, checked(name))) {
       Optional<StandingCluster> there = StandingFile.read(directory, name);
@@ -126,7 +127,8 @@ public final class StandingClusters {
       return StandingFile.read(directory, checked(name)).filter(c -> !c.members().isEmpty());
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot read the state file of the cluster " + name + ": " + LocalClusters.describe(e), e);
+          "cannot read the state file of the cluster " + name + ": " + LocalClusters.describe(e),
+          e);
     }
   }
 
@@ -179,7 +181,9 @@ public final class StandingClusters {
   private static String checked(String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "name must be at most 40 characters (letters, digits, '_', '.' and '-'), got: '" + name + "'");
+          "name must be at most 40 characters (letters, digits, '_', '.' and '-'), got: '"
+              + name
+              + "'");
     }
     return name;
   }

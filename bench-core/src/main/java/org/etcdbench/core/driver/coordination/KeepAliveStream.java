@@ -77,7 +77,9 @@ final class KeepAliveStream {
         renewal.complete(null);
       } else {
         renewal.completeExceptionally(
-            Status.NOT_FOUND.withDescription("the lease has expired or was revoked").asRuntimeException());
+            Status.NOT_FOUND
+                .withDescription("the lease has expired or was revoked")
+                .asRuntimeException());
       }
     }
 

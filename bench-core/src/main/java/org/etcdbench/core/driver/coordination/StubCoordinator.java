@@ -84,7 +84,9 @@ public final class StubCoordinator implements Coordinator {
       R message = received;
       if (message == null) {
         answer.completeExceptionally(
-            Status.INTERNAL.withDescription("the response contains no message").asRuntimeException());
+            Status.INTERNAL
+                .withDescription("the response contains no message")
+                .asRuntimeException());
       } else {
         answer.complete(read.apply(message));
       }

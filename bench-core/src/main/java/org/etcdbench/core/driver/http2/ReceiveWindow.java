@@ -23,7 +23,8 @@ final class ReceiveWindow {
     connectionReceived += bytes;
     if (connectionReceived > CONNECTION_BYTES) {
       throw Http2Exception.connectionError(
-          Http2Error.FLOW_CONTROL_ERROR, "the server exceeded the connection's flow-control window");
+          Http2Error.FLOW_CONTROL_ERROR,
+          "the server exceeded the connection's flow-control window");
     }
     if (connectionReceived >= CONNECTION_BYTES / 2) {
       FrameWriter.windowUpdate(outbox.open(), 0, connectionReceived);

@@ -114,7 +114,9 @@ final class RequestSender {
   void streamWindowUpdate(UnaryCall call, int increment) throws Http2Exception {
     if (call.sendWindow + (long) increment > Integer.MAX_VALUE) {
       throw Http2Exception.streamError(
-          call.streamId, Http2Error.FLOW_CONTROL_ERROR, "a stream's flow-control window overflowed");
+          call.streamId,
+          Http2Error.FLOW_CONTROL_ERROR,
+          "a stream's flow-control window overflowed");
     }
     call.sendWindow += increment;
     if (call.unsentBytes() > 0) {
@@ -165,7 +167,8 @@ final class RequestSender {
         });
     if (overflow[0]) {
       throw Http2Exception.connectionError(
-          Http2Error.FLOW_CONTROL_ERROR, "the new initial window size overflows a stream's flow-control window");
+          Http2Error.FLOW_CONTROL_ERROR,
+          "the new initial window size overflows a stream's flow-control window");
     }
   }
 }

@@ -93,7 +93,8 @@ final class WatchResponses {
 
   private @Nullable Status message(ByteBuf in, int at) {
     if (in.getByte(at) != 0) {
-      return Status.INTERNAL.withDescription("received a compressed message although compression was not requested");
+      return Status.INTERNAL.withDescription(
+          "received a compressed message although compression was not requested");
     }
     long watchId = 0;
     boolean created = false;
@@ -105,7 +106,8 @@ final class WatchResponses {
         case WATCH_ID -> watchId = response.number();
         case CREATED -> created = response.number() != 0;
         case CANCELED -> canceled = response.number() != 0;
-        case COMPACT_REVISION -> reason = "the history is compacted up to revision " + response.number();
+        case COMPACT_REVISION ->
+            reason = "the history is compacted up to revision " + response.number();
         case CANCEL_REASON ->
             reason = in.toString(response.contentAt(), response.length(), StandardCharsets.UTF_8);
         case EVENTS -> event(watchId, in);

@@ -44,7 +44,7 @@ class CacheSourceTest {
 
     assertThatThrownBy(() -> source(cache).find(VersionPrefix.parse("3.5")))
         .isInstanceOf(UnavailableException.class)
-        .hasMessage("3.5.16 there is etcd 3.5.17; has 3.4.23");
+        .hasMessage("the cached 3.5.16 is etcd 3.5.17; has 3.4.23");
   }
 
   @Test

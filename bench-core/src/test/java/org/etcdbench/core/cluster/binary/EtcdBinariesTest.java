@@ -73,7 +73,8 @@ class EtcdBinariesTest {
     EtcdBinary found = binaries(path(dir), dir).resolve(BinaryRequest.any());
 
     assertThat(found.version()).isEqualTo("3.5.30");
-    assertThat(found.notice()).startsWith("using etcd 3.5.30 instead of 3.5.16, which could not be fetched");
+    assertThat(found.notice())
+        .startsWith("using etcd 3.5.30 instead of 3.5.16, which could not be fetched");
   }
 
   @Test
@@ -83,7 +84,7 @@ class EtcdBinariesTest {
     EtcdBinary found = binaries(path(dir), dir).resolve(BinaryRequest.any());
 
     assertThat(found.path()).isEqualTo(old);
-    assertThat(found.notice()).startsWith("etcd 3.4.23 instead of 3.5.16: ");
+    assertThat(found.notice()).startsWith("using etcd 3.4.23 instead of 3.5.16, ");
   }
 
   @Test
@@ -115,7 +116,8 @@ class EtcdBinariesTest {
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(() -> binaries.resolve(BinaryRequest.any()))
           .isInstanceOf(EtcdNotFoundException.class)
-          .hasMessageContaining("allow access to github.com to download the upstream release v3.5.16");
+          .hasMessageContaining(
+              "allow access to github.com to download the upstream release v3.5.16");
     }
     assertThat(steps).hasSize(2);
   }

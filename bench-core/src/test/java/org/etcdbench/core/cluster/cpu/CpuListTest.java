@@ -44,7 +44,8 @@ class CpuListTest {
     file("sys/devices/system/cpu/cpu0/cpu_capacity", "446\n");
     file("sys/devices/system/cpu/cpu1/cpu_capacity", "1024\n");
 
-    assertThatThrownBy(() -> new CpuList(root).cores()).hasMessageContaining("more than one type of CPU");
+    assertThatThrownBy(() -> new CpuList(root).cores())
+        .hasMessageContaining("more than one type of CPU");
   }
 
   @Test

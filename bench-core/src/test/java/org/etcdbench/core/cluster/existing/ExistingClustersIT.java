@@ -121,7 +121,8 @@ class ExistingClustersIT {
       assertThat(opened.sharedHost())
           .contains(
               new SharedHost(
-                  List.of("m1", "m2", "m3"), "m1, m2, m3 and the generator run on the same machine"));
+                  List.of("m1", "m2", "m3"),
+                  "m1, m2, m3 and the generator run on the same machine"));
     }
   }
 

@@ -184,7 +184,7 @@ class FitnessTest {
         .isEqualTo(
             refused
                 ? List.of(
-                    "the database of m1 has 81.0 MiB, more than 80% of its quota of 100.0 MiB;"
+                    "the database of m1 is 81.0 MiB, more than 80% of its quota of 100.0 MiB;"
                         + " compact and defragment it, or raise its quota")
                 : List.of());
   }
@@ -208,7 +208,7 @@ class FitnessTest {
     assertThat(refusals(cluster))
         .singleElement()
         .asString()
-        .contains("only 8.0 MiB", "--metrics-urls", "--quota");
+        .contains("limited to 8.0 MiB", "--metrics-urls", "--quota");
     assertThat(refusals(cluster, Allowance.GROWTH)).isEmpty();
   }
 }

@@ -55,7 +55,7 @@ class LocalChangesIT {
       assertThat(cluster.gone()).containsOnlyKeys(leader);
       changes.start(leader);
       await(cluster, statuses -> statuses.stream().allMatch(MemberStatus::answered));
-      assertThatThrownBy(() -> changes.start(leader)).hasMessageContaining("runs");
+      assertThatThrownBy(() -> changes.start(leader)).hasMessageContaining("is already running");
 
       changes.compact();
       changes.defragment(other);

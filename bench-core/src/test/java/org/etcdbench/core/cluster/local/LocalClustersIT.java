@@ -143,8 +143,7 @@ class LocalClustersIT {
       try (LocalClusters clusters = prepare(ports, DeathGuard.best())) {
         assertThatThrownBy(() -> clusters.open(3, "never"))
             .isInstanceOf(PortTakenException.class)
-            .hasMessage(
-                "member m2 could not listen: the port is already in use");
+            .hasMessage("member m2 could not listen: the port is already in use");
         assertThat(counts).containsExactly(6, 6, 6);
         requireNothingLeft();
       }

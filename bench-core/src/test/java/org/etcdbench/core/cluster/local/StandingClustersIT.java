@@ -231,13 +231,15 @@ class StandingClustersIT {
 
     assertThatThrownBy(() -> clusters().up("mine", 1, apart, Life.OUTLIVES_US))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("peer-delay is not supported for members that keep running after etcd-bench exits");
+        .hasMessage(
+            "peer-delay is not supported for members that keep running after etcd-bench exits");
   }
 
   @Test
   void refusesANameThatIsNone() {
     assertThatThrownBy(() -> clusters().find("../mine"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContainingAll("name must be at most 40 characters (letters, digits", "got: '../mine'");
+        .hasMessageContainingAll(
+            "name must be at most 40 characters (letters, digits", "got: '../mine'");
   }
 }

@@ -109,7 +109,8 @@ class PasswordSecrecyIT {
 
     assertThatThrownBy(() -> Operator.open(List.of(eavesdropper.url()), access, Time.SYSTEM))
         .isInstanceOf(ClusterException.class)
-        .hasMessageContainingAll("cannot authenticate user bench", "no response within the deadline");
+        .hasMessageContainingAll(
+            "cannot authenticate user bench", "no response within the deadline");
 
     assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs))
         .isBetween(Duration.ofSeconds(4), Duration.ofSeconds(10));

@@ -149,7 +149,9 @@ class SharedUrlIT {
     try (Operator operator = Operator.openAt(addresses, Access.OPEN, Time.SYSTEM)) {
       String first = cluster.control().statuses().get(0).id();
       String error =
-          "member m2: member " + first + " responded at this URL instead; add the member's own URL to the endpoints";
+          "member m2: member "
+              + first
+              + " responded at this URL instead; add the member's own URL to the endpoints";
       assertThat(operator.statuses().get(1).errors()).containsExactly(error);
       assertThat(operator.health().get(1).error()).isEqualTo(error);
     }

@@ -309,7 +309,8 @@ class ControlFramesTest {
     server.disconnect();
 
     assertThat(call.ends())
-        .containsExactly("UNAVAILABLE: the server closed the connection without sending any HTTP/2 data");
+        .containsExactly(
+            "UNAVAILABLE: the server closed the connection without sending any HTTP/2 data");
   }
 
   @Test

@@ -175,7 +175,8 @@ class WatchCallTest implements Dialer {
     server.disconnect();
 
     assertThat(told)
-        .containsExactly("UNAVAILABLE: the server closed the connection without sending any HTTP/2 data");
+        .containsExactly(
+            "UNAVAILABLE: the server closed the connection without sending any HTTP/2 data");
   }
 
   @Test
