@@ -114,7 +114,8 @@ public final class PrefixKeys {
             e.getMessage()
                 + "; the members reject a request of "
                 + batch.getSerializedSize()
-                + " bytes (one key and its value): increase their --max-request-bytes, or use smaller values",
+                + " bytes (one key and its value): increase their --max-request-bytes, or use"
+                + " smaller values",
             e);
       }
       throw e;

@@ -10,7 +10,8 @@ public final class QuotaLimits {
 
   /** How a user makes an unknown quota known. */
   public static final String HOW_TO_STATE =
-      "set --metrics-urls if the members serve metrics on another port, or specify the quota with --quota";
+      "set --metrics-urls if the members serve metrics on another port, or specify the quota"
+          + " with --quota";
 
   private static final long PERCENT = 100;
 

@@ -73,7 +73,8 @@ final class Takeover {
           .add(
               String.format(
                   Locale.ROOT,
-                  "%s was granted to another client %.1f s after its holder renewed a lease with a TTL of %d s",
+                  "%s was granted to another client %.1f s after its holder renewed a lease"
+                      + " with a TTL of %d s",
                   name,
                   afterNs / NS_PER_S,
                   terms.ttlSeconds()));

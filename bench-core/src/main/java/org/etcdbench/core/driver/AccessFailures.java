@@ -41,7 +41,8 @@ public final class AccessFailures {
       "Connection closed while SSL/TLS handshake was in progress";
 
   private static final String NO_HANDSHAKE =
-      "the server closed the connection during the TLS handshake, which suggests that it does not use TLS; try an http:// URL, and check that any proxy forwards HTTP/2";
+      "the server closed the connection during the TLS handshake, which suggests that it does"
+          + " not use TLS; try an http:// URL, and check that any proxy forwards HTTP/2";
 
   /** The beginning of HTTP/1's answers, as Netty prints it. */
   private static final String HTTP_1_IN_HEX = "485454502f";
@@ -55,8 +56,10 @@ public final class AccessFailures {
    * 21811.
    */
   public static final String STATUS_NOT_PERMITTED =
-      "the user is not permitted to read the member's status: etcd 3.4.42 to 3.4.45, 3.5.28 to 3.5.31 and 3.6.0 to"
-          + " 3.6.11 require the root role for this; set --user to a user with that role, or upgrade etcd";
+      "the user is not permitted to read the member's status: etcd 3.4.42 to 3.4.45, 3.5.28 to"
+          + " 3.5.31 and 3.6.0 to"
+          + " 3.6.11 require the root role for this; set --user to a user with that role, or"
+          + " upgrade etcd";
 
   private AccessFailures() {}
 
@@ -105,7 +108,8 @@ public final class AccessFailures {
     }
     return closedAtOnce(status)
         ? Optional.of(
-            "the server closed the connection before HTTP/2 started, which suggests that it expects TLS; try an https:// URL")
+            "the server closed the connection before HTTP/2 started, which suggests that it"
+                + " expects TLS; try an https:// URL")
         : resetAtOnce(status);
   }
 
@@ -118,11 +122,13 @@ public final class AccessFailures {
                 .collect(Collectors.joining());
     if (NO_HTTP_2_OVER_TLS.stream().anyMatch(words::contains)) {
       return Optional.of(
-          "the server supports TLS but not HTTP/2, which every etcd member supports; a proxy in front of the member must forward HTTP/2 or pass TLS through");
+          "the server supports TLS but not HTTP/2, which every etcd member supports; a proxy in"
+              + " front of the member must forward HTTP/2 or pass TLS through");
     }
     return words.contains(HTTP_1_IN_HEX) || words.contains("it responded with: HTTP/1")
         ? Optional.of(
-            "the server responded with HTTP/1, so this is not a member's client URL; it may be a metrics URL or a proxy that does not forward HTTP/2")
+            "the server responded with HTTP/1, so this is not a member's client URL; it may be"
+                + " a metrics URL or a proxy that does not forward HTTP/2")
         : Optional.empty();
   }
 

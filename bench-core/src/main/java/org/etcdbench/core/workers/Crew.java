@@ -104,7 +104,8 @@ public final class Crew implements AutoCloseable {
 
   private static IllegalArgumentException clash() {
     return new IllegalArgumentException(
-        "two runs have the same name, or two workers have the same number: use a unique name for each run; the name of a killed run can be reused after "
+        "two runs have the same name, or two workers have the same number: use a unique name"
+            + " for each run; the name of a killed run can be reused after "
             + Durations.format(Board.TTL));
   }
 

@@ -47,7 +47,8 @@ class CaughtUpTest {
 
     assertThat(CaughtUp.await(cluster, time))
         .containsExactly(
-            "member m2 has only applied up to Raft index 40, which is 10 behind the commit index of 10 s ago");
+            "member m2 has only applied up to Raft index 40, which is 10 behind the commit"
+                + " index of 10 s ago");
   }
 
   @Test

@@ -117,6 +117,7 @@ class CoordinatedDriverIT {
 
     assertThatThrownBy(() -> load.run(Operation.GRANT, 1, 1, requests(1)))
         .hasMessageContaining(
-            "the cluster's minimum lease TTL is 2 s (1.5 times its election timeout), but ttl is 1s");
+            "the cluster's minimum lease TTL is 2 s (1.5 times its election timeout), but ttl"
+                + " is 1s");
   }
 }

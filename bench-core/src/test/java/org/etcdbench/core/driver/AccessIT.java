@@ -300,7 +300,8 @@ class AccessIT {
     assertThatThrownBy(() -> existing(as("weak", "of weak")).open(1, "r1"))
         .isInstanceOf(ClusterException.class)
         .hasMessage(
-            "user weak is not permitted to read, write and delete the keys under /etcd-bench/access/; grant readwrite on the prefix /etcd-bench/ to one of the user's roles");
+            "user weak is not permitted to read, write and delete the keys under"
+                + " /etcd-bench/access/; grant readwrite on the prefix /etcd-bench/ to one of the user's roles");
     existing(as("bench", "of bench")).open(1, "r1").close();
     assertThat(raw.revision()).isEqualTo(before);
   }

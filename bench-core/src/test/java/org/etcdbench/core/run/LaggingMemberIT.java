@@ -50,7 +50,8 @@ class LaggingMemberIT {
           .extracting(Finding::message)
           .asString()
           .matches(
-              "member m3 has only applied up to Raft index \\d+, which is \\d+ behind the commit index of 10 s ago");
+              "member m3 has only applied up to Raft index \\d+, which is \\d+ behind the"
+                  + " commit index of 10 s ago");
       assertThat(run.findings()).extracting(Finding::code).doesNotContain(Code.MEMBER_LOST);
       assertThat(run.clusterChange().orElseThrow().members())
           .filteredOn(member -> member.name().equals("m3"))

@@ -30,7 +30,8 @@ final class NotFoundMessage {
     line(text, "copy a binary (works offline) to " + cacheRoot.resolve(version + "/etcd"));
     line(
         text,
-        "on Debian or Ubuntu: make sure that apt-get, apt-cache and dpkg-deb are installed and the mirror is reachable");
+        "on Debian or Ubuntu: make sure that apt-get, apt-cache and dpkg-deb are installed and"
+            + " the mirror is reachable");
     line(
         text,
         known

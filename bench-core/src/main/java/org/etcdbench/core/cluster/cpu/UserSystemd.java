@@ -33,7 +33,8 @@ record UserSystemd(Share share, Path runtimeDirectory, long id) implements CpuLi
     }
     if (!controllers(manager).contains("cpu")) {
       throw new IOException(
-          "the systemd user instance is not allowed to limit CPUs (systemd 252 and later allow it)");
+          "the systemd user instance is not allowed to limit CPUs (systemd 252 and later allow"
+              + " it)");
     }
     UserSystemd systemd = new UserSystemd(share, runtime, ProcessHandle.current().pid());
     Trial.require(

@@ -167,7 +167,8 @@ final class Aftercare {
               + "etcdctl compact "
               + cluster.revision().orElse(0)
               + "), defragment its members (etcdctl defrag --cluster, or etcd-bench cluster"
-              + " defrag), then disarm the alarm (etcdctl alarm disarm, or etcd-bench cluster alarms"
+              + " defrag), then disarm the alarm (etcdctl alarm disarm, or etcd-bench cluster"
+              + " alarms"
               + " --disarm); "
               + Allowance.COMPACT.option()
               + ", "

@@ -91,7 +91,8 @@ record HashCheck(MemberLinks members, Time time) {
 
   private static DataHashes unsettled(DataHashes hashes) {
     String why =
-        "the hashes are still changing, which is normal while members remove compacted history; try again later";
+        "the hashes are still changing, which is normal while members remove compacted history;"
+            + " try again later";
     return new DataHashes(
         hashes.revision(),
         hashes.members().stream()

@@ -78,7 +78,8 @@ public final class MemberData implements AutoCloseable {
         throw new NotPermittedException(
             "user "
                 + name
-                + " is not permitted to read any key: grant read on a prefix to one of the user's roles");
+                + " is not permitted to read any key: grant read on a prefix to one of the user's"
+                + " roles");
       }
       return permitted;
     }

@@ -59,7 +59,8 @@ class EtcdBinariesTest {
                 newest,
                 "3.5.10",
                 "found in the cache, instead of 3.5.16",
-                "using etcd 3.5.10 instead of 3.5.16, which could not be fetched: the distribution's package"
+                "using etcd 3.5.10 instead of 3.5.16, which could not be fetched: the"
+                    + " distribution's package"
                     + " etcd-server: apt-get is not on the PATH; upstream release: tar is not on"
                     + " the PATH"));
   }
@@ -98,7 +99,8 @@ class EtcdBinariesTest {
     time.advance(Duration.ofMinutes(12));
     assertThat(binaries.resolve(BinaryRequest.any()).notice())
         .startsWith(
-            "using etcd 3.4.23 instead of 3.5.16, which could not be fetched 12 min ago (next attempt in 48 min): the distribution's package etcd-server: apt-get is not on the PATH;"
+            "using etcd 3.4.23 instead of 3.5.16, which could not be fetched 12 min ago (next"
+                + " attempt in 48 min): the distribution's package etcd-server: apt-get is not on the PATH;"
                 + " upstream release: http://127.0.0.1:1/");
     assertThat(steps).hasSize(1);
 
@@ -166,10 +168,12 @@ class EtcdBinariesTest {
             "  the distribution's package etcd-server: apt-get is not on the PATH",
             "  upstream release: specify a full version with --etcd-version",
             "to fix this, do one of the following:",
-            "  - specify a binary with --etcd <path> or the environment variable ETCD_BENCH_ETCD=<path>",
+            "  - specify a binary with --etcd <path> or the environment variable"
+                + " ETCD_BENCH_ETCD=<path>",
             "  - install etcd on the PATH, see https://etcd.io/docs/latest/install/",
             "  - copy a binary (works offline) to " + cache + "/<x.y.z>/etcd",
-            "  - on Debian or Ubuntu: make sure that apt-get, apt-cache and dpkg-deb are installed and the mirror is reachable",
+            "  - on Debian or Ubuntu: make sure that apt-get, apt-cache and dpkg-deb are"
+                + " installed and the mirror is reachable",
             "  - download an upstream release with --etcd-version <x.y.z>",
             "  - omit --etcd-version to accept any version");
   }

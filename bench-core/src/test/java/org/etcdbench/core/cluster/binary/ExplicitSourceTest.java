@@ -47,7 +47,8 @@ class ExplicitSourceTest {
     refuses(
         broken,
         ANY,
-        "is not an etcd binary that runs on this machine: broken --version failed (exit 127): no such library");
+        "is not an etcd binary that runs on this machine: broken --version failed (exit 127):"
+            + " no such library");
   }
 
   @Test

@@ -113,7 +113,8 @@ class FitnessTest {
                 cluster(List.of(elsewhere), List.of(), List.of(entry("m1"), entry("m2"))),
                 Allowance.UNREACHABLE))
         .containsExactly(
-            "http://m2:2379 was served first by member m1 and then by m2, which suggests a load balancer; specify each member's own URL");
+            "http://m2:2379 was served first by member m1 and then by m2, which suggests a load"
+                + " balancer; specify each member's own URL");
   }
 
   @Test
@@ -153,7 +154,8 @@ class FitnessTest {
 
     assertThat(refusals(cluster))
         .containsExactly(
-            "the members run different versions of etcd: m1 3.5.16, m2 3.4.30; use --allow-mixed-versions to measure a mixed-version cluster");
+            "the members run different versions of etcd: m1 3.5.16, m2 3.4.30; use"
+                + " --allow-mixed-versions to measure a mixed-version cluster");
     assertThat(refusals(cluster, Allowance.MIXED_VERSIONS)).isEmpty();
   }
 
@@ -196,7 +198,8 @@ class FitnessTest {
 
     assertThat(refusals(cluster))
         .containsExactly(
-            "the database of m1 is 7.0 MiB and this run will add about 10.0 MiB, which together exceeds 95% of its quota of 17.0 MiB; write less, or use --allow-growth if the history is compacted during the run");
+            "the database of m1 is 7.0 MiB and this run will add about 10.0 MiB, which together"
+                + " exceeds 95% of its quota of 17.0 MiB; write less, or use --allow-growth if the history is compacted during the run");
     assertThat(refusals(cluster, Allowance.GROWTH)).isEmpty();
   }
 

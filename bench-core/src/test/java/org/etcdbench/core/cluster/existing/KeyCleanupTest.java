@@ -134,7 +134,8 @@ class KeyCleanupTest {
     assertThatThrownBy(this::cleanUp)
         .isInstanceOf(ClusterException.class)
         .hasMessage(
-            "member m2 did not respond; still no response 40 s after the load ended, so writes sent earlier may still be applied");
+            "member m2 did not respond; still no response 40 s after the load ended, so writes"
+                + " sent earlier may still be applied");
     assertThat(keys.count).isZero();
     assertThat(time.passed()).isEqualTo(KeyCleanup.PATIENCE);
   }

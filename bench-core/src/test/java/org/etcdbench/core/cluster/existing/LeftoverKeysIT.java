@@ -164,7 +164,8 @@ class LeftoverKeysIT {
           .contains(
               "2 keys under "
                   + over
-                  + ", left by a run that has ended; remove them with --remove-leftovers, or: etcdctl"
+                  + ", left by a run that has ended; remove them with --remove-leftovers, or:"
+                  + " etcdctl"
                   + " --endpoints=http://m1:2379,http://m2:2379 del --prefix "
                   + over);
 

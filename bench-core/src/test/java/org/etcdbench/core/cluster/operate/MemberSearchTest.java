@@ -111,7 +111,8 @@ class MemberSearchTest {
     assertThat(found.addresses()).containsExactly(at("m3", "https://n3:2379"));
     assertThat(found.leftOut())
         .containsExactly(
-            "member m2 was skipped because it advertises no usable client URL (advertised: unix://m2:0); specify its endpoint");
+            "member m2 was skipped because it advertises no usable client URL (advertised:"
+                + " unix://m2:0); specify its endpoint");
   }
 
   @Test
@@ -123,7 +124,8 @@ class MemberSearchTest {
     assertThat(search(false, plain).open()).isEmpty();
     assertThat(search(false, plain).result(Map.of()).leftOut())
         .containsExactly(
-            "member m2 was skipped because it advertises no usable client URL (advertised: http://n2:2379): the user's password would be sent in plain text; specify its endpoint");
+            "member m2 was skipped because it advertises no usable client URL (advertised:"
+                + " http://n2:2379): the user's password would be sent in plain text; specify its endpoint");
     assertThat(
             search(false, member("m2", "http://n2:2379", "https://n2:2380"))
                 .result(Map.of())

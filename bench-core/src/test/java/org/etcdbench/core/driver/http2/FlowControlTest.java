@@ -137,7 +137,8 @@ class FlowControlTest {
 
     assertThat(call.ends())
         .containsExactly(
-            "INTERNAL: HTTP/2 error FLOW_CONTROL_ERROR: the connection's flow-control window overflowed");
+            "INTERNAL: HTTP/2 error FLOW_CONTROL_ERROR: the connection's flow-control window"
+                + " overflowed");
     assertThat(server.frames()).endsWith("GOAWAY FLOW_CONTROL_ERROR");
   }
 

@@ -159,7 +159,8 @@ class WatchCallTest implements Dialer {
     assertThat(told)
         .last()
         .isEqualTo(
-            "FAILED_PRECONDITION: the member canceled a watch: the history is compacted up to revision 77");
+            "FAILED_PRECONDITION: the member canceled a watch: the history is compacted up to"
+                + " revision 77");
   }
 
   @Test
