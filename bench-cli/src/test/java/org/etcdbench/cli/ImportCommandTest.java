@@ -50,7 +50,9 @@ class ImportCommandTest {
             "# Result: " + kept, "# 6 of 14 imported tests are invalid; use --full for details");
     assertThat(run.out())
         .contains(
-            "# Imported from: ", "# etcd version: 3.5", "its latency or its qps is off by 6.5x");
+            "# Imported from: ",
+            "# etcd version: 3.5",
+            "the latency or the throughput is off by 6.5x");
     assertThat(result.valid()).isFalse();
     assertThat(result.scenarios()).hasSize(14);
     assertThat(Files.readString(kept.resolve("results.csv")).lines().skip(6).findFirst())
@@ -89,7 +91,7 @@ class ImportCommandTest {
     Path copy = Files.copy(text, directory.resolve("copy.txt"));
 
     assertThat(imports(text, copy, "-p", "members=1").endsWith(ExitCode.USAGE).err())
-        .contains("copy.txt, line 9: has the same keys as " + text + ", line 9: members 1");
+        .contains("copy.txt, line 9: has the same parameters as " + text + ", line 9: members 1");
     assertThat(results()).doesNotExist();
   }
 
@@ -99,7 +101,8 @@ class ImportCommandTest {
     Path silent = Files.writeString(directory.resolve("b.csv"), "members,op,qps\n5,put,5\n");
 
     assertThat(imports(says, silent, "-p", "etcd_version=3.6.4").endsWith(ExitCode.OK).err())
-        .contains("# WARNING: -p etcd_version does not change what the file says: etcd 3.5.16");
+        .contains(
+            "# WARNING: -p etcd_version does not override the version in the file: etcd 3.5.16");
     assertThat(ResultStore.load(Repo.list(results()).get(0)).environment().etcdVersion())
         .isEqualTo("3.5.16, 3.6.4");
   }
@@ -133,7 +136,7 @@ class ImportCommandTest {
   void saysWhatIsMissingAndHowToGiveIt() throws IOException {
     CliRun run = imports(file("op,qps\nput,5\n")).endsWith(ExitCode.USAGE);
 
-    assertThat(run.err()).contains("say it for all rows with -p members=3");
+    assertThat(run.err()).contains("set it for all rows with -p members=3");
     imports(file("op,qps\nput,5\n"), "-p", "members=3,conns=1").endsWith(ExitCode.OK);
   }
 
@@ -145,7 +148,8 @@ class ImportCommandTest {
     assertThat(imports(chinese).endsWith(ExitCode.USAGE).err())
         .contains("is not UTF-8 text: line 1 has");
     assertThat(imports(TABLE, "--from", "xml").endsWith(ExitCode.USAGE).err())
-        .contains("--from: no format 'xml'; there are: benchmark, perfdash, markdown, csv");
+        .contains(
+            "--from: unknown format 'xml'; valid formats: benchmark, perfdash, markdown, csv");
     assertThat(imports(TABLE, "-p", "conns=0").endsWith(ExitCode.USAGE).err())
         .contains("-p: conns must be 1..100000, got: 0");
     assertThat(imports(directory.resolve("none")).endsWith(ExitCode.USAGE).err())

@@ -90,7 +90,7 @@ final class BenchmarkText {
     }
     text.close();
     if (text.rows.isEmpty()) {
-      throw new ImportException(file, "has no summary of etcd's benchmark");
+      throw new ImportException(file, "contains no summary from etcd's benchmark tool");
     }
     return text.rows;
   }
@@ -116,7 +116,10 @@ final class BenchmarkText {
     } else if (!takeFigure(line, number)) {
       if (!HEADING.matcher(line).matches() && (ALIKE.matcher(line).matches() || torn(line))) {
         throw new ImportException(
-            place(number), "is cut off, or not as etcd's benchmark prints it: '" + line + "'");
+            place(number),
+            "the line is truncated or is not in the format of etcd's benchmark tool: '"
+                + line
+                + "'");
       }
       takeOther(line);
     }
@@ -137,7 +140,7 @@ final class BenchmarkText {
     Summary summary = open;
     if (summary == null) {
       throw new ImportException(
-          place(number), "stands outside of a Summary: the output before it is missing");
+          place(number), "the line is outside a Summary section: the preceding output is missing");
     }
     return summary;
   }
@@ -211,7 +214,7 @@ final class BenchmarkText {
     Optional<String> missing = summary.missing();
     if (missing.isPresent()) {
       throw new ImportException(
-          place(openedAt), "this summary has no " + missing.get() + ": the output is cut off");
+          place(openedAt), "the output is truncated: this summary has no " + missing.get());
     }
     RowDraft row = new RowDraft(place(openedAt));
     if (callIsUsed && part == null) {
@@ -227,8 +230,8 @@ final class BenchmarkText {
     if (!summary.counted()) {
       notes.warn(
           place(openedAt)
-              + ": this summary has no histogram; how many requests there were, and how many of"
-              + " them failed, is not known");
+              + ": this summary has no histogram, so the numbers of total and failed requests are"
+              + " unknown");
     }
     rows.add(row);
     callIsUsed = true;
@@ -244,15 +247,16 @@ final class BenchmarkText {
       if (known.throttled()) {
         notes.warn(
             place(openedAt)
-                + ": with --rate clients wait; how many requests were under way is not known");
+                + ": --rate makes clients wait between requests, so the number of requests in"
+                + " flight is unknown");
       }
     }
     if (mixed) {
       scenario.forget(ScenarioKey.CLIENTS);
       notes.warn(
           place(openedAt)
-              + ": reads and writes of txn-mixed share their clients; how many each had is not"
-              + " known");
+              + ": txn-mixed uses the same clients for reads and writes, so the number of clients"
+              + " per operation is unknown");
     }
     operation(mixed).ifPresent(operation -> scenario.put(ScenarioKey.OPERATION, operation.label()));
     String read =
@@ -278,7 +282,7 @@ final class BenchmarkText {
                 place(openedAt),
                 "'"
                     + part
-                    + " summary' is not one of requests; only put and range can be imported");
+                    + " summary' does not measure requests; only put and range can be imported");
       };
     }
     if (call != null) {
@@ -288,7 +292,9 @@ final class BenchmarkText {
         default ->
             throw new ImportException(
                 place(openedAt),
-                "benchmark " + call.subcommand() + " cannot be imported; put and range can");
+                "benchmark "
+                    + call.subcommand()
+                    + " cannot be imported; only put and range are supported");
       };
     }
     return consistency == null ? Optional.empty() : Optional.of(Operation.RANGE);

@@ -62,7 +62,8 @@ final class CellText {
       throw new IllegalArgumentException(
           "'"
               + other.group()
-              + "' can be a power, a fraction or a note: write the number in plain digits, got: '"
+              + "' could be an exponent, a fraction or a footnote marker; write the number in"
+              + " plain digits, got: '"
               + cell.strip()
               + "'");
     }

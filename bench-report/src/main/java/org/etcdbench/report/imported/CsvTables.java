@@ -86,7 +86,7 @@ final class CsvTables {
   static List<TextTable> of(String file, List<String> lines) throws ImportException {
     Optional<Character> told = separator(file, lines);
     if (told.isEmpty()) {
-      throw new ImportException(file, "has no table: " + unknown(file, lines));
+      throw new ImportException(file, "no results table found: " + unknown(file, lines));
     }
     char separator = told.get();
     TableBuilder tables = new TableBuilder(separator);
@@ -119,16 +119,16 @@ final class CsvTables {
             && cells.size() == next.size()
             && cells.stream().noneMatch(cell -> NUMBER.matcher(cell).matches())
             && next.stream().anyMatch(cell -> NUMBER.matcher(cell).matches())) {
-          return "in line "
+          return "line "
               + rows.get(i).line()
-              + " no column is known as a latency or a throughput, like 'Average latency (ms)' or"
+              + " has no recognized latency or throughput column, such as 'Average latency (ms)' or"
               + " 'QPS', got: '"
               + String.join("', '", cells)
               + "'";
         }
       }
     }
-    return "no line of headings of which one is a latency or a throughput, like 'Average"
+    return "there is no header row with a latency or throughput column, such as 'Average"
         + " latency (ms)' or 'QPS'";
   }
 

@@ -26,15 +26,16 @@ final class DistinctRows {
       if (first != null) {
         throw new ImportException(
             source(row),
-            "has the same keys as "
+            "has the same parameters as "
                 + source(first)
                 + ": "
                 + keys(row)
                 + (sameVersion(row, first)
-                    ? ". Say what tells the two apart, or import them one by one"
-                    : ". Only their etcd version differs, and a result has each row once: import"
-                        + " the rows of each version from a file of their own, and compare the"
-                        + " results"));
+                    ? ". Specify a parameter that distinguishes the two rows, or import them"
+                        + " separately"
+                    : ". The rows differ only in etcd version, and a result cannot contain the"
+                        + " same test twice. Import each version from a separate file, then"
+                        + " compare the results"));
       }
     }
   }

@@ -41,7 +41,9 @@ public record GivenKeys(Map<ScenarioKey, String> keys, String etcdVersion) {
             "must be name=value, as in members=3, got: '"
                 + setting
                 + "'"
-                + (setting.matches("\\d+") ? "; a comma begins another one: 1,024 is 1024" : ""));
+                + (setting.matches("\\d+")
+                    ? "; commas separate parameters, so write 1024 instead of 1,024"
+                    : ""));
       }
       if (name.replace('-', '_').equals(ETCD_VERSION)) {
         etcdVersion = value;
@@ -68,7 +70,7 @@ public record GivenKeys(Map<ScenarioKey, String> keys, String etcdVersion) {
     for (ScenarioKey told : ScenarioKey.values()) {
       Optional<String> known = draft.get(told);
       if (known.isPresent() && keys.put(told, known.get()) != null && told == key) {
-        throw new IllegalArgumentException(key.label() + " is given twice");
+        throw new IllegalArgumentException(key.label() + " is specified twice");
       }
     }
   }
@@ -78,9 +80,9 @@ public record GivenKeys(Map<ScenarioKey, String> keys, String etcdVersion) {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "no key '"
+                    "unknown parameter '"
                         + name
-                        + "'; there are: "
+                        + "'; valid parameters: "
                         + ScenarioKey.labels()
                         + ", "
                         + ETCD_VERSION));

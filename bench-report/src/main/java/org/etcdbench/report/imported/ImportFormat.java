@@ -47,6 +47,7 @@ public enum ImportFormat {
         .findFirst()
         .orElseThrow(
             () ->
-                new IllegalArgumentException("no format '" + label + "'; there are: " + labels()));
+                new IllegalArgumentException(
+                    "unknown format '" + label + "'; valid formats: " + labels()));
   }
 }

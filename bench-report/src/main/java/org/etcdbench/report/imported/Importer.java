@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes rows of what another tool wrote. Stateless; safe for use by several threads. */
 public final class Importer {
   private static final String NO_FIGURES =
-      "no column is a latency or a throughput, like 'Average latency (ms)' or 'QPS'";
+      "no latency or throughput column found, such as 'Average latency (ms)' or 'QPS'";
 
   /** Of code within Markdown, with which output is copied from chats and pages. */
   private static final Pattern FENCE = Pattern.compile("(?m)^[ \\t>]*(?:```|~~~)[\\w-]*[ \\t]*$");
@@ -45,7 +45,7 @@ public final class Importer {
   public ImportedFile read(String name, String content) throws ImportException {
     String text = FENCE.matcher(TextFile.plain(content)).replaceAll("");
     if (text.isBlank()) {
-      throw new ImportException(name, "is empty");
+      throw new ImportException(name, "the file is empty");
     }
     List<String> all = List.of(text.split("\n", -1));
     if (all.size() > MOST_LINES && !BenchmarkText.mayBeIn(text)) {
@@ -53,9 +53,9 @@ public final class Importer {
           name,
           "has "
               + all.size()
-              + " lines; tables are read of at most "
+              + " lines, but the limit for tables is "
               + MOST_LINES
-              + ", as one row is one test, not one request");
+              + "; each row must describe one test, not one request");
     }
     List<String> lines = LogPrefix.removed(all);
     Notes notes = new Notes();
@@ -65,7 +65,7 @@ public final class Importer {
       rows.add(draft.row(given, notes));
     }
     if (rows.isEmpty()) {
-      throw new ImportException(name, "has no rows");
+      throw new ImportException(name, "the file has no data rows");
     }
     DistinctRows.check(rows);
     checkVersion(notes);
@@ -77,11 +77,14 @@ public final class Importer {
     List<String> said = notes.etcdVersions();
     if (said.size() > 1) {
       notes.warn(
-          "rows are of etcd " + String.join(", ", said) + ": what differs may be the version");
+          "the rows come from different etcd versions ("
+              + String.join(", ", said)
+              + "), which may explain differences between them");
     }
     if (!version.isEmpty() && !said.isEmpty() && !said.equals(List.of(version))) {
       notes.warn(
-          "-p etcd_version does not change what the file says: etcd " + String.join(", ", said));
+          "-p etcd_version does not override the version in the file: etcd "
+              + String.join(", ", said));
     }
   }
 
@@ -115,8 +118,7 @@ public final class Importer {
         any = true;
         rows.addAll(reader.rows(title));
       } else {
-        notes.warn(
-            name + ", line " + table.headingLine() + ": this table is not read: " + NO_FIGURES);
+        notes.warn(name + ", line " + table.headingLine() + ": table skipped: " + NO_FIGURES);
       }
     }
     if (!any && !tables.isEmpty()) {

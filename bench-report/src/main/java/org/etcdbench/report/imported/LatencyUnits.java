@@ -45,27 +45,29 @@ final class LatencyUnits {
     if (fitting.isEmpty()) {
       throw new ImportException(
           open.get(0).figures().placeWithoutUnit(),
-          "of which unit? Write it in the heading, like 'Average latency (ms)', or in each cell,"
+          "the latency has no unit; add it to the column header, like 'Average latency (ms)', or"
+              + " to each cell,"
               + " like '31.9 ms'");
     }
     if (fitting.size() > 1) {
       throw new ImportException(
           open.get(0).figures().placeWithoutUnit(),
-          "of which unit? By throughput x latency / clients it is "
+          "the latency has no unit, and the rows imply different units: throughput x latency /"
+              + " clients suggests "
               + fitting.entrySet().stream()
                   .sorted(Comparator.comparing(Map.Entry::getKey))
                   .map(entry -> entry.getKey() + " in " + entry.getValue().get(0).source())
                   .collect(Collectors.joining(", and "))
-              + ". Write it in each cell, like '31.9 ms'");
+              + ". Add the unit to each cell, like '31.9 ms'");
     }
     Map.Entry<String, List<RowDraft>> found = fitting.entrySet().iterator().next();
     String unit = found.getKey();
     open.forEach(row -> row.figures().unit(UNITS.getOrDefault(unit, 1.0)));
     notes.warn(
         open.get(0).figures().placeWithoutUnit()
-            + ": no unit is said; read as "
+            + ": the latency has no unit; assuming "
             + unit
-            + ", as throughput x latency then is the number of clients in "
+            + ", because throughput x latency then roughly matches the number of clients in "
             + found.getValue().size()
             + " of "
             + open.size()

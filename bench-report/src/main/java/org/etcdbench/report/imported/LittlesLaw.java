@@ -33,7 +33,7 @@ final class LittlesLaw {
     String product =
         String.format(
             Locale.ROOT,
-            "%s/s x %s ms = %s requests under way, and it has %d client%s: ",
+            "%s/s x %s ms = %s requests in flight, but the test has %d client%s: ",
             plain(figures.okPerSec()),
             plain(figures.meanNs() == null ? null : figures.meanNs() / NS_PER_MS),
             digits(figures.underWay()),
@@ -42,9 +42,9 @@ final class LittlesLaw {
     String size =
         Math.abs(pct) <= ROUGH_PCT
             ? rough(pct)
-            : "its latency or its qps is off by "
+            : "the latency or the throughput is off by "
                 + factor(figures.underWay() / clients)
-                + ": one of the two does not belong to these requests";
+                + ", so they cannot both describe the same requests";
     return product + size + failures(figures);
   }
 
@@ -52,8 +52,9 @@ final class LittlesLaw {
     return String.format(
         Locale.ROOT,
         pct < 0
-            ? "rough, %.1f%% too few, as the start and the tail of a short run may make it"
-            : "%.1f%% more than its clients can have under way",
+            ? "%.1f%% fewer requests than expected, which the ramp-up and ramp-down of a short run"
+                + " may explain"
+            : "%.1f%% more requests than the clients can have in flight",
         Math.abs(pct));
   }
 
@@ -65,7 +66,8 @@ final class LittlesLaw {
     Long errors = figures.errors();
     return errors == null || errors == 0
         ? ""
-        : "; the requests that failed were under way too, and neither figure counts them";
+        : "; failed requests were also in flight, but are not included in the throughput or"
+            + " latency";
   }
 
   private static String digits(double value) {

@@ -69,7 +69,8 @@ final class MarkdownTables {
         // also behind an empty line: GitHub ends the table there, who wrote it did not
         tables.row(i + 1, cells(line));
       } else if (row && line.startsWith("|")) {
-        notes.warn(file + ", line " + (i + 1) + ": is not read, as no headings are above it");
+        notes.warn(
+            file + ", line " + (i + 1) + ": row skipped because there is no header row above it");
       } else {
         tables.text(i + 1, lines.get(i));
         row = false;

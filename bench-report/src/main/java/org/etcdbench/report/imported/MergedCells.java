@@ -56,9 +56,9 @@ final class MergedCells {
           file
               + ", from line "
               + first
-              + " on: blank cells of "
+              + " onward: blank cells in "
               + String.join(", ", merged)
-              + " are read as merged with the one above; write - where nothing is known");
+              + " are treated as merged with the cell above; use '-' for an unknown value");
     }
     return rows;
   }

@@ -22,12 +22,12 @@ final class Notes {
   /** These columns have headings that are not known. */
   void unread(String place, List<String> headings) {
     unread.addAll(headings);
-    warn(place + ": these columns are not read: " + String.join(", ", headings));
+    warn(place + ": ignored unrecognized columns: " + String.join(", ", headings));
   }
 
   /** Which columns may say what is missing; empty if there are none. */
   String unread() {
-    return unread.isEmpty() ? "" : "; these columns are not known: " + String.join(", ", unread);
+    return unread.isEmpty() ? "" : "; unrecognized columns: " + String.join(", ", unread);
   }
 
   void etcdVersion(String version) {
@@ -50,10 +50,10 @@ final class Notes {
             all.add(
                 "-p "
                     + key.label()
-                    + " does not change "
+                    + " does not override "
                     + rows
-                    + (rows == 1 ? " row that says" : " rows that say")
-                    + " otherwise"));
+                    + (rows == 1 ? " row that has" : " rows that have")
+                    + " a different value"));
     return all;
   }
 }

@@ -67,7 +67,7 @@ final class NumberSigns {
       case COMMA -> {
         if (points) {
           throw new IllegalArgumentException(
-              "must be a number with a point, like 31.9, as others here have, got: '"
+              "must use a decimal point, like 31.9, to match the other numbers in the table, got: '"
                   + number.digits()
                   + "'");
         }
@@ -109,7 +109,7 @@ final class NumberSigns {
     String digits = number.digits();
     return new IllegalArgumentException(
         sign
-            + " can be a decimal sign here or part thousands: write "
+            + " could be a decimal separator or a thousands separator here; write "
             + digits.replaceAll("[.,]", "")
             + " or "
             + digits.replace(',', '.')

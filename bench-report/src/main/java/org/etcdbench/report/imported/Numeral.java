@@ -92,7 +92,10 @@ record Numeral(String digits, int exponent, String unit) {
     String form = "(?:\\d*|" + GROUPS.replace("S", other) + ")(?:" + sign + "\\d*)?";
     if (!digits.matches(form)) {
       throw new IllegalArgumentException(
-          "must be a number with a point, like 31.9 or 10,000, got: '" + digits + "'");
+          "must be a number with valid decimal and thousands separators, like 31.9 or 10,000, got:"
+              + " '"
+              + digits
+              + "'");
     }
     String plain = digits.replaceAll(other, "").replace(decimal, '.');
     return new BigDecimal(plain.endsWith(".") ? plain + "0" : plain).scaleByPowerOfTen(exponent);

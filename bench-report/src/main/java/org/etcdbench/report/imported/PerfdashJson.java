@@ -49,7 +49,7 @@ final class PerfdashJson {
     try {
       return MAPPER.readTree(text);
     } catch (JsonProcessingException e) {
-      String what = e instanceof JsonParseException ? "broken JSON: " : "";
+      String what = e instanceof JsonParseException ? "invalid JSON: " : "";
       throw new ImportException(
           file + ", line " + e.getLocation().getLineNr(), what + e.getOriginalMessage());
     }
@@ -67,7 +67,8 @@ final class PerfdashJson {
     }
     JsonNode items = root.path("dataItems");
     if (!items.isArray() || items.isEmpty()) {
-      throw new ImportException(file + ", dataItems", "must be a list, got: " + text(items));
+      throw new ImportException(
+          file + ", dataItems", "must be a non-empty list, got: " + text(items));
     }
     List<RowDraft> rows = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
@@ -98,7 +99,7 @@ final class PerfdashJson {
                         place + ".unit", "must be ns, us, ms or s, got: " + text(unitNode)));
     JsonNode data = item.path("data");
     if (!data.isObject() || data.isEmpty()) {
-      throw new ImportException(place + ".data", "must have percentiles, got: " + text(data));
+      throw new ImportException(place + ".data", "must contain percentiles, got: " + text(data));
     }
     for (Map.Entry<String, JsonNode> figure : data.properties()) {
       take(
@@ -115,7 +116,7 @@ final class PerfdashJson {
     JsonNode value =
         quoted ? DecimalNode.valueOf(new BigDecimal(written.textValue().strip())) : written;
     if (!matcher.matches()) {
-      notes.warn(place + " is not read");
+      notes.warn(place + ": ignored unrecognized field");
     } else if (!value.isNumber() || value.decimalValue().signum() < 0) {
       throw new ImportException(place, "must be a number >= 0, got: " + value);
     } else if (value.decimalValue().signum() > 0) {

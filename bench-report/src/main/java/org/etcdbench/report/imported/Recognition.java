@@ -24,7 +24,7 @@ final class Recognition {
     if (benchmark && markdown) {
       throw new ImportException(
           name,
-          "holds both output of etcd's benchmark and Markdown tables; say which to read with"
+          "contains both Markdown tables and output from etcd's benchmark tool; select one with"
               + " --from benchmark or --from markdown");
     }
     if (benchmark) {
@@ -41,15 +41,16 @@ final class Recognition {
     }
     if (MARKUP.matcher(text).lookingAt()) {
       throw new ImportException(
-          name, "is HTML or XML; copy its table to a spreadsheet, and save that as CSV");
+          name,
+          "HTML and XML cannot be imported; copy the table into a spreadsheet and save it as CSV");
     }
     throw new ImportException(
         name,
-        "cannot tell what this is: it has no summary of etcd's benchmark, and "
+        "cannot detect the format: the file contains no summary from etcd's benchmark tool, and "
             + CsvTables.unknown(name, lines)
-            + "; if it is one of "
+            + "; if the file is in a supported format ("
             + ImportFormat.labels()
-            + ", say so with --from");
+            + "), specify it with --from");
   }
 
   private static ImportFormat json(String name, JsonNode root) throws ImportException {
@@ -58,11 +59,15 @@ final class Recognition {
     }
     if (root.has("schemaVersion")) {
       throw new ImportException(
-          name, "is a result of etcd-bench already: report and compare read it as it is");
+          name,
+          "is already an etcd-bench result; pass it directly to the report or compare command");
     }
-    String what = root.path(0).has("jmhVersion") ? "is JMH's JSON" : "is JSON of another tool";
+    String what =
+        root.path(0).has("jmhVersion")
+            ? "is a JMH JSON result"
+            : "is JSON from an unsupported tool";
     throw new ImportException(
-        name, what + "; of JSON only perfdash can be imported: it has no dataItems");
+        name, what + "; only perfdash JSON can be imported, and this file has no dataItems field");
   }
 
   private static ImportFormat jsonOrCsv(String name, String text, List<String> lines)

@@ -138,10 +138,10 @@ final class RowCells {
               .orElseThrow(
                   () ->
                       new IllegalArgumentException(
-                          "must be VALID, or codes of findings like ERRORS+NOT_STEADY, got: '"
+                          "must be VALID or finding codes like ERRORS+NOT_STEADY, got: '"
                               + text
                               + "'"));
-      draft.add(new Finding(known, "the table says so"));
+      draft.add(new Finding(known, "reported in the verdict column of the imported table"));
     }
   }
 }

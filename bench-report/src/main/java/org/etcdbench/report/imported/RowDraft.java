@@ -87,8 +87,8 @@ final class RowDraft {
         notes.contradicts(key.getKey());
       }
     }
-    require(ScenarioKey.OPERATION, "what was asked", "operation=put (or range)", notes);
-    require(ScenarioKey.MEMBERS, "how many members the cluster has", "members=3", notes);
+    require(ScenarioKey.OPERATION, "the operation", "operation=put (or range)", notes);
+    require(ScenarioKey.MEMBERS, "the number of members", "members=3", notes);
     if (etcdVersion == null && !given.etcdVersion().isEmpty()) {
       etcdVersion = given.etcdVersion();
     }
@@ -108,13 +108,12 @@ final class RowDraft {
     if (blank != null && merged && !needless && !blank.above().equals(given)) {
       throw new ImportException(
           blank.place(),
-          "is blank below "
+          "the cell is blank and the value above it is "
               + blank.above()
-              + ", which may be a merged cell: write the value, or - where -p "
+              + ", so it may be a merged cell; enter the value, or enter '-' to use -p "
               + key.label()
               + "="
-              + given
-              + " is meant");
+              + given);
     }
   }
 
@@ -127,11 +126,13 @@ final class RowDraft {
     if (blank != null) {
       throw new ImportException(
           blank.place(),
-          "is blank below " + blank.above() + ", which may be a merged cell: write the value");
+          "the cell is blank and the value above it is "
+              + blank.above()
+              + ", so it may be a merged cell; enter the value");
     }
     throw new ImportException(
         source,
-        "does not say " + what + "; say it for all rows with -p " + example + notes.unread());
+        "does not specify " + what + "; set it for all rows with -p " + example + notes.unread());
   }
 
   private ScenarioResult row(Scenario known, ImportedFigures all) {
@@ -159,7 +160,7 @@ final class RowDraft {
             pct > MAX_ERROR_PCT ? Code.ERRORS : Code.SOME_ERRORS,
             String.format(
                 Locale.ROOT,
-                "%d of %s requests failed (allowed are %s%%)",
+                "%d of %s requests failed (limit %s%%)",
                 errors,
                 requests == null ? "an unknown number of" : requests,
                 MAX_ERROR_PCT)));

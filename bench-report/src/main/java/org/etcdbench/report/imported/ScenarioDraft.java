@@ -136,7 +136,7 @@ final class ScenarioDraft {
       return new ClosedLoad(conns, number(ScenarioKey.CLIENTS, 1));
     }
     if (known.containsKey(ScenarioKey.CLIENTS)) {
-      throw new IllegalArgumentException("clients and rate exclude each other");
+      throw new IllegalArgumentException("clients and rate are mutually exclusive");
     }
     return new OpenLoad(
         conns,
@@ -200,7 +200,10 @@ final class ScenarioDraft {
       return Double.parseDouble(text);
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
-          "rate must be one number (a load in phases cannot be imported), got: '" + text + "'", e);
+          "rate must be a single number (a multi-phase load cannot be imported), got: '"
+              + text
+              + "'",
+          e);
     }
   }
 

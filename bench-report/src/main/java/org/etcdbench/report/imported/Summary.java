@@ -71,24 +71,24 @@ final class Summary {
   /** What is missing of the output, if it was cut off. */
   Optional<String> missing() {
     if (seconds.isEmpty() && perSec == null) {
-      return errors > 0 ? Optional.empty() : Optional.of("errors");
+      return errors > 0 ? Optional.empty() : Optional.of("error counts");
     }
     for (String name : new String[] {"Total", "Slowest", "Fastest", "Average", "Stddev"}) {
       if (!seconds.containsKey(name)) {
-        return Optional.of(name);
+        return Optional.of("'" + name + "' line");
       }
     }
     if (perSec == null) {
-      return Optional.of("Requests/sec");
+      return Optional.of("'Requests/sec' line");
     }
     if (perSec.scale() < seconds.getOrDefault("Total", perSec).scale() && !precise()) {
-      return Optional.of("whole Requests/sec");
+      return Optional.of("complete 'Requests/sec' line");
     }
     if (!histogram) {
       return Optional.empty();
     }
     if (buckets != PERCENTILES.length + 4) {
-      return Optional.of("whole Response time histogram");
+      return Optional.of("complete 'Response time histogram' section");
     }
     return lastPercentile();
   }
@@ -107,7 +107,7 @@ final class Summary {
       }
     }
     return percentiles.size() < expected
-        ? Optional.of("whole Latency distribution")
+        ? Optional.of("complete 'Latency distribution' section")
         : Optional.empty();
   }
 

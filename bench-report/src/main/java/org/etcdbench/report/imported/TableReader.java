@@ -103,10 +103,10 @@ final class TableReader {
           file
               + ", line "
               + said.line().number()
-              + ": the rows of the table below it are taken to be of "
+              + ": assuming that the table below describes a cluster with "
               + members
               + (said.members() == 1 ? " member" : " members")
-              + ", by '"
+              + ", based on '"
               + said.line().text()
               + "'");
     }
@@ -121,11 +121,12 @@ final class TableReader {
         if (!heading.isBlank()) {
           unread.add("'" + heading + "'");
         } else if (says(i)) {
-          unread.add("column " + (i + 1) + ", which has no heading");
+          unread.add("column " + (i + 1) + " (no header)");
         }
       } else if (!seen.add(meaning(columns.get(i)))) {
         throw new ImportException(
-            place(table.headingLine(), i), "another column says the same; leave one out");
+            place(table.headingLine(), i),
+            "another column has the same meaning; remove one of them");
       }
     }
     if (!unread.isEmpty()) {
@@ -157,7 +158,7 @@ final class TableReader {
           file + ", line " + row.line(),
           "must have "
               + columns.size()
-              + " cells, as the headings, got: "
+              + " cells to match the header row, got: "
               + got
               + (got > columns.size() && table.separator() == ','
                   ? "; a number with a comma needs quotes, as in \"10,000\""
@@ -179,10 +180,10 @@ final class TableReader {
         if (figure.subject().equals(Subject.ANY)) {
           throw new ImportException(
               place(table.headingLine(), i),
-              "other columns are of "
+              "other columns refer to "
                   + words()
-                  + ", and this one does not say of which: say it in the heading, or write a row"
-                  + " for each");
+                  + ", but it is unclear which of them this column refers to; specify that in the"
+                  + " header, or use a separate row for each");
         }
         continue;
       }
@@ -213,19 +214,20 @@ final class TableReader {
         && draft.figures().any()) {
       throw new ImportException(
           draft.source(),
-          "is of "
+          "the row is for "
               + draft.scenario().get(ScenarioKey.OPERATION).orElse("")
-              + ", and has a figure below a heading of "
+              + ", but has a value in a column for "
               + subject.operation().label());
     }
     String members = subject.members() == null ? "" : subject.members().toString();
     if (!members.isEmpty() && !draft.scenario().fill(ScenarioKey.MEMBERS, members)) {
       throw new ImportException(
           draft.source(),
-          "is of "
+          "the row is for "
               + draft.scenario().get(ScenarioKey.MEMBERS).orElse("")
-              + " members, and has a figure below a heading of "
-              + members);
+              + " members, but has a value in a column for "
+              + members
+              + " members");
     }
     if (subject.consistency() != null) {
       draft.scenario().fill(ScenarioKey.CONSISTENCY, subject.consistency().label());

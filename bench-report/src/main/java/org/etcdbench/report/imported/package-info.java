@@ -1,10 +1,11 @@
 /**
- * Reads what other tools say they measured, and tables that people keep by hand, and makes rows of
- * them: the formats, what each of them leaves unknown, and what Little's law says of the figures.
+ * Converts the output of other benchmark tools and manually maintained tables into result rows.
+ * Parses each format, records which values the format does not provide, and checks the measurements
+ * against Little's law.
  *
- * <p>Must not know files, a clock, or how a row is printed.
+ * <p>Must not access files or a clock, or depend on how rows are printed.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; API that was already released remains available.
  */
 @NullMarked
 package org.etcdbench.report.imported;

@@ -105,7 +105,8 @@ class BenchmarkImportTest {
         .anyMatch(
             text ->
                 text.endsWith(
-                    "the requests that failed were under way too, and neither figure counts them"));
+                    "failed requests were also in flight, but are not included in the throughput"
+                        + " or latency"));
     assertThat(Fixtures.figures(all).errors()).isEqualTo(100);
     assertThat(Fixtures.figures(all).okPerSec()).isNull();
     assertThat(all.verdict().label()).isEqualTo("ERRORS");
@@ -122,7 +123,7 @@ class BenchmarkImportTest {
         .extracting(row -> row.key(ScenarioKey.CONSISTENCY).orElse(""))
         .containsExactly("linearizable", "");
     assertThat(file.rows().get(1).clients()).isEmpty();
-    assertThat(file.warnings()).hasSize(2).allMatch(text -> text.contains("share their clients"));
+    assertThat(file.warnings()).hasSize(2).allMatch(text -> text.contains("uses the same clients"));
   }
 
   @Test
@@ -151,7 +152,7 @@ class BenchmarkImportTest {
         .hasMessageMatching(
             "both.txt, line "
                 + (line + START)
-                + ": has the same keys as both.txt, line "
+                + ": has the same parameters as both.txt, line "
                 + START
                 + ": members 1, operation put, target leader, key_size 8, .*");
   }
@@ -185,7 +186,7 @@ class BenchmarkImportTest {
     ImportedFile file = Fixtures.read("put.txt", throttled, "members=1");
 
     assertThat(file.rows().get(0).clients()).isEmpty();
-    assertThat(file.warnings()).singleElement().asString().contains("with --rate clients wait");
+    assertThat(file.warnings()).singleElement().asString().contains("--rate makes clients wait");
   }
 
   @Test
@@ -203,7 +204,7 @@ class BenchmarkImportTest {
       assertThatThrownBy(() -> Fixtures.read("put.txt", part, "members=1"))
           .as(part)
           .isInstanceOf(ImportException.class)
-          .hasMessageMatching("(?s)put.txt, line \\d+: .*(cut off).*");
+          .hasMessageMatching("(?s)put.txt, line \\d+: .*(truncated).*");
     }
   }
 
@@ -261,7 +262,7 @@ class BenchmarkImportTest {
   @Test
   void refusesCommandsThatWeHaveNoWordFor() {
     assertThatThrownBy(() -> Fixtures.fixture("stm.txt", "members=1"))
-        .hasMessageEndingWith("benchmark stm cannot be imported; put and range can");
+        .hasMessageEndingWith("benchmark stm cannot be imported; only put and range are supported");
   }
 
   @Test
@@ -294,7 +295,7 @@ class BenchmarkImportTest {
         "\"v1\" ! \"v2\" ! version: must be \"v1\", got: \"v2\"",
         "13.2716 ! \"fast\" ! dataItems[0].data.Perc50: must be a number >= 0, got: \"fast\"",
         "13.2716 ! 51 ! dataItems[0]: the latency of quantile 90.0% is lower than that of the previous quantile",
-        "\"unit\" ! \"unit ! broken JSON",
+        "\"unit\" ! \"unit ! invalid JSON",
       })
   void namesTheFieldOfABadPerfdash(String old, String changed, String message) {
     String json = Fixtures.text("perfdash.json").replace(old, changed);
@@ -308,11 +309,11 @@ class BenchmarkImportTest {
   @CsvSource(
       delimiter = '!',
       value = {
-        "{\"schemaVersion\": 4} ! is a result of etcd-bench already",
-        "[{\"jmhVersion\": \"1.37\"}] ! is JMH's JSON; of JSON only perfdash can be imported",
-        "{\"a\": 1} ! is JSON of another tool; of JSON only perfdash",
-        "Hello, world ! cannot tell what this is",
-        "'  ' ! is empty",
+        "{\"schemaVersion\": 4} ! is already an etcd-bench result",
+        "[{\"jmhVersion\": \"1.37\"}] ! is a JMH JSON result; only perfdash JSON can be imported",
+        "{\"a\": 1} ! is JSON from an unsupported tool; only perfdash JSON",
+        "Hello, world ! cannot detect the format",
+        "'  ' ! the file is empty",
       })
   void saysOfForeignFilesWhatTheyAre(String content, String message) {
     assertThatThrownBy(() -> Fixtures.read("f", content)).hasMessageContaining("f: " + message);
@@ -323,7 +324,7 @@ class BenchmarkImportTest {
     String both = Fixtures.text("put-1-1.txt") + "\n|a|b|\n|--|--|\n|1|2|\n";
 
     assertThatThrownBy(() -> Fixtures.read("f", both))
-        .hasMessageContaining("say which to read with --from benchmark or --from markdown");
+        .hasMessageContaining("select one with --from benchmark or --from markdown");
     assertThat(List.of(ImportFormat.values()))
         .allSatisfy(f -> assertThat(ImportFormat.parse(f.label())).isEqualTo(f));
   }

@@ -102,15 +102,18 @@ class BroughtFilesTest {
         .containsExactly("7", "7", "3", "3");
     assertThat(file.warnings())
         .anyMatch(
-            text -> text.contains("from line 4 on: blank cells of 'Members' are read as merged"));
+            text ->
+                text.contains(
+                    "from line 4 onward: blank cells in 'Members' are treated as merged"));
   }
 
   @Test
   void refusesMergedCellsWhereTheUserSaysAnotherValue() {
     assertThatThrownBy(() -> read("merged-cells.md", "members=3"))
         .hasMessage(
-            "merged-cells.md, line 4, column 'Members': is blank below 7, which may be a merged"
-                + " cell: write the value, or - where -p members=3 is meant");
+            "merged-cells.md, line 4, column 'Members': the cell is blank and the value above it"
+                + " is 7, so it may be a merged cell; enter the value, or enter '-' to use -p"
+                + " members=3");
   }
 
   @Test
@@ -128,14 +131,16 @@ class BroughtFilesTest {
         .extracting(row -> row.importedRow().orElseThrow().etcdVersion())
         .containsExactly("3.5.16", "3.6.1", null);
     assertThat(file.warnings())
-        .containsExactly("rows are of etcd 3.5.16, 3.6.1: what differs may be the version");
+        .containsExactly(
+            "the rows come from different etcd versions (3.5.16, 3.6.1), which may explain"
+                + " differences between them");
   }
 
   @Test
   void saysHowToImportRowsThatOnlyTheirVersionTellsApart() {
     assertThatThrownBy(() -> read("versions-as-rows.csv", "members=3"))
-        .hasMessageContaining("Only their etcd version differs")
-        .hasMessageContaining("import the rows of each version from a file of their own");
+        .hasMessageContaining("The rows differ only in etcd version")
+        .hasMessageContaining("Import each version from a separate file");
   }
 
   @Test
@@ -194,13 +199,13 @@ class BroughtFilesTest {
       delimiter = '!',
       textBlock =
           """
-          members,op,requests,qps/3,put,10.000,46.9 ! line 2, column 'requests': a point can be a decimal sign here
-          members,op,qps/3,put,21¹ ! column 'qps': '¹' can be a power, a fraction or a note
-          cluster,op,qps/a,put,21 ! does not say how many members the cluster has; say it for all rows with -p members=3; these columns are not known: 'cluster'
-          nodes,op,total (s)/3,put,21 ! in line 1 no column is known as a latency or a throughput
-          members,op,clients,latency,qps/3,put,1,5,200/5,put,1,0.005,200 ! By throughput x latency / clients it is ms in t, line 2, and s in t, line 3
-          members,op,latency,qps/3,put,5,200 ! column 'latency': of which unit?
-          <table><tr><th>QPS</th></tr></table> ! is HTML or XML
+          members,op,requests,qps/3,put,10.000,46.9 ! line 2, column 'requests': a point could be a decimal separator or a thousands separator here
+          members,op,qps/3,put,21¹ ! column 'qps': '¹' could be an exponent, a fraction or a footnote marker
+          cluster,op,qps/a,put,21 ! does not specify the number of members; set it for all rows with -p members=3; unrecognized columns: 'cluster'
+          nodes,op,total (s)/3,put,21 ! line 1 has no recognized latency or throughput column
+          members,op,clients,latency,qps/3,put,1,5,200/5,put,1,0.005,200 ! throughput x latency / clients suggests ms in t, line 2, and s in t, line 3
+          members,op,latency,qps/3,put,5,200 ! column 'latency': the latency has no unit;
+          <table><tr><th>QPS</th></tr></table> ! HTML and XML cannot be imported
           """)
   void namesWhatItCannotRead(String table, String message) {
     assertThatThrownBy(() -> Fixtures.read("t", table.replace("/", "\n")))
@@ -213,14 +218,14 @@ class BroughtFilesTest {
     String table = "members,op,latency (ms)\n" + "3,put,1.5\n".repeat(20_000);
 
     assertThatThrownBy(() -> Fixtures.read("t", table))
-        .hasMessageContaining("tables are read of at most 20000, as one row is one test");
+        .hasMessageContaining("the limit for tables is 20000; each row must describe one test");
   }
 
   @Test
   void refusesACommaThatNothingInTheTableExplains() {
     assertThatThrownBy(() -> read("comma-decimals.tsv"))
         .hasMessageStartingWith(
-            "comma-decimals.tsv, line 2, column 'p50 (ms)': a comma can be a decimal sign");
+            "comma-decimals.tsv, line 2, column 'p50 (ms)': a comma could be a decimal separator");
   }
 
   @Test
@@ -237,9 +242,11 @@ class BroughtFilesTest {
     assertThat(file.warnings())
         .isEqualTo(
             List.of(
-                "latency-without-unit.md, line 1: the rows of the table below it are taken to be of"
-                    + " 5 members, by '> 5个节点'",
-                "latency-without-unit.md, line 5, column 'latency': no unit is said; read as ms, as"
-                    + " throughput x latency then is the number of clients in 3 of 4 rows"));
+                "latency-without-unit.md, line 1: assuming that the table below describes a"
+                    + " cluster with"
+                    + " 5 members, based on '> 5个节点'",
+                "latency-without-unit.md, line 5, column 'latency': the latency has no unit;"
+                    + " assuming ms, because throughput x latency then roughly matches the number"
+                    + " of clients in 3 of 4 rows"));
   }
 }

@@ -69,8 +69,8 @@ class TableImportTest {
       assertThat(Fixtures.figures(file.rows().get(i))).isEqualTo(Fixtures.figures(tidy.get(i)));
     }
     assertThat(file.warnings())
-        .anyMatch(text -> text.contains("read as ms"))
-        .anyMatch(text -> text.contains("are taken to be of 7 members, by '> 7个节点'"));
+        .anyMatch(text -> text.contains("assuming ms"))
+        .anyMatch(text -> text.contains("describes a cluster with 7 members, based on '> 7个节点'"));
   }
 
   private static List<String> keys(ScenarioResult row) {
@@ -105,27 +105,29 @@ class TableImportTest {
                         + row.verdict().findings().get(0).message())
             .toList();
 
-    String wrong = ": one of the two does not belong to these requests";
-    String rough = ", as the start and the tail of a short run may make it";
+    String wrong = ", so they cannot both describe the same requests";
+    String rough = ", which the ramp-up and ramp-down of a short run may explain";
     assertThat(broken)
         .containsExactly(
-            "7 LITTLES_LAW 6184/s x 15.8 ms = 97.7 requests under way, and it has 100 clients:"
-                + " rough, 2.3% too few"
+            "7 LITTLES_LAW 6184/s x 15.8 ms = 97.7 requests in flight, but the test has 100"
+                + " clients:"
+                + " 2.3% fewer requests than expected"
                 + rough,
-            "7 LITTLES_LAW 1443/s x 4.5 ms = 6.49 requests under way, and it has 1 client: its"
-                + " latency or its qps is off by 6.5x"
+            "7 LITTLES_LAW 1443/s x 4.5 ms = 6.49 requests in flight, but the test has 1 client:"
+                + " the latency or the throughput is off by 6.5x"
                 + wrong,
-            "7 LITTLES_LAW 10608/s x 83 ms = 880.5 requests under way, and it has 100 clients: its"
-                + " latency or its qps is off by 8.8x"
+            "7 LITTLES_LAW 10608/s x 83 ms = 880.5 requests in flight, but the test has 100"
+                + " clients: the latency or the throughput is off by 8.8x"
                 + wrong,
-            "3 LITTLES_LAW 3474/s x 27.2 ms = 94.5 requests under way, and it has 100 clients:"
-                + " rough, 5.5% too few"
+            "3 LITTLES_LAW 3474/s x 27.2 ms = 94.5 requests in flight, but the test has 100"
+                + " clients:"
+                + " 5.5% fewer requests than expected"
                 + rough,
-            "3 LITTLES_LAW 2450/s x 3.7 ms = 9.07 requests under way, and it has 1 client: its"
-                + " latency or its qps is off by 9.1x"
+            "3 LITTLES_LAW 2450/s x 3.7 ms = 9.07 requests in flight, but the test has 1 client:"
+                + " the latency or the throughput is off by 9.1x"
                 + wrong,
-            "3 LITTLES_LAW 8412/s x 95.9 ms = 806.7 requests under way, and it has 100 clients: its"
-                + " latency or its qps is off by 8.1x"
+            "3 LITTLES_LAW 8412/s x 95.9 ms = 806.7 requests in flight, but the test has 100"
+                + " clients: the latency or the throughput is off by 8.1x"
                 + wrong);
   }
 
@@ -162,7 +164,7 @@ class TableImportTest {
 
     assertThat(file.warnings())
         .containsExactly(
-            "etcd-performance.md, line 3: these columns are not read: 'Average server RSS'");
+            "etcd-performance.md, line 3: ignored unrecognized columns: 'Average server RSS'");
     assertThat(file.rows())
         .extracting(row -> keys(row).subList(1, 4) + " " + row.scenario().load().label())
         .containsExactly(
@@ -239,17 +241,17 @@ class TableImportTest {
       delimiter = '!',
       value = {
         "3|put|1|x|5 ! t.md, line 3, column 'Latency (ms)': must be a number, like 31.9, got: 'x'",
-        "3|put|1|1,5|5.5 ! line 3, column 'Latency (ms)': must be a number with a point, like 31.9",
+        "3|put|1|1,5|5.5 ! line 3, column 'Latency (ms)': must use a decimal point, like 31.9",
         "3|put|1|5 parsecs|5 ! column 'Latency (ms)': must be a latency in ns, us, ms or s",
         "3|put|0|5|5 ! line 3, column 'Clients': clients must be 1..100000, got: 0",
         "12|put|1|5|5 ! line 3, column 'Members': members must be 1..9, got: 12",
         "3.5|put|1|5|5 ! line 3, column 'Members': must be a whole number, got: '3.5'",
         "3|delete|1|5|5 ! line 3, column 'Operation': must be put (write, 写), range (read, 读), txn or list",
         "3|put|1|5|many ! line 3, column 'QPS': must be a number, like 31.9, got: 'many'",
-        "3|put|1|5 ! t.md, line 3: must have 5 cells, as the headings, got: 4",
-        "-|put|1|5|5 ! t.md, line 3: does not say how many members the cluster has; say it for"
+        "3|put|1|5 ! t.md, line 3: must have 5 cells to match the header row, got: 4",
+        "-|put|1|5|5 ! t.md, line 3: does not specify the number of members; set it for"
             + " all rows with -p members=3",
-        "3|-|1|5|5 ! t.md, line 3: does not say what was asked; say it for all rows with -p"
+        "3|-|1|5|5 ! t.md, line 3: does not specify the operation; set it for all rows with -p"
             + " operation=put (or range)",
       })
   void namesLineAndColumnOfABadCell(String row, String message) {
@@ -264,13 +266,14 @@ class TableImportTest {
   @Test
   void asksForAUnitThatNobodyNames() {
     assertThatThrownBy(() -> Fixtures.read("t.csv", "members,op,latency,qps\n3,put,5,7\n"))
-        .hasMessageStartingWith("t.csv, line 2, column 'latency': of which unit? Write it in");
+        .hasMessageStartingWith(
+            "t.csv, line 2, column 'latency': the latency has no unit; add it to");
   }
 
   @Test
   void refusesACommaThatCanMeanTwoThings() {
     assertThatThrownBy(() -> Fixtures.read("t.csv", "members;op;latency (ms)\n3;put;1,353\n"))
-        .hasMessageStartingWith("t.csv, line 2, column 'latency (ms)': a comma can be a decimal");
+        .hasMessageStartingWith("t.csv, line 2, column 'latency (ms)': a comma could be a decimal");
   }
 
   @Test
@@ -280,8 +283,10 @@ class TableImportTest {
     assertThatThrownBy(() -> Fixtures.read("t.csv", table))
         .isInstanceOf(ImportException.class)
         .hasMessage(
-            "t.csv, line 4: has the same keys as t.csv, line 2: members 3, operation put, clients"
-                + " 1, driver other. Say what tells the two apart, or import them one by one");
+            "t.csv, line 4: has the same parameters as t.csv, line 2: members 3, operation put,"
+                + " clients"
+                + " 1, driver other. Specify a parameter that distinguishes the two rows, or"
+                + " import them separately");
   }
 
   @Test
@@ -292,8 +297,8 @@ class TableImportTest {
     assertThat(file.rows().get(0).verdict().findings())
         .extracting(Finding::message)
         .containsExactly(
-            "1050/s x 10 ms = 10.5 requests under way, and it has 10 clients: 5.0% more than its"
-                + " clients can have under way");
+            "1050/s x 10 ms = 10.5 requests in flight, but the test has 10 clients: 5.0% more"
+                + " requests than the clients can have in flight");
   }
 
   @ParameterizedTest
@@ -310,14 +315,16 @@ class TableImportTest {
     String table = "members,op,qps,etcd version\n3,put,5,3.5.16\n";
 
     assertThat(Fixtures.read("t.csv", table, "etcd_version=3.6.4").warnings())
-        .containsExactly("-p etcd_version does not change what the file says: etcd 3.5.16");
+        .containsExactly("-p etcd_version does not override the version in the file: etcd 3.5.16");
     assertThat(Fixtures.read("t.csv", table, "etcd_version=3.5.16").warnings()).isEmpty();
   }
 
   @Test
   void refusesTwoColumnsOfOneMeaning() {
     assertThatThrownBy(() -> Fixtures.read("t.csv", "members,nodes,op,qps\n3,3,put,5\n"))
-        .hasMessage("t.csv, line 1, column 'nodes': another column says the same; leave one out");
+        .hasMessage(
+            "t.csv, line 1, column 'nodes': another column has the same meaning; remove one of"
+                + " them");
   }
 
   @Test
@@ -334,14 +341,14 @@ class TableImportTest {
         .extracting(row -> keys(row).subList(0, 4) + " " + row.key(ScenarioKey.CONNS).orElse(""))
         .containsExactly("[3, put, , ] 10", "[5, range, , linearizable] 10");
     assertThat(file.warnings())
-        .containsExactly("-p members does not change 1 row that says otherwise");
+        .containsExactly("-p members does not override 1 row that has a different value");
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '!',
       value = {
-        "size=3 ! no key 'size'; there are: members, operation,",
+        "size=3 ! unknown parameter 'size'; valid parameters: members, operation,",
         "members ! must be name=value, as in members=3, got: 'members'",
         "members=many ! members must be a whole number, got: 'many'",
         "operation=copy ! operation must be one of put, range, txn, list,",

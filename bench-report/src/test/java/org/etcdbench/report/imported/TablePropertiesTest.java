@@ -81,7 +81,7 @@ class TablePropertiesTest {
     } catch (ImportException e) {
       assertThat(e)
           .as(written)
-          .hasMessageContaining("can be a decimal sign here or part thousands");
+          .hasMessageContaining("could be a decimal separator or a thousands separator here");
       return;
     }
 
