@@ -1,5 +1,6 @@
 package org.etcdbench.cli;
 
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class AnnouncementIT {
           Stream.of(
               profile,
               "--endpoints",
-              cluster.endpoints().get(0).uri().toString(),
+              cluster.endpoints().stream().map(member -> member.uri().toString()).collect(Collectors.joining(",")),
               "--out",
               directory.resolve("results").toString());
 
