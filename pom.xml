@@ -7,7 +7,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>etcd-bench</name>
-  <description>Measures etcd clusters honestly and compares cluster sizes</description>
+  <description>A benchmark for etcd that compares cluster sizes and versions</description>
   <url>${repository.url}</url>
   <licenses>
     <license>

@@ -10,7 +10,7 @@
 
   <artifactId>bench-api</artifactId>
   <name>bench-api</name>
-  <description>The library: benchmarks of etcd from Java</description>
+  <description>Java library for running etcd benchmarks</description>
 
   <dependencies>
     <dependency>

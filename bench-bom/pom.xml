@@ -11,7 +11,7 @@
   <artifactId>bench-bom</artifactId>
   <packaging>pom</packaging>
   <name>bench-bom</name>
-  <description>The versions of etcd-bench, Netty and gRPC that belong together</description>
+  <description>Compatible versions of etcd-bench, Netty and gRPC</description>
 
   <dependencyManagement>
     <dependencies>

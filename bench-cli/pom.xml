@@ -8,7 +8,7 @@
   </parent>
   <artifactId>bench-cli</artifactId>
   <name>bench-cli</name>
-  <description>The command line: wires profiles to runs and results to reports</description>
+  <description>The etcd-bench command</description>
 
   <dependencies>
     <dependency>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>bench-core</artifactId>
   <name>bench-core</name>
-  <description>Measures: profile, cluster, driver, load, recording, results</description>
+  <description>Profiles, clusters, load generation and results</description>
 
   <dependencies>
     <dependency>

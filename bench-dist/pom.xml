@@ -10,7 +10,7 @@
 
   <artifactId>bench-dist</artifactId>
   <name>bench-dist</name>
-  <description>What is installed: archives and Debian packages</description>
+  <description>Release archives and Debian packages</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

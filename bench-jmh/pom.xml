@@ -8,7 +8,7 @@
   </parent>
   <artifactId>bench-jmh</artifactId>
   <name>bench-jmh</name>
-  <description>Measures the generator itself: JMH benchmarks, paired runs against other clients, start-up</description>
+  <description>Benchmarks of the load generator itself</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

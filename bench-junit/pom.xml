@@ -10,7 +10,7 @@
 
   <artifactId>bench-junit</artifactId>
   <name>bench-junit</name>
-  <description>Benchmarks of etcd beside the tests of JUnit Jupiter</description>
+  <description>JUnit Jupiter extension for etcd benchmarks</description>
 
   <dependencies>
     <dependency>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>bench-report</artifactId>
   <name>bench-report</name>
-  <description>Reads results: tables, comparisons and machine-readable formats</description>
+  <description>Reports, comparisons and export formats for results</description>
 
   <properties>
     <!-- these simulate and reckon for long enough -->

@@ -1,7 +1,7 @@
 /**
- * JMH benchmarks of the generator's parts: nanoseconds, bytes and CPU time per request.
+ * JMH benchmarks of the load generator's components: time, allocation and CPU time per request.
  *
- * <p>Must know of the engine only what {@link org.etcdbench.jmh.EngineAccess} passes on.
+ * <p>Accesses the engine only through {@link org.etcdbench.jmh.EngineAccess}.
  */
 @NullMarked
 package org.etcdbench.jmh;

@@ -84,7 +84,7 @@ final class DriverPeer implements Peer {
     while (iterations.size() < count) {
       String line = in.readLine();
       if (line == null) {
-        throw new IOException("the process of " + name() + " ended; it says why above");
+        throw new IOException("the process of " + name() + " exited; see its output above");
       }
       switch (line) {
         case Generator.BEGINS -> begins.add(Reading.take(bed, process.pid()));

@@ -47,7 +47,7 @@ record FirstIteration(double seconds, double cpuSeconds) {
     while (printed.indexOf(MARK) < 0) {
       int length = err.read(some);
       if (length < 0) {
-        throw new IOException("it ended before it measured anything:\n" + printed);
+        throw new IOException("the run ended before its first measurement:\n" + printed);
       }
       printed.append(new String(some, 0, length, StandardCharsets.UTF_8));
     }

@@ -100,7 +100,7 @@ final class Generator {
 
   private static List<Answer> answers(RunResult run) throws IOException {
     if (run.findings().stream().anyMatch(finding -> finding.invalidates())) {
-      throw new IOException("the run is of no use: " + run.findings());
+      throw new IOException("the run is invalid: " + run.findings());
     }
     return run.measured().stream().map(Generator::answer).toList();
   }

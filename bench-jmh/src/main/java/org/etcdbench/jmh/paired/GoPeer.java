@@ -70,7 +70,7 @@ final class GoPeer implements Peer {
 
   private List<String> command(Bed bed, Cell cell, long total) throws IOException {
     if (cell.asked().operation() == Operation.TXN) {
-      throw new IOException("etcd's own tool sends no such transaction: leave it out");
+      throw new IOException("etcd's benchmark tool cannot send this transaction; exclude the tool");
     }
     List<String> command = new ArrayList<>();
     command.add(binary.toString());

@@ -57,7 +57,7 @@ final class GrpcBody {
               .addFailure(RequestOp.newBuilder().setRequestRange(range))
               .build()
               .toByteArray();
-      default -> throw new IllegalArgumentException("nobody asks others for " + asked);
+      default -> throw new IllegalArgumentException("other clients do not support " + asked);
     };
   }
 }

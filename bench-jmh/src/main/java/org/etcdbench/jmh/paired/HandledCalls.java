@@ -46,7 +46,7 @@ final class HandledCalls {
       bad += GOOD.contains(line.group(1)) ? 0 : (long) Double.parseDouble(line.group(2));
     }
     if (!any) {
-      throw new IOException("the member does not say how its calls of Put and Range ended");
+      throw new IOException("the member reports no status codes for Put and Range");
     }
     return bad;
   }

@@ -97,8 +97,8 @@ final class PairedRun {
             bad);
         return;
       }
-      progress.println("# another member took the lead; once more");
+      progress.println("# the leader changed; repeating the run");
     }
-    throw new IOException("the lead changed in each of " + TRIES + " tries of " + cell.label());
+    throw new IOException("the leader changed in each of " + TRIES + " tries of " + cell.label());
   }
 }

@@ -67,7 +67,7 @@ record RunningMembers(List<Endpoint> endpoints) implements ClusterProvider {
     @Override
     public Optional<SharedHost> sharedHost() {
       return Optional.of(
-          SharedHost.ofAll(endpoints(), "all members and the generator run on one machine"));
+          SharedHost.ofAll(endpoints(), "all members and the generator run on the same machine"));
     }
 
     @Override

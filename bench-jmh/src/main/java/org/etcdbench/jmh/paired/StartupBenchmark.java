@@ -128,7 +128,7 @@ public final class StartupBenchmark {
                           s.seconds(),
                           s.requests(),
                           s.finalCpuNs() / 1e3))
-              .orElse("  " + kind.label() + " was not steady in the end"));
+              .orElse("  " + kind.label() + " did not reach a steady state"));
     }
   }
 }

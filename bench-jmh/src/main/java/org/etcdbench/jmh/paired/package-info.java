@@ -1,9 +1,7 @@
 /**
- * Runs generators in processes of their own: our drivers beside other clients against one cluster,
- * so that what a client costs is a ratio that holds whatever the machine; and the launcher, for how
- * long its user waits.
+ * Runs our drivers and other clients in separate processes against one cluster, so that the cost of each client is a ratio that does not depend on the machine. Also measures the launcher's startup time.
  *
- * <p>Must know nothing of JMH, and of a client nothing but how to start it and what it prints.
+ * <p>Must not depend on JMH. It knows only how to start a client and how to read its output.
  */
 @NullMarked
 package org.etcdbench.jmh.paired;

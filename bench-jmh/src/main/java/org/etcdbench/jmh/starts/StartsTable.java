@@ -45,7 +45,7 @@ final class StartsTable {
   void write(PrintWriter out) {
     out.printf(Locale.ROOT, "%d valid results%n%n", results.size());
     if (results.size() <= StartSpread.LEAST_RESULTS) {
-      out.println("too few to hold one against others");
+      out.println("too few results to compare");
       return;
     }
     out.println("held against             gates  worse  better  inconclusive  pass");

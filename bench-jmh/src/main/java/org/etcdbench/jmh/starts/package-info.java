@@ -1,6 +1,5 @@
 /**
- * Whether a nightly verdict holds: starts the same run many times and gates each result against
- * those before it.
+ * Measures the false alarm rate of the gate: repeats the same run many times and compares each result with the earlier ones.
  */
 @NullMarked
 package org.etcdbench.jmh.starts;

@@ -1,6 +1,5 @@
 /**
- * What the project's own tests cost, by the reports that Maven keeps of them. Knows nothing of what
- * they test.
+ * Reports the time that the project's tests take, from Maven's test reports.
  */
 @NullMarked
 package org.etcdbench.jmh.suite;
