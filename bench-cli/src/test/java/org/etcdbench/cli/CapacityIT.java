@@ -49,7 +49,7 @@ class CapacityIT {
     assertThat(ResultStore.load(saved).searches())
         .extracting(CapacityResult::askedVerdict)
         .containsExactly(TrialVerdict.HOLDS);
-    assertThat(run.out()).contains("1 member holds 4/s");
+    assertThat(run.out()).contains("1 member sustained 4 writes/s");
     assertThat(junit).content().contains("<testcase").doesNotContain("<failure");
     assertThat(CliRun.run("report", saved.toString()).endsWith(ExitCode.OK).out())
         .startsWith(run.out());

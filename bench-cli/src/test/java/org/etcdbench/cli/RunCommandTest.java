@@ -107,7 +107,7 @@ class RunCommandTest {
         .hasSizeLessThanOrEqualTo(25)
         .startsWith("etcd: 3 members compared with 1", "")
         .contains(
-            "              2 runs per test; a decision needs 5.",
+            "              2 runs per test; a reliable result needs at least 5.",
             "Report:  " + result().resolve("report.html"));
     assertThat(run.out())
         .contains(

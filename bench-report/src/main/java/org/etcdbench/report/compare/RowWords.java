@@ -189,7 +189,7 @@ public final class RowWords {
             + extent(row)
             + row.key(ScenarioKey.WATCHER).map(one -> " at the " + one + " watcher").orElse("")
             + row.key(ScenarioKey.KEY_SET).map(keys -> " (" + keys + ")").orElse("")
-            + (row.scenario().whileLeasesEnd() ? " while leases end" : "");
+            + (row.scenario().whileLeasesEnd() ? " while leases expire" : "");
     return row.key(ScenarioKey.CONSISTENCY)
         .map(consistency -> consistency + " " + noun)
         .orElse(noun);
@@ -211,10 +211,10 @@ public final class RowWords {
    */
   public static String times(Scenario scenario) {
     if (scenario.operation().endsLeasesAtOnce()) {
-      return "came late by";
+      return "were late by";
     }
     if (scenario.operation().watches()) {
-      return scenario.operation().catchesUp() ? "took" : "came after";
+      return scenario.operation().catchesUp() ? "took" : "arrived after";
     }
     return scenario.operation().takesTurns() || scenario.whileLeasesEnd() ? "took" : "";
   }

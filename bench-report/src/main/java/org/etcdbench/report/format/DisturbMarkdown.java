@@ -36,7 +36,7 @@ final class DisturbMarkdown {
       out.append('\n')
           .append(
               Markdown.details(
-                  "What members did meanwhile",
+                  "Observed member changes",
                   Markdown.preformatted(String.join("\n", seen) + "\n")));
     }
     out.append('\n');

@@ -11,9 +11,10 @@ import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.table.DisturbCells;
 
-/** What a disturbance of a cluster came to, for a terminal: the answer, then each step. */
+/** A disturb result for a terminal: the answer, then the impact of each event. */
 public final class DisturbText {
-  private static final int PROSE_WIDTH = 90;
+  private static final int STEP_INDENT = 6;
+  private static final int CHANGE_INDENT = 14;
   private static final int BADGE_WIDTH = 10;
 
   private final DisturbAnswer answer;
@@ -33,12 +34,35 @@ public final class DisturbText {
   }
 
   /**
-   * Writes it.
+   * Writes the summary, with one row for each event.
    *
    * @throws IOException if {@code out} does
    */
   public void write(Appendable out) throws IOException {
-    out.append(Tint.STRONG.of(Tint.plain(answer.title()), colours)).append("\n\n");
+    SummaryPage page = head();
+    if (!answer.steps().isEmpty()) {
+      page.blank();
+      page.add(new DisturbTable(answer.steps(), width).lines(page.length()));
+    }
+    page.write(out);
+  }
+
+  /** Writes every event with the figures of each operation and the observed changes. */
+  void writeFull(Appendable out) throws IOException {
+    SummaryPage page = head();
+    if (!answer.steps().isEmpty()) {
+      page.blank();
+      page.add(steps().lines());
+      page.blank();
+      page.paragraph(DisturbCells.LEGEND + ".");
+    }
+    page.write(out);
+  }
+
+  private SummaryPage head() {
+    SummaryPage page = new SummaryPage(width, colours);
+    page.title(answer.title());
+    page.blank();
     Tint tint =
         switch (answer.standing()) {
           case RESULT -> Tint.GOOD;
@@ -47,35 +71,33 @@ public final class DisturbText {
         };
     String badge = tint.of(answer.standing().name(), colours);
     for (String sentence : answer.sentences()) {
-      Wrap.write(badge, BADGE_WIDTH, Tint.plain(sentence), Math.min(width, PROSE_WIDTH), out);
+      page.paragraph(badge, BADGE_WIDTH, sentence);
       badge = "";
     }
-    if (answer.steps().isEmpty()) {
-      return;
-    }
-    out.append('\n');
-    writeSteps(out);
-    out.append('\n');
-    Wrap.write("", 0, DisturbCells.LEGEND, Math.min(width, PROSE_WIDTH), out);
+    return page;
   }
 
-  private void writeSteps(Appendable out) throws IOException {
+  private TextGrid steps() {
     List<String> headers = DisturbCells.HEADERS.subList(2, DisturbCells.HEADERS.size());
     TextGrid grid = new TextGrid(headers.size(), Set.of(0));
     grid.addCells(indented(headers));
     for (DisturbStep step : answer.steps()) {
-      String what = step.failed().map(why -> step.event() + " failed").orElse(step.what());
-      String line = Tint.plain(DisturbAnswer.clock(step.atSeconds()) + "  " + what);
-      grid.addText(Tint.STRONG.of(line, colours));
+      String time = DisturbAnswer.clock(step.atSeconds()) + " ";
+      Wrap.lines(time, STEP_INDENT, DisturbTable.event(step), width)
+          .forEach(line -> grid.addText(Tint.STRONG.of(line, colours)));
       step.impacts().forEach(impact -> grid.addCells(indented(DisturbCells.cells(impact))));
-      DisturbCells.seen(step).forEach(seen -> grid.addText("      " + Tint.plain(seen)));
+      for (String change : DisturbCells.seen(step)) {
+        String[] timeAndText = Tint.plain(change).split("  ", 2);
+        String label = " ".repeat(STEP_INDENT) + timeAndText[0] + " ";
+        Wrap.lines(label, CHANGE_INDENT, timeAndText[1], width).forEach(grid::addText);
+      }
     }
-    grid.write(out);
+    return grid;
   }
 
   private static List<String> indented(List<String> cells) {
     List<String> indented = new ArrayList<>(cells);
-    indented.set(0, "      " + cells.get(0));
+    indented.set(0, " ".repeat(STEP_INDENT) + cells.get(0));
     return indented;
   }
 }

@@ -45,7 +45,7 @@ final class Headline {
 
   private String sentence(String value, List<Pair> pairs) {
     return value
-        + " against "
+        + " compared with "
         + comparison.base().orElse("")
         + " ("
         + Decimals.count(pairs.size(), "pair")
@@ -82,9 +82,9 @@ final class Headline {
     List<String> doubts = new ArrayList<>();
     long all = differences.size();
     add(doubts, "too few runs", count(differences, of -> of.shown() == Shown.TOO_FEW_RUNS), all);
-    add(doubts, "within one run each", count(differences, Headline::withinRun), all);
+    add(doubts, "based on single runs", count(differences, Headline::withinRun), all);
     long chance = count(differences, of -> of.shown() == Shown.NOTHING && !withinRun(of));
-    add(doubts, "may be chance", chance, all);
+    add(doubts, "not statistically significant", chance, all);
     return doubts.isEmpty() ? "" : " (" + String.join(", ", doubts) + ")";
   }
 

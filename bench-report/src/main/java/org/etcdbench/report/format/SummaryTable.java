@@ -1,5 +1,7 @@
 package org.etcdbench.report.format;
 
+import java.util.Comparator;
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,8 +20,9 @@ import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 
 /**
- * The figures of a summary as text: a line for each test with the compared values side by side, or,
- * where that would be too wide or says little, a line for each of its figures.
+ * The table of a run summary. It has one row for each test with the compared values side by side,
+ * or one row for each value if that is too wide. Columns are condensed until the table fits the
+ * width, and the least important rows are omitted until the summary fits one screen.
  */
 final class SummaryTable {
   private static final int VALUE_WIDTH = 16;
@@ -28,12 +31,40 @@ final class SummaryTable {
   /** Before each kind of the requests in the line above. */
   private static final String PART = "- ";
 
+  private static final int MIN_NAME_WIDTH = 16;
+  private static final int MAX_PROBLEM_WIDTH = 10;
+  private static final int MIN_ROWS = 3;
+
+  /** A table of this many rows may make the summary longer than usual. */
+  private static final int USUAL_ROWS = 9;
+
+  /** Of the request kinds in a mix, this many of the slowest rank before the most frequent. */
+  private static final int SLOWEST_PARTS = 2;
+
   private final Summary summary;
+  private final int width;
   private final boolean colours;
 
-  SummaryTable(Summary summary, boolean colours) {
+  SummaryTable(Summary summary, int width, boolean colours) {
     this.summary = summary;
+    this.width = width;
     this.colours = colours;
+  }
+
+  /** How far the columns are condensed. Each level includes the ones before it. */
+  private enum Layout {
+    /** All columns. */
+    WIDE,
+    /** A target or load that all rows share moves below the table. */
+    SHARED_BELOW,
+    /** Latency columns share a heading, and phases and details join the name. */
+    COMPACT,
+    /** The margin of error is omitted. */
+    MINIMAL;
+
+    boolean atLeast(Layout other) {
+      return compareTo(other) >= 0;
+    }
   }
 
   /** A column: what stands above it, and its cell for a line. */
@@ -47,24 +78,119 @@ final class SummaryTable {
     }
   }
 
-  /** The layout that fits. */
-  TextGrid fitting(int width) {
+  /**
+   * The table and its notes.
+   *
+   * @param otherLines the length of the rest of the summary
+   */
+  List<String> lines(int otherLines) {
     if (summary.compares() && !byRate()) {
-      TextGrid sideBySide = sideBySide();
-      if (sideBySide.width() <= width) {
-        return sideBySide;
+      List<Line> tests = summary.tests().stream().map(SummaryTable::mainLine).toList();
+      for (Layout layout : List.of(Layout.WIDE, Layout.SHARED_BELOW)) {
+        if (sideBySide(summary.tests(), layout).width() <= width) {
+          return shortened(
+              tests,
+              otherLines,
+              shown ->
+                  withNotes(
+                      sideBySide(shown.stream().map(Line::test).toList(), layout),
+                      layout,
+                      tests.size() - shown.size()));
+        }
       }
     }
-    return below();
+    List<Line> all = allLines();
+    return shortened(all, otherLines, shown -> fitted(shown, all.size() - shown.size()));
+  }
+
+  /** The figures that decide how important a test is: invalid ones, if it has any. */
+  private static Line mainLine(TestRow test) {
+    return new Line(
+        test, test.figures().stream().min(Comparator.comparing(Figures::usable)).orElseThrow());
+  }
+
+  /** Renders as many of the most important lines as fit, in their original order. */
+  private static List<String> shortened(
+      List<Line> all, int otherLines, Function<List<Line>, List<String>> render) {
+    List<Integer> ranked = ranked(all);
+    long important = Math.max(USUAL_ROWS, all.stream().filter(line -> !line.test().part()).count());
+    int rows = Math.min(all.size(), SummaryPage.MAX_LINES);
+    while (true) {
+      List<String> lines = render.apply(ranked.stream().limit(rows).sorted().map(all::get).toList());
+      int limit = rows <= important ? SummaryPage.MAX_LINES : SummaryPage.USUAL_LINES;
+      if (rows <= MIN_ROWS || otherLines + lines.size() <= limit) {
+        return lines;
+      }
+      rows--;
+    }
+  }
+
+  /** Indexes by importance: tests before their parts, and invalid rows before valid ones. */
+  private static List<Integer> ranked(List<Line> all) {
+    List<Line> slowest =
+        all.stream()
+            .filter(line -> line.test().part() && Double.isFinite(line.figures().longestMs()))
+            .sorted(Comparator.comparingDouble(line -> -line.figures().longestMs()))
+            .limit(SLOWEST_PARTS)
+            .toList();
+    Comparator<Line> importance =
+        Comparator.comparing((Line line) -> line.test().part())
+            .thenComparing(line -> line.figures().usable())
+            .thenComparing(line -> !line.changed())
+            .thenComparing(line -> !slowest.contains(line))
+            .thenComparingDouble(line -> line.test().part() ? -line.figures().perSec() : 0);
+    return IntStream.range(0, all.size()).boxed().sorted(Comparator.comparing(all::get, importance)).toList();
+  }
+
+  /** The widest layout that fits; names are wrapped as a last resort. */
+  private List<String> fitted(List<Line> shown, int omitted) {
+    for (Layout layout : Layout.values()) {
+      TextGrid grid = below(shown, layout, Integer.MAX_VALUE);
+      if (grid.width() <= width) {
+        return withNotes(grid, layout, omitted);
+      }
+    }
+    int nameWidth = width;
+    TextGrid grid = below(shown, Layout.MINIMAL, nameWidth);
+    while (grid.width() > width && nameWidth > MIN_NAME_WIDTH) {
+      nameWidth--;
+      grid = below(shown, Layout.MINIMAL, nameWidth);
+    }
+    return withNotes(grid, Layout.MINIMAL, omitted);
+  }
+
+  private List<String> withNotes(TextGrid grid, Layout layout, int omitted) {
+    List<String> notes = new ArrayList<>();
+    TestRow first = summary.tests().get(0);
+    if (movesBelow(TestRow::target, layout)) {
+      notes.add("Target: " + (first.target().equals("all") ? "all members" : first.target()) + ".");
+    }
+    if (!phasedMix() && movesBelow(TestRow::load, layout)) {
+      notes.add("Load: " + first.load() + ".");
+    }
+    if (omitted > 0) {
+      notes.add(SummaryPage.omitted(omitted, "row"));
+    }
+    SummaryPage page = new SummaryPage(width, colours);
+    page.add(grid.lines());
+    if (!notes.isEmpty()) {
+      page.paragraph(String.join(" ", notes));
+    }
+    return page.lines();
+  }
+
+  private boolean movesBelow(Function<TestRow, String> cell, Layout layout) {
+    List<String> values = summary.tests().stream().map(cell).distinct().toList();
+    return layout.atLeast(Layout.SHARED_BELOW) && values.size() == 1 && !values.get(0).isEmpty();
   }
 
   private boolean byRate() {
     return summary.key().ofScenario().filter(ScenarioKey.RATE::equals).isPresent();
   }
 
-  private TextGrid sideBySide() {
+  private TextGrid sideBySide(List<TestRow> shown, Layout layout) {
     boolean open = summary.tests().stream().allMatch(TestRow::open);
-    List<Column<TestRow>> names = names(test -> test);
+    List<Column<TestRow>> names = names(test -> test, SummaryTable::name, layout);
     List<Column<TestRow>> first = new ArrayList<>();
     List<Column<TestRow>> second = new ArrayList<>();
     boolean base = true;
@@ -86,13 +212,13 @@ final class SummaryTable {
         List.of(
             new TextGrid.Head("", names.size()),
             new TextGrid.Head((open ? "median (ms)" : "requests/s") + by, first.size()),
-            new TextGrid.Head(latencyHead(), second.size())));
-    write(grid, all, summary.tests());
+            new TextGrid.Head(latencyName() + " (ms)", second.size())));
+    write(grid, all, shown, Integer.MAX_VALUE);
     return grid;
   }
 
-  private String latencyHead() {
-    return summary.latencyName().replace(" latency", "") + " (ms)";
+  private String latencyName() {
+ return summary.latencyName().replace(" latency", "");
   }
 
   private String first(TestRow test, String value, boolean open) {
@@ -140,76 +266,105 @@ final class SummaryTable {
           && Double.isNaN(figures.medianMs())
           && Double.isFinite(figures.longestMs());
     }
+
+    boolean phase() {
+      return !test.figures().contains(figures);
+    }
+
+    boolean changed() {
+      return test.figures().stream().anyMatch(one -> test.telling(one).significant());
+    }
   }
 
-  private TextGrid below() {
-    List<Line> lines =
-        summary.tests().stream()
-            .flatMap(
-                test ->
-                    test.figures().stream()
-                        .flatMap(
-                            one ->
-                                one.phases().isEmpty() || test.part()
-                                    ? Stream.of(one)
-                                    : one.phases().stream())
-                        .map(one -> new Line(test, one)))
-            .toList();
-    List<Column<Line>> columns = names(Line::test);
-    boolean phases =
-        lines.stream().anyMatch(line -> !line.test().figures().contains(line.figures()));
-    if (summary.compares() || phases) {
+  private List<Line> allLines() {
+    return summary.tests().stream()
+        .flatMap(
+            test ->
+                test.figures().stream()
+                    .flatMap(one -> one.phases().isEmpty() || test.part() ? Stream.of(one) : one.phases().stream())
+                    .map(one -> new Line(test, one)))
+        .toList();
+  }
+
+  private TextGrid below(List<Line> lines, Layout layout, int nameWidth) {
+    boolean compact = layout.atLeast(Layout.COMPACT);
+    List<Column<Line>> columns = names(Line::test, line -> compact ? compactName(line) : name(line.test()), layout);
+    if (summary.compares() || (!compact && lines.stream().anyMatch(Line::phase))) {
       String head = summary.compares() ? summary.key().label().replace('_', ' ') : "phase";
-      columns.add(
-          Column.figure(
-              head,
-              line -> line.test().part() && !summary.compares() ? "" : line.figures().value()));
+      columns.add(Column.figure(head, line -> value(line, compact)));
     }
-    columns.add(
-        Column.figure("requests/s", line -> known(Amounts.number(line.figures().perSec()))));
-    if (lines.stream().anyMatch(line -> Double.isFinite(line.figures().perSecErrorPct()))) {
+    columns.add(Column.figure("requests/s", line -> known(Amounts.number(line.figures().perSec()))));
+    if (!layout.atLeast(Layout.MINIMAL)
+        && lines.stream().anyMatch(line -> Double.isFinite(line.figures().perSecErrorPct()))) {
       columns.add(Column.figure("\u00b1", line -> Amounts.error(line.figures().perSecErrorPct())));
     }
-    if (lines.stream().anyMatch(line -> Double.isFinite(line.figures().medianMs()))) {
-      columns.add(
-          Column.figure("median (ms)", line -> known(Amounts.ms(line.figures().medianMs()))));
-    }
-    columns.add(
-        Column.figure(latencyHead(), line -> known(Amounts.ms(line.figures().latencyMs()))));
-    if (lines.stream().anyMatch(Line::rare)) {
-      columns.add(Column.figure("max (ms)", line -> known(Amounts.ms(line.figures().longestMs()))));
-    }
+    int beforeLatencies = columns.size();
+    List<Column<Line>> latencies = latencies(lines, compact ? "" : " (ms)");
+    columns.addAll(latencies);
     if (summary.compares() && !byRate()) {
       columns.add(Column.figure("change", line -> text(line.test().telling(line.figures()))));
     }
     if (lines.stream().anyMatch(line -> !line.figures().usable())) {
-      columns.add(
-          Column.text("", line -> Tint.BAD.of(Tint.plain(line.figures().problem()), colours)));
+      columns.add(Column.text("", line -> problem(line.figures(), compact)));
     }
     TextGrid grid = grid(columns);
-    write(grid, columns, lines);
+    if (compact) {
+      List<TextGrid.Head> heads = new ArrayList<>();
+      heads.add(new TextGrid.Head("", beforeLatencies));
+      heads.add(new TextGrid.Head(latencies.size() > 1 ? "latency (ms)" : "(ms)", latencies.size()));
+      IntStream.range(beforeLatencies + latencies.size(), columns.size())
+          .forEach(column -> heads.add(new TextGrid.Head("", 1)));
+      grid.addHeads(heads);
+    }
+    write(grid, columns, lines, nameWidth);
     return grid;
   }
 
-  /** What names a test; what is the same in the line above is not repeated. */
-  private <T> List<Column<T>> names(Function<T, TestRow> test) {
+  private List<Column<Line>> latencies(List<Line> lines, String unit) {
+    List<Column<Line>> columns = new ArrayList<>();
+    if (lines.stream().anyMatch(line -> Double.isFinite(line.figures().medianMs()))) {
+      columns.add(Column.figure("median" + unit, line -> known(Amounts.ms(line.figures().medianMs()))));
+    }
+    columns.add(Column.figure(latencyName() + unit, line -> known(Amounts.ms(line.figures().latencyMs()))));
+    if (lines.stream().anyMatch(Line::rare)) {
+      columns.add(Column.figure("max" + unit, line -> known(Amounts.ms(line.figures().longestMs()))));
+    }
+    return columns;
+  }
+
+  private String value(Line line, boolean compact) {
+    if (line.test().part() && !summary.compares()) {
+      return "";
+    }
+    String value = line.figures().value();
+    return compact ? Wrap.shorten(value, 2 * VALUE_WIDTH) : value;
+  }
+
+  private String problem(Figures figures, boolean compact) {
+    boolean tooLong = compact && figures.problem().length() > MAX_PROBLEM_WIDTH;
+    return Tint.BAD.of(tooLong ? "invalid" : Tint.plain(figures.problem()), colours);
+  }
+
+  private static String name(TestRow test) {
+    return (test.part() ? PART : "") + Tint.plain(test.operation());
+  }
+
+  private String compactName(Line line) {
+    String details = line.test().details().isEmpty() ? "" : ", " + line.test().details();
+    String phase = line.phase() && !summary.compares() ? ", phase " + line.figures().value() : "";
+    return name(line.test()) + Tint.plain(details + phase);
+  }
+
+  /** The columns that identify a test. */
+  private <T> List<Column<T>> names(Function<T, TestRow> test, Function<T, String> name, Layout layout) {
     List<Column<T>> columns = new ArrayList<>();
-    columns.add(
-        Column.text(
-            "",
-            line ->
-                (test.apply(line).part() ? PART : "") + Tint.plain(test.apply(line).operation())));
-    if (any(row -> !row.target().isEmpty())) {
+    columns.add(Column.text("", name));
+    if (any(row -> !row.target().isEmpty()) && !movesBelow(TestRow::target, layout)) {
       columns.add(Column.text("target", line -> Tint.plain(test.apply(line).target())));
     }
     boolean clients =
         summary.tests().stream().allMatch(row -> row.load().matches("\\d+ clients?|"));
-    // each phase says its rate, and those of a mix would take a third of the line
-    boolean phasedMix =
-        !summary.compares()
-            && any(TestRow::part)
-            && !any(row -> row.figures().stream().anyMatch(one -> one.phases().isEmpty()));
-    if (!phasedMix && any(row -> !row.load().isEmpty())) {
+    if (!phasedMix() && any(row -> !row.load().isEmpty()) && !movesBelow(TestRow::load, layout)) {
       columns.add(
           Column.figure(
               clients ? CLIENTS.strip() : "load",
@@ -218,10 +373,17 @@ final class SummaryTable {
                 return clients ? load.replaceFirst(" clients?", "") : load;
               }));
     }
-    if (any(row -> !row.details().isEmpty())) {
+    if (!layout.atLeast(Layout.COMPACT) && any(row -> !row.details().isEmpty())) {
       columns.add(Column.text("", line -> Tint.plain(test.apply(line).details())));
     }
     return columns;
+  }
+
+  /** Each phase shows its own rate, and the rates of a mix would fill a third of the line. */
+  private boolean phasedMix() {
+    return !summary.compares()
+        && any(TestRow::part)
+        && !any(row -> row.figures().stream().anyMatch(one -> one.phases().isEmpty()));
   }
 
   private boolean any(Predicate<TestRow> which) {
@@ -238,7 +400,7 @@ final class SummaryTable {
     return new TextGrid(columns.size(), left);
   }
 
-  private static <T> void write(TextGrid grid, List<Column<T>> columns, List<T> lines) {
+  private static <T> void write(TextGrid grid, List<Column<T>> columns, List<T> lines, int nameWidth) {
     grid.addCells(columns.stream().map(Column::head).toList());
     String operation = "";
     for (T line : lines) {
@@ -249,7 +411,7 @@ final class SummaryTable {
         cells.set(0, "");
       }
       operation = own;
-      grid.addCells(cells);
+      grid.addWrapped(cells, 0, nameWidth);
     }
   }
 }

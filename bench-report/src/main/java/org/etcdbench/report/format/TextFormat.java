@@ -28,12 +28,12 @@ final class TextFormat implements ReportFormat {
   @Override
   public void write(BenchResult result, Appendable out) throws IOException {
     if (!result.searches().isEmpty()) {
-      new CapacityText(result, TextSummary.USUAL_WIDTH, false).write(out);
+      new CapacityText(result, TextSummary.USUAL_WIDTH, false).writeFull(out);
       out.append('\n');
     }
     Optional<DisturbAnswer> disturbed = DisturbAnswer.of(result);
     if (disturbed.isPresent()) {
-      new DisturbText(disturbed.get(), TextSummary.USUAL_WIDTH, false).write(out);
+      new DisturbText(disturbed.get(), TextSummary.USUAL_WIDTH, false).writeFull(out);
       out.append('\n');
     }
     ComparisonText comparison = new ComparisonText(result);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.report.format.terminal.Tint;
-import org.etcdbench.report.format.terminal.Wrap;
+
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
@@ -15,9 +15,6 @@ import org.etcdbench.report.summary.Summary;
 public final class TextSummary {
   /** Where nobody knows how wide a terminal is. */
   public static final int USUAL_WIDTH = 80;
-
-  /** Longer lines are hard to read. */
-  private static final int PROSE_WIDTH = 90;
 
   private static final int BADGE_WIDTH = 14;
 
@@ -43,25 +40,26 @@ public final class TextSummary {
    * @throws IOException if {@code out} does
    */
   public void write(Appendable out) throws IOException {
-    out.append(Tint.STRONG.of(Tint.plain(summary.title()), colours)).append("\n\n");
-    writeStanding(out);
-    for (Objective objective : summary.objectives()) {
-      writeObjective(objective, out);
-    }
-    if (!summary.tests().isEmpty()) {
-      out.append('\n');
-      new SummaryTable(summary, colours).fitting(width).write(out);
-    }
+    SummaryPage page = new SummaryPage(width, colours);
+    page.title(summary.title());
+    page.blank();
+    addStanding(page);
+    summary.objectives().forEach(objective -> addObjective(objective, page));
+    SummaryPage footer = new SummaryPage(width, colours);
     List<String> remarks = remarks();
     if (!remarks.isEmpty()) {
-      out.append('\n');
+      footer.blank();
     }
-    for (String remark : remarks) {
-      writeWrapped("", remark, out);
+    remarks.forEach(footer::paragraph);
+    if (!summary.tests().isEmpty()) {
+      page.blank();
+      page.add(new SummaryTable(summary, width, colours).lines(page.length() + footer.length()));
     }
+    page.write(out);
+    footer.write(out);
   }
 
-  private void writeStanding(Appendable out) throws IOException {
+  private void addStanding(SummaryPage page) {
     Standing standing = summary.standing();
     Tint tint =
         switch (standing.badge()) {
@@ -75,17 +73,17 @@ public final class TextSummary {
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(" "));
     String answer = summary.answer();
-    writeWrapped(badge, answer.isEmpty() ? sure : answer, out);
+    page.paragraph(badge, BADGE_WIDTH, answer.isEmpty() ? sure : answer);
     if (!answer.isEmpty()) {
-      writeWrapped(" ", sure, out);
+      page.paragraph("", BADGE_WIDTH, sure);
     }
     if (!standing.command().isEmpty()) {
       // never broken: it is there to be copied
-      out.append(" ".repeat(BADGE_WIDTH)).append(Tint.plain(standing.command())).append('\n');
+      page.add(List.of(" ".repeat(BADGE_WIDTH) + Tint.plain(standing.command())));
     }
   }
 
-  private void writeObjective(Objective objective, Appendable out) throws IOException {
+  private void addObjective(Objective objective, SummaryPage page) {
     for (Objective.Outcome outcome : objective.outcomes()) {
       Tint tint =
           switch (outcome.verdict()) {
@@ -94,7 +92,7 @@ public final class TextSummary {
             case UNKNOWN -> Tint.DOUBT;
           };
       String badge = tint.of(ObjectiveText.word(outcome.verdict()), colours);
-      writeWrapped(badge, ObjectiveText.of(summary, objective, outcome), out);
+      page.paragraph(badge, BADGE_WIDTH, ObjectiveText.of(summary, objective, outcome));
     }
   }
 
@@ -112,11 +110,5 @@ public final class TextSummary {
       remarks.add(String.join(" ", machine));
     }
     return remarks;
-  }
-
-  /** With something before the first line, under which the others are indented. */
-  private void writeWrapped(String before, String text, Appendable out) throws IOException {
-    int indent = before.isEmpty() ? 0 : BADGE_WIDTH;
-    Wrap.write(before, indent, Tint.plain(text), Math.min(width, PROSE_WIDTH), out);
   }
 }

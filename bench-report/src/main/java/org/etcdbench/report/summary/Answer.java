@@ -203,7 +203,7 @@ final class Answer {
   }
 
   private String keepsUp(List<String> kept, List<String> tooMuch) {
-    String not = tooMuch.isEmpty() ? "" : "not with " + Title.listed(tooMuch);
+    String not = tooMuch.isEmpty() ? "" : "but not with " + Title.listed(tooMuch);
     if (kept.isEmpty()) {
       return not.isEmpty() ? "" : members + " did not keep up with " + Title.listed(tooMuch) + ".";
     }
@@ -306,7 +306,7 @@ final class Answer {
       return "";
     }
     return worstPct > PERCENT
-        ? "Runs differ too much to tell throughputs (95% confidence: more than \u00b1100%)."
-        : "Throughputs are known to \u00b1" + Amounts.error(worstPct) + " (95% confidence).";
+        ? "Runs vary too much to estimate throughput (95% confidence: more than \u00b1100%)."
+        : "Throughput is accurate to \u00b1" + Amounts.error(worstPct) + " (95% confidence).";
   }
 }

@@ -201,43 +201,32 @@ public record CapacityAnswer(
     }
     String who = Decimals.count(members, "member");
     String target = targets();
-    String verb = members == 1 ? " holds " : " hold ";
     Optional<Double> holds = holds();
     if (holds.isEmpty()) {
-      return who
-          + (members == 1 ? " does" : " do")
-          + " not hold "
-          + target
-          + fails().map(rate -> " even at " + Amounts.number(rate) + "/s").orElse("")
-          + " ("
-          + test
-          + ").";
+      return fails()
+          .map(rate -> who + " did not meet " + target + " even at " + rate(rate) + ".")
+          .orElse("No tested rate was shown to meet " + target + " with " + who + " (" + test + ").");
     }
     String atLeast =
         searches.stream().anyMatch(s -> s.end() == End.HIGHEST_ALLOWED || s.end() == End.GENERATOR)
             ? "at least "
             : "";
-    String fails = fails().map(rate -> "; " + Amounts.number(rate) + "/s fail").orElse("");
-    return who
-        + verb
-        + atLeast
-        + Amounts.number(holds.get())
-        + " "
-        + RowWords.perSecond(test)
-        + " with "
-        + target
-        + fails
-        + ".";
+    String fails = fails().map(rate -> "; " + Amounts.number(rate) + "/s failed").orElse("");
+    return who + " sustained " + atLeast + rate(holds.get()) + " with " + target + fails + ".";
+  }
+
+  private String rate(double perSec) {
+    return Amounts.number(perSec) + " " + RowWords.perSecond(test);
   }
 
   private String asked(CapacityResult search, double perSec) {
-    String what = Amounts.number(perSec) + "/s (" + test + ") with " + targets();
-    return Decimals.count(members, "member")
-        + switch (search.askedVerdict()) {
-          case HOLDS -> (members == 1 ? " holds " : " hold ") + what + ".";
-          case FAILS -> (members == 1 ? " does" : " do") + " not hold " + what + ".";
-          case UNDECIDED -> ": too little was seen to say whether " + what + " holds.";
-        };
+    String who = Decimals.count(members, "member");
+    String what = rate(perSec) + " with " + targets() + ".";
+    return switch (search.askedVerdict()) {
+      case HOLDS -> who + " sustained " + what;
+      case FAILS -> who + " did not sustain " + what;
+      case UNDECIDED -> "There is not enough data to decide whether " + who + " can sustain " + what;
+    };
   }
 
   private String targets() {
@@ -264,17 +253,16 @@ public record CapacityAnswer(
         .ifPresent(
             extent ->
                 remarks.add(
-                    "The median of "
+                    "This is the median of "
                         + searches.size()
-                        + " searches; they found "
+                        + " searches, which ranged from "
                         + Amounts.number(extent.get(0))
                         + " to "
                         + Amounts.number(extent.get(1))
                         + "/s."));
     if (standing() == Standing.UNDECIDED && last.asked().isEmpty()) {
       remarks.add(
-          "Between these rates too few stalls were seen to say more: requests are late now and then"
-              + " at any rate, and it takes longer to know how often.");
+          "Too few stalls were observed to narrow the range. Some requests are late at any rate, and measuring how often takes a longer search.");
     }
     if (!bottleneck.isEmpty()) {
       remarks.add("Bottleneck: " + sentence(bottleneck));
@@ -288,7 +276,7 @@ public record CapacityAnswer(
                 remarks.add(
                     String.format(
                         Locale.ROOT,
-                        "After the overload at %s/s it took %.0f s to be as fast as before.",
+                        "After the overload at %s/s, latency recovered in %.0f s.",
                         Amounts.number(trial.perSec()),
                         trial.recovery().orElse(0.0))));
     return remarks;
@@ -311,13 +299,11 @@ public record CapacityAnswer(
             .sorted()
             .toList();
     String latency =
-        p99.isEmpty() ? "" : ", p99 " + Amounts.time(p99.get(p99.size() - 1)) + " at the most";
-    return "Held "
-        + Amounts.number(perSec)
-        + "/s for "
+        p99.isEmpty() ? "" : " with a p99 of at most " + Amounts.time(p99.get(p99.size() - 1));
+    return "The test ran at " + Amounts.number(perSec) + "/s for "
         + time
         + latency
-        + (seconds >= CONFIRMED_SECONDS ? "." : "; an answer to rely on is held for minutes.");
+        + (seconds >= CONFIRMED_SECONDS ? "." : ". A reliable result needs at least 3 minutes.");
   }
 
   /** How latency changes from the rate that holds to the one that fails. */
@@ -330,11 +316,11 @@ public record CapacityAnswer(
                 .filter(to -> to > from)
                 .map(
                     to ->
-                        "Between the two p99 rises from "
+                        "From the passing to the failing rate, p99 rose from "
                             + Amounts.time(from)
                             + " to "
                             + Amounts.time(to)
-                            + (to > 3 * from ? ": a queue builds up." : ".")));
+                            + (to > 3 * from ? " as requests queued up." : ".")));
   }
 
   private static Optional<Double> p99(CapacityResult search, double perSec) {

@@ -76,14 +76,14 @@ public record CapacityChange(
   /** The change in a sentence. */
   public String sentence() {
     if (base.holds().isEmpty() || other.holds().isEmpty()) {
-      return test + ": " + to + " and " + from + " cannot be compared: no rate is known to hold.";
+      return test + ": " + to + " and " + from + " cannot be compared: at least one has no passing rate.";
     }
     double before = base.holds().get();
     double after = other.holds().get();
     if (overlaps()) {
       return String.format(
           Locale.ROOT,
-          "%s: no difference between %s and %s that the searches can tell (%s/s and %s/s).",
+          "%s: no measurable difference between %s and %s (%s/s and %s/s).",
           test,
           to,
           from,
@@ -92,7 +92,7 @@ public record CapacityChange(
     }
     return String.format(
         Locale.ROOT,
-        "%s: %s hold %s/s, %.0f%% %s than %s (%s/s).",
+        "%s: %s sustained %s/s, %.0f%% %s than %s (%s/s).",
         test,
         to,
         Amounts.number(after),

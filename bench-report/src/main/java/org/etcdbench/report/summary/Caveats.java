@@ -23,7 +23,7 @@ import org.etcdbench.report.compare.RowWords;
  * too.
  */
 final class Caveats {
-  private static final String NO_CAPACITY = "do not use these rates as capacity.";
+  private static final String NO_CAPACITY = "these results do not measure capacity.";
 
   /** The kernel's work for members and generator is among it: up to 7% on a machine that rests. */
   private static final double OTHERS_LIMIT_PCT = 15;
@@ -72,7 +72,7 @@ final class Caveats {
   private List<String> all(Comparison comparison, List<TestRow> tests) {
     List<String> caveats = new ArrayList<>();
     if (codes.contains(Finding.Code.NO_MEMBERS)) {
-      caveats.add("No request reached a member: these figures are the load generator's own.");
+      caveats.add("No request reached a member: these results measure only the load generator.");
     }
     if (codes.contains(Finding.Code.SHARED_HOST)) {
       caveats.add(machine(comparison, tests));
@@ -81,7 +81,7 @@ final class Caveats {
     caveats.addAll(workers());
     warnings.forEach(warning -> caveats.add(RowWords.capitalized(warning) + "."));
     if (codes.contains(Finding.Code.DATA_IN_MEMORY)) {
-      caveats.add("Data was kept in memory: writes are slower on disks.");
+      caveats.add("Data was stored in memory; writes to a disk would be slower.");
     }
     return caveats;
   }
@@ -96,7 +96,7 @@ final class Caveats {
     RowWords words = RowWords.of(rows, Set.of());
     List<String> sentences = new ArrayList<>();
     if (rows.size() > FEW_TESTS) {
-      sentences.add("Several workers sent the load; the notes have the latency of each.");
+      sentences.add("Several workers sent the load; the notes list each worker's latency.");
     }
     for (ScenarioResult row : rows) {
       row.verdict().findings().stream()
@@ -123,15 +123,15 @@ final class Caveats {
         .filter(pct -> pct > OTHERS_LIMIT_PCT)
         .map(
             pct ->
-                "Other programs took up to "
+                "Other processes used up to "
                     + Math.round(pct)
-                    + "% of the machine's CPU time: repeat this when they rest.");
+                    + "% of the CPU; run again when the machine is idle.");
   }
 
   /** What members had of their machine, and what that makes of the figures. */
   private String machine(Comparison comparison, List<TestRow> tests) {
     if (results.stream().noneMatch(Caveats::managed)) {
-      return shared.replaceFirst("[.]$", "") + ": " + NO_CAPACITY;
+      return shared.replaceFirst("[.]$", "") + ", so " + NO_CAPACITY;
     }
     Set<String> shares = new LinkedHashSet<>();
     results.forEach(
@@ -145,7 +145,7 @@ final class Caveats {
   private String equalMachines(String cpus, Comparison comparison, List<TestRow> tests) {
     String waited =
         codes.contains(Finding.Code.MEMBERS_SHARED_CPU)
-            ? "; in some tests they still waited for each other"
+            ? "; in some tests they still competed for CPU"
             : "";
     boolean oneClient =
         tests.stream()
@@ -155,12 +155,12 @@ final class Caveats {
     return "Each member had "
         + cpus
         + (Double.parseDouble(cpus) > 1 ? " CPUs" : " CPU")
-        + ", all on one disk"
+        + " and shared one disk"
         + DiskTimes.of(comparison).map(times -> " (" + times + ")").orElse("")
         + waited
         + ". "
-        + (oneClient ? "A whole CPU would answer 1 client sooner. " : "")
-        + "These are no capacities.";
+        + (oneClient ? "A full CPU would lower the latency for 1 client. " : "")
+        + "These results do not measure capacity.";
   }
 
   private String oneMachine(Comparison comparison, List<TestRow> tests) {
@@ -176,11 +176,10 @@ final class Caveats {
             .flatMap(test -> test.figures().stream())
             .anyMatch(figures -> figures.bottlenecks().contains(Cause.Kind.CPU));
     if (!sizes(comparison) || !cpu) {
-      return machine + ": " + NO_CAPACITY;
+      return machine + ", so " + NO_CAPACITY;
     }
     return machine
-        + ": expect a smaller drop on separate machines, and "
-        + NO_CAPACITY
+        + ", so " + NO_CAPACITY + " Expect a smaller drop on separate machines."
         + OwnMachines.estimate(comparison).map(estimate -> " " + estimate).orElse("");
   }
 

@@ -16,7 +16,7 @@ import org.etcdbench.report.digits.Amounts;
 final class DiskTimes {
   private DiskTimes() {}
 
-  /** Such as {@code WAL sync 0.65 ms, with 7 members 0.96 ms}; empty where metrics do not tell. */
+  /** Such as {@code WAL sync 0.65 ms, 0.96 ms with 7 members}; empty without the metrics. */
   static Optional<String> of(Comparison comparison) {
     List<String> times = new ArrayList<>();
     for (String value : comparison.values()) {
@@ -24,8 +24,8 @@ final class DiskTimes {
       if (ms.isEmpty()) {
         return Optional.empty();
       }
-      String size = times.isEmpty() ? "WAL sync " : "with " + value + " members ";
-      times.add(size + Amounts.time(ms.get()));
+      String time = Amounts.time(ms.get());
+ times.add(times.isEmpty() ? "WAL sync " + time : time + " with " + value + " members");
     }
     return times.size() > 1 ? Optional.of(String.join(", ", times)) : Optional.empty();
   }

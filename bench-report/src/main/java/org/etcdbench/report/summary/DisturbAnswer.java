@@ -85,9 +85,9 @@ public record DisturbAnswer(
             outcome -> {
               String word =
                   switch (outcome.verdict()) {
-                    case MET -> " is met";
-                    case MISSED -> " is missed";
-                    case UNKNOWN -> " is unknown";
+                    case MET -> " was met";
+                    case MISSED -> " was missed";
+                    case UNKNOWN -> " could not be evaluated";
                   };
               String worst =
                   !objective.slo().figure().atMost()
@@ -98,7 +98,7 @@ public record DisturbAnswer(
               return "Target "
                   + objective.slo().text()
                   + word
-                  + (Double.isNaN(outcome.worst()) ? "" : " over the whole time: " + worst)
+                  + (Double.isNaN(outcome.worst()) ? "" : " over the whole run: " + worst)
                   + ".";
             });
   }
@@ -202,11 +202,7 @@ public record DisturbAnswer(
     return worst.entrySet().stream()
         .map(
             step ->
-                "The longest time without a success was "
-                    + String.join(" and ", step.getValue())
-                    + ": "
-                    + step.getKey().what()
-                    + ".")
+                "The longest unavailability was " + String.join(" and ", step.getValue()) + " (" + step.getKey().what() + ").")
         .toList();
   }
 
@@ -222,7 +218,7 @@ public record DisturbAnswer(
     String audited =
         String.format(
             Locale.ROOT,
-            " (%,d audited on %s)",
+            " (%,d checked on %s)",
             audit.acknowledged(),
             Decimals.count(audit.asked().size(), "member"));
     if (audit.clean()) {
@@ -230,14 +226,12 @@ public record DisturbAnswer(
     }
     String lost =
         audit.lost().entrySet().stream()
-            .map(at -> String.format(Locale.ROOT, "%,d at %s", at.getValue(), at.getKey()))
+            .map(at -> String.format(Locale.ROOT, "%,d on %s", at.getValue(), at.getKey()))
             .collect(Collectors.joining(", "));
     return "Acknowledged writes are missing: "
         + lost
         + audited
-        + ". "
-        + String.join("; ", audit.examples())
-        + ".";
+        + (audit.examples().isEmpty() ? "" : ". Examples: " + String.join("; ", audit.examples())) + ".";
   }
 
   /** A time after the load began: {@code 1:05}. */

@@ -51,7 +51,7 @@ final class OwnMachines {
     List<String> parts = new ArrayList<>();
     ratios.forEach((what, of) -> parts.add(what + " " + extent(of)));
     return Optional.of(
-        "Estimate for separate machines, by the leader's CPU time per request: "
+        "Estimated change on separate machines, based on the leader's CPU time per request: "
             + String.join(", ", parts)
             + " (\u00b115%).");
   }

@@ -45,7 +45,7 @@ final class Standings {
     return fewest < LEAST_RUNS
         ? new Standing(
             Badge.PRELIMINARY,
-            runs + "; a decision needs " + LEAST_RUNS + ".",
+            runs + "; a reliable result needs at least " + LEAST_RUNS + ".",
             NextRun.toDecideBy(last))
         : new Standing(Badge.RESULT, runs + ".", "");
   }
@@ -64,9 +64,9 @@ final class Standings {
         runs == 0 ? " before anything was measured" : " after " + Decimals.count(runs, "run");
     return switch (result.status()) {
       case INTERRUPTED -> "Stopped by the user" + after + ".";
-      case FAILED -> "Ended by a failure" + after + ".";
+      case FAILED -> "Stopped by an error" + after + ".";
       case PARTIAL, COMPLETE ->
-          "Not finished: " + (runs == 0 ? "nothing" : Decimals.count(runs, "run")) + " so far.";
+          "Not finished: " + (runs == 0 ? "no runs" : Decimals.count(runs, "run")) + " so far.";
     };
   }
 
@@ -88,7 +88,7 @@ final class Standings {
     return bad.size()
         + " of "
         + Decimals.count(all, "measurement")
-        + " must not be used: "
+        + (bad.size() == 1 ? " is invalid: " : " are invalid: ")
         + why
         + ".";
   }

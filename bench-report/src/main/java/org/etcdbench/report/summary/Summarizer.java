@@ -166,8 +166,16 @@ final class Summarizer {
       case ERRORS -> "too many errors";
       case NO_SPACE -> "database full";
       case QUOTA_NEAR -> "database nearly full";
-      case PROBE_LATENCY -> "other clients had to wait";
-      case RUN_FAILED -> "failed";
+      case PROBE_LATENCY -> "probe latency too high";
+case PROMISE_BROKEN -> "guarantee violated";
+case MEMBER_SILENT -> "member not responding";
+case MEMBER_LAGS -> "member lagging";
+case MEMBERS_CHANGED -> "membership changed";
+case DATA_DIFFERS -> "data differs between members";
+case NOT_STEADY -> "no steady state";
+case NO_ANSWER -> "no response";
+case ALARM -> "alarm raised";
+      case RUN_FAILED -> "run failed";
       default -> code.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };
   }

@@ -58,7 +58,7 @@ final class Title {
             .toList();
     String members =
         sizes.size() == 1 ? ", " + Decimals.count(Long.parseLong(sizes.get(0)), "member") : "";
-    return etcd + members + mix(comparison) + (imported ? ", imported figures" : "");
+    return etcd + members + mix(comparison) + (imported ? ", imported results" : "");
   }
 
   /** The name of the mix, if all tests are of one that has a name. */

@@ -1,15 +1,16 @@
 package org.etcdbench.report.summary;
 
+import java.util.stream.Collectors;
 import java.util.List;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.digits.Decimals;
 
-/** How many members may fail: a cluster works on as long as more than half of them do. */
+/** How many member failures a cluster tolerates without losing quorum. */
 final class Tolerance {
   private Tolerance() {}
 
-  /** Such as {@code Survives 3 failed members instead of 1.}; empty where sizes are not known. */
+  /** Such as {@code The cluster tolerates 1 member failure.}; empty if the sizes are unknown. */
   static String of(List<ScenarioResult> rows) {
     List<Integer> sizes =
         rows.stream()
@@ -21,23 +22,20 @@ final class Tolerance {
     if (sizes.isEmpty()) {
       return "";
     }
-    int before = tolerated(sizes.get(0));
-    List<String> after =
-        sizes.stream().skip(1).map(size -> Integer.toString(tolerated(size))).toList();
-    if (after.isEmpty()) {
-      return "Survives " + failed(before) + ".";
+    int smallest = sizes.get(0);
+    if (sizes.size() == 1) {
+      return "The cluster tolerates " + failures(smallest, "member failure") + ".";
     }
-    int most = tolerated(sizes.get(sizes.size() - 1));
-    if (most == before) {
-      return "Survives " + failed(before) + " at either size.";
-    }
-    return after.size() == 1
-        ? "Survives " + failed(most) + " instead of " + before + "."
-        : "Survives " + Title.listed(after) + " failed members instead of " + before + ".";
+    String first =
+        "With " + Decimals.count(smallest, "member") + " the cluster tolerates " + failures(smallest, "failure");
+    return sizes.stream()
+        .skip(1)
+        .map(size -> "; with " + size + " it tolerates " + (tolerated(size) == 0 ? "none" : tolerated(size)))
+        .collect(Collectors.joining("", first, "."));
   }
 
-  private static String failed(int members) {
-    return members == 0 ? "no failed member" : Decimals.count(members, "failed member");
+  private static String failures(int members, String noun) {
+    return tolerated(members) == 0 ? "no " + noun + "s" : Decimals.count(tolerated(members), noun);
   }
 
   private static int tolerated(int members) {

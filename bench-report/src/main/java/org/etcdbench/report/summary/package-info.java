@@ -1,10 +1,10 @@
 /**
- * Says what a result comes to, once, for whoever writes it: the answer in a sentence, how sure it
- * is, one row of figures for each test, and what the figures are good for.
+ * Summarizes a result for all output formats: the answer in one sentence, its confidence, one row
+ * of figures for each test, and the caveats.
  *
- * <p>Must not know where a line ends, nor any format.
+ * <p>Must not depend on line width or on any format.
  *
- * <p>Internal; what was released of it stays.
+ * <p>Internal; signatures that have been released stay compatible.
  */
 @NullMarked
 package org.etcdbench.report.summary;

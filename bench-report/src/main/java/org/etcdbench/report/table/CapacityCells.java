@@ -15,7 +15,7 @@ import org.etcdbench.report.summary.CapacityAnswer;
 public final class CapacityCells {
   /** Above the trials, text columns last. */
   public static final List<String> HEADERS =
-      List.of("rate/s", "median (ms)", "p99 (ms)", "late", "episodes", "time", "verdict", "tried");
+      List.of("rate/s", "median (ms)", "p99 (ms)", "late requests", "late episodes", "duration", "verdict", "why tried");
 
   /** From here on columns hold words. */
   public static final int FIRST_TEXT = 6;
@@ -30,7 +30,7 @@ public final class CapacityCells {
     String version = result.environment().etcdVersion();
     String what = "etcd" + (version.isEmpty() ? "" : " " + version) + ": capacity";
     return shared(result)
-        ? what + " " + machine(result) + ", which is no capacity of other machines"
+        ? what + " " + machine(result) + " (not valid for other machines)"
         : what;
   }
 
@@ -49,8 +49,8 @@ public final class CapacityCells {
         .map(MemberCpus::label)
         .map(
             cpus ->
-                "with " + cpus + (Double.parseDouble(cpus) > 1 ? " CPUs" : " CPU") + " a member")
-        .orElse("of members that share one machine");
+                "with " + cpus + (Double.parseDouble(cpus) > 1 ? " CPUs" : " CPU") + " per member")
+        .orElse("on one shared machine");
   }
 
   /** Of a trial. */

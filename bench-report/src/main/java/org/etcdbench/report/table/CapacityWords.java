@@ -1,34 +1,37 @@
 package org.etcdbench.report.table;
 
-import java.util.Locale;
+
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.TrialReason;
-import org.etcdbench.core.result.TrialVerdict;
 
-/** What trials of a search for the capacity are called, in tables and while it runs. */
+
+/** Describes the trials of a capacity search, for tables and progress messages. */
 public final class CapacityWords {
   private CapacityWords() {}
 
-  /** What came of a trial. */
+  /** A trial's verdict. */
   public static String verdict(CapacityTrial trial) {
-    return trial.overloaded()
-        ? "fails: falls behind"
-        : trial.verdict() == TrialVerdict.UNDECIDED
-            ? "undecided"
-            : trial.verdict().name().toLowerCase(Locale.ROOT);
+    if (trial.overloaded()) {
+      return "failed (overloaded)";
+    }
+    return switch (trial.verdict()) {
+      case HOLDS -> "passed";
+      case FAILS -> "failed";
+      case UNDECIDED -> "undecided";
+    };
   }
 
   /** Why a rate was tried. */
   public static String reason(TrialReason reason) {
     return switch (reason) {
-      case FIRST -> "to begin low";
-      case HIGHER -> "as the last one did not fail";
-      case ASKED -> "as asked for";
-      case LOWER -> "as none held yet";
-      case BETWEEN -> "between one that holds and one that fails";
-      case LONGER -> "for longer, to decide it";
-      case FAILED_ONCE -> "again, as it failed once";
-      case CONFIRM -> "to confirm the answer";
+      case FIRST -> "as the starting rate";
+      case HIGHER -> "because the last rate did not fail";
+      case ASKED -> "as requested";
+      case LOWER -> "because no rate has passed yet";
+      case BETWEEN -> "to narrow the range";
+      case LONGER -> "for longer, to reach a verdict";
+      case FAILED_ONCE -> "again, because it failed once";
+      case CONFIRM -> "to confirm the result";
     };
   }
 }

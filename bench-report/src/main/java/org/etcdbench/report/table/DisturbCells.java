@@ -19,26 +19,17 @@ public final class DisturbCells {
   /** Above the lines of {@link #lines}. */
   public static final List<String> HEADERS =
       List.of(
-          "at",
-          "what was done",
-          "requests",
-          "none for",
-          "failed",
-          "longest",
-          "p99 before",
-          "meanwhile",
-          "after",
-          "recovered");
+"time", "event", "operation", "unavailable", "errors", "max latency", "p99 before", "p99 during", "p99 after", "recovery time");
 
   /** Columns up to here hold words. */
   public static final int FIRST_FIGURE = 3;
 
-  /** What the columns show. */
+  /** How the figures are measured, without a final period. */
   public static final String LEGEND =
-      "none for: the longest time without a success at any member; failed: of those due until the next"
-          + " step, apart from them those of clients that know no member but one that is down;"
-          + " longest: of all; meanwhile: p99 until they took no longer than before, at least 10 s;"
-          + " after: from then on; recovered: when that was, after the step began";
+      "Each event is measured until the next one starts. Unavailable is the longest time in which no request succeeded on any member."
+      + " Errors in parentheses come from clients connected only to a member that was down. Max latency includes failed requests."
+      + " Recovery time runs from the start of the event until latency is back to its previous level."
+      + " The p99 during an event covers the recovery time, but at least 10 s; the p99 after it covers the rest";
 
   private DisturbCells() {}
 
@@ -72,19 +63,22 @@ public final class DisturbCells {
         time(impact.p99Before()),
         time(impact.p99Meanwhile()),
         time(impact.p99After()),
-        impact
-            .recovery()
-            .map(
-                seconds ->
-                    seconds < 1 ? "at once" : String.format(Locale.ROOT, "after %.0f s", seconds))
-            .orElse("not yet"));
+        recovery(impact.recovery()));
+  }
+
+  /** A recovery time in seconds; an empty one means that latency did not recover. */
+  public static String recovery(Optional<Double> seconds) {
+    return seconds
+        .map(time -> time < 1 ? "< 1 s" : String.format(Locale.ROOT, "%.0f s", time))
+        .orElse("not recovered");
   }
 
   private static String failed(RequestImpact impact) {
-    String elsewhere = Amounts.number((double) impact.failedElsewhere());
-    return impact.failedWhereDown().entrySet().stream()
-        .map(down -> " + " + Amounts.number((double) down.getValue()) + " at " + down.getKey())
-        .collect(Collectors.joining("", elsewhere, ""));
+    String down =
+        impact.failedWhereDown().entrySet().stream()
+            .map(member -> Amounts.number((double) member.getValue()) + " on " + member.getKey())
+            .collect(Collectors.joining(", "));
+    return Amounts.number((double) impact.failed()) + (down.isEmpty() ? "" : " (" + down + ")");
   }
 
   private static String time(Optional<Double> ms) {

@@ -23,7 +23,7 @@ class CapacityPageTest {
     assertThat(page)
         .containsSubsequence(
             "<strong>RESULT</strong>",
-            "3 members hold 4,200 writes/s to the leader with p99 &lt; 20 ms",
+            "3 members sustained 4,200 writes/s to the leader with p99 &lt; 20 ms",
             "sustained requests/s",
             "Response time by rate",
             "The capacity is between 4200/s and 4600/s.");
@@ -37,7 +37,7 @@ class CapacityPageTest {
     assertThat(page)
         .contains(
             "<strong>PRELIMINARY</strong>",
-            "Writes to the leader: 7 members hold 2,100/s, 50% less than 3 members (4,200/s).");
+            "Writes to the leader: 7 members sustained 2,100/s, 50% less than 3 members (4,200/s).");
   }
 
   @Test

@@ -19,12 +19,21 @@ class CapacityTextTest {
 
     assertThat(out.toString().lines().toList())
         .contains(
-            "RESULT        3 members hold 4,200 writes/s to the leader with p99 < 20 ms and",
-            "              errors < 0.1%; 4,600/s fail.",
-            "              Held 4,200/s for 10 min, p99 15.8 ms at the most.",
-            "              After the overload at 4,600/s it took 4 s to be as fast as before.")
+            "RESULT        3 members sustained 4,200 writes/s to the leader with p99 < 20 ms",
+            "              and errors < 0.1%; 4,600/s failed.",
+            "              The test ran at 4,200/s for 10 min with a p99 of at most 15.8 ms.",
+            "              After the overload at 4,600/s, latency recovered in 4 s.")
         .anyMatch(
-            line -> line.matches(" +4,600 +19\\.7 +61\\.0 +71% +1 +6 s +fails: falls behind .*"));
+            line -> line.matches(" +4,600 +19\\.7 +61\\.0 +71% +6 s +failed \\(overloaded\\)"));
+  }
+
+  @Test
+  void theFullReportAddsLateEpisodesAndWhyEachRateWasTried() throws IOException {
+    StringBuilder out = new StringBuilder();
+    new CapacityText(result(search(3, 4200, 4600, 600)), 80, false).writeFull(out);
+
+    assertThat(out.toString())
+        .containsPattern("4,600 +19\\.7 +61\\.0 +71% +1 +6 s +failed \\(overloaded\\) +because the last rate");
   }
 
   @Test
@@ -43,10 +52,10 @@ class CapacityTextTest {
             CapacityChange.bySize(result(search(3, 4000, 4200, 600), search(7, 2000, 2100, 600))))
         .extracting(CapacityChange::sentence)
         .containsExactly(
-            "writes to the leader: 7 members hold 2,000/s, 50% less than 3 members (4,000/s).");
+            "writes to the leader: 7 members sustained 2,000/s, 50% less than 3 members (4,000/s).");
     assertThat(
             CapacityChange.bySize(result(search(3, 4000, 4200, 600), search(7, 4100, 4300, 600))))
         .extracting(CapacityChange::sentence)
-        .allMatch(sentence -> sentence.contains("no difference between 7 members and 3 members"));
+        .allMatch(sentence -> sentence.contains("no measurable difference between 7 members and 3 members"));
   }
 }

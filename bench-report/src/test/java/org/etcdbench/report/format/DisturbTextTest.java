@@ -71,16 +71,29 @@ class DisturbTextTest {
 
   @Test
   void saysFirstWhatWasLostAndThenStepByStepWhatClientsNoticed() throws IOException {
-    assertThat(text(result(CLEAN, killed())).lines().toList())
+    StringBuilder full = new StringBuilder();
+new DisturbText(DisturbAnswer.of(result(CLEAN, killed())).orElseThrow(), 80, false).writeFull(full);
+
+assertThat(full.toString().lines().toList())
         .startsWith(
             "etcd 3.6.4: 3 members disturbed",
             "",
-            "RESULT    No acknowledged write was lost (1,500 audited on 3 members).")
+            "RESULT    No acknowledged write was lost (1,500 checked on 3 members).")
         .contains("0:20  m1, the leader, was killed", "      0:21.3  m3 leads instead of m1")
         .anyMatch(
             line ->
                 line.matches(
-                    " +writes +1\\.2 s +280 \\+ 1,650 at m1 +7\\.0 s +4\\.2 ms +604 ms +5\\.1 ms +after 2 s"));
+                    " +writes +1\\.2 s +1,930 \\(1,650 on m1\\) +7\\.0 s +4\\.2 ms +604 ms +5\\.1 ms +2 s"));
+  }
+
+  @Test
+  void theSummaryHasOneRowForEachEvent() throws IOException {
+    String summary = text(result(CLEAN, killed()));
+
+    assertThat(summary)
+        .containsPattern("\n0:20  m1, the leader, was killed +1\\.2 s +1,930 +7\\.0 s +604 ms +2 s\n");
+    assertThat(summary.replace('\n', ' '))
+        .contains("Before the first event, p99 was 4.2 ms.", "account for 1,650 of the errors");
   }
 
   @Test
@@ -99,7 +112,7 @@ class DisturbTextTest {
     assertThat(DisturbAnswer.of(result).orElseThrow().standing()).isEqualTo(Standing.LOST);
     assertThat(text(result).replaceAll("\\s+", " "))
         .contains(
-            "LOST Acknowledged writes are missing: 25 at m2 (1,500 audited on 2 members). write 40 is"
+            "LOST Acknowledged writes are missing: 25 on m2 (1,500 checked on 2 members). Examples: write 40 is"
                 + " not at m2.");
   }
 

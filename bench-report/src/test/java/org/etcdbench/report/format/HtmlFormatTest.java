@@ -397,6 +397,6 @@ class HtmlFormatTest {
     BenchResult failed =
         new ResultSamples().status(Status.FAILED).row(ResultSamples.put(3), 1, 1.6).build();
 
-    assertThat(text(parse(html(failed, List.of())))).contains("Ended by a failure");
+    assertThat(text(parse(html(failed, List.of())))).contains("Stopped by an error");
   }
 }

@@ -37,10 +37,10 @@ class SummaryTest {
     assertThat(summary.standing()).isEqualTo(new Standing(Badge.RESULT, "5 runs per test.", ""));
     assertThat(summary.answer()).matches("With 7 members, write throughput is \\d\\d% lower\\.");
     assertThat(summary.certainty()).matches("95% confidence interval: -5\\d% to -4\\d%\\.");
-    assertThat(summary.faultTolerance()).isEqualTo("Survives 3 failed members instead of 1.");
+    assertThat(summary.faultTolerance()).isEqualTo("With 3 members the cluster tolerates 1 failure; with 7 it tolerates 3.");
     assertThat(summary.caveats())
         .containsExactly(
-            "All members shared one machine with 8 CPUs: do not use these rates as capacity.");
+            "All members shared one machine with 8 CPUs, so these results do not measure capacity.");
     assertThat(summary.notes()).isOne();
   }
 
@@ -65,7 +65,7 @@ class SummaryTest {
         .isEqualTo(
             new Standing(
                 Badge.PRELIMINARY,
-                "2 runs per test; a decision needs 5.",
+                "2 runs per test; a reliable result needs at least 5.",
                 "./etcd-bench run quick --runs 5"));
     assertThat(summary.answer()).startsWith("With 7 members, write throughput is about ");
     assertThat(summary.certainty()).isEmpty();
@@ -136,7 +136,7 @@ class SummaryTest {
 
     assertThat(summary.standing().badge()).isEqualTo(Badge.INVALID);
     assertThat(summary.standing().reason())
-        .isEqualTo("1 of 4 measurements must not be used: leader changed.");
+        .isEqualTo("1 of 4 measurements is invalid: leader changed.");
     assertThat(summary.answer()).startsWith("With 7 members, read throughput is ");
   }
 
@@ -180,7 +180,7 @@ class SummaryTest {
 
     assertThat(Summary.of(samples.build()).answer())
         .startsWith("3 members kept up with 3,250 writes/s")
-        .endsWith(", not with 6,000 writes/s.");
+        .endsWith(", but not with 6,000 writes/s.");
   }
 
   @Test
@@ -188,7 +188,7 @@ class SummaryTest {
     Summary summary = Summary.of(ImportedSamples.twoSizes());
 
     assertThat(summary.title())
-        .isEqualTo("etcd 3.5.16, imported figures: 7 members compared with 3");
+        .isEqualTo("etcd 3.5.16, imported results: 7 members compared with 3");
     assertThat(summary.standing().badge()).isEqualTo(Badge.INVALID);
   }
 

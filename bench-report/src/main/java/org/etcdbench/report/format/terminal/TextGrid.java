@@ -47,16 +47,29 @@ public final class TextGrid {
   /** Adds a line with a cell for each column. */
   public void addCells(List<String> cells) {
     if (cells.size() != columns) {
-      throw new IllegalArgumentException("cells must be " + columns + ", got: " + cells.size());
+      throw new IllegalArgumentException("number of cells must be " + columns + ", got: " + cells.size());
     }
     lines.add(new Cells(List.copyOf(cells)));
+  }
+
+  /** Adds a line of cells; the cell in {@code column} continues on further lines if it is wider. */
+  public void addWrapped(List<String> cells, int column, int width) {
+    List<String> line = new ArrayList<>(cells);
+    String indent = "";
+    String cell = cells.get(column);
+    for (String part : cell.length() <= width ? List.of(cell) : Wrap.at(cell, width - GAP.length())) {
+      line.set(column, indent + part);
+      addCells(line);
+      line.replaceAll(printed -> "");
+      indent = GAP;
+    }
   }
 
   /** Adds a line whose heads stand above all columns together. */
   public void addHeads(List<Head> heads) {
     int above = heads.stream().mapToInt(Head::columns).sum();
     if (above != columns) {
-      throw new IllegalArgumentException("heads must be above " + columns + ", got: " + above);
+      throw new IllegalArgumentException("headings must span " + columns + " columns, got: " + above);
     }
     lines.add(new Heads(List.copyOf(heads)));
   }
@@ -71,10 +84,15 @@ public final class TextGrid {
     return IntStream.of(widths()).sum() + GAP.length() * (columns - 1);
   }
 
-  public void write(Appendable out) throws IOException {
+  /** The lines of the grid, without line ends. */
+  public List<String> lines() {
     int[] widths = widths();
-    for (Line line : lines) {
-      out.append(text(line, widths).stripTrailing()).append('\n');
+    return lines.stream().map(line -> text(line, widths).stripTrailing()).toList();
+  }
+
+  public void write(Appendable out) throws IOException {
+    for (String line : lines()) {
+      out.append(line).append('\n');
     }
   }
 

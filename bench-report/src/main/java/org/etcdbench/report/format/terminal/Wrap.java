@@ -40,11 +40,20 @@ public final class Wrap {
   /** Writes an indented paragraph, with a label in the indent of its first line. */
   public static void write(String label, int indent, String text, int width, Appendable out)
       throws IOException {
+    for (String line : lines(label, indent, text, width)) {
+      out.append(line).append('\n');
+    }
+  }
+
+  /** The lines that {@link #write} writes. */
+  public static List<String> lines(String label, int indent, String text, int width) {
+    List<String> lines = new ArrayList<>();
     String before = label + " ".repeat(Math.max(0, indent - Tint.width(label)));
     for (String line : at(text, width - indent)) {
-      out.append((before + line).stripTrailing()).append('\n');
+      lines.add((before + line).stripTrailing());
       before = " ".repeat(indent);
     }
+    return lines;
   }
 
   /** The text, or its beginning and {@code …} if it is wider. */
