@@ -41,7 +41,8 @@ class SummarySizeTest {
   @ParameterizedTest
   @MethodSource("profiles")
   void builtInProfileFits(String profile) throws IOException, ProfileException {
-    assertFits(new SyntheticResults(profile).result());
+    assertThat(assertFits(new SyntheticResults(profile).result()))
+        .doesNotContainPattern("more\\s+event");
     assertFits(new SyntheticResults(profile, "runs=5").result());
   }
 
@@ -60,7 +61,9 @@ class SummarySizeTest {
     BenchResult result = new SyntheticResults("cluster-size").capacity(searches, trials);
 
     assertFits(result);
-    assertThat(result.searches()).extracting(CapacityResult::trials).allMatch(all -> all.size() == trials);
+    assertThat(result.searches())
+        .extracting(CapacityResult::trials)
+        .allMatch(all -> all.size() == trials);
     assertThat(format("text", result).lines().filter(line -> line.endsWith("to narrow the range")))
         .hasSize(searches * trials);
   }

@@ -18,11 +18,12 @@ import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OpenSamples;
-import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.ResultSamples;
@@ -33,10 +34,9 @@ import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.WriteAudit;
-import org.etcdbench.core.result.Indicator;
-import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
@@ -48,7 +48,12 @@ final class SyntheticResults {
   private static final int SECONDS = 20;
   private static final long NS_PER_S = 1_000_000_000L;
   private static final Cause BUSY =
-      new Cause(Cause.Kind.CPU, List.of(), "all CPUs were busy", "", Map.of(Indicator.OTHERS_BUSY_PCT, 40.0));
+      new Cause(
+          Cause.Kind.CPU,
+          List.of(),
+          "all CPUs were busy",
+          "",
+          Map.of(Indicator.OTHERS_BUSY_PCT, 40.0));
 
   private final ResultSamples samples = new ResultSamples();
   private final Plan plan;
@@ -84,7 +89,8 @@ final class SyntheticResults {
   }
 
   private BenchResult rows(Finding... findings) {
-    List<Finding> all = Stream.concat(Stream.of(ResultSamples.SHARED_HOST), Stream.of(findings)).toList();
+    List<Finding> all =
+        Stream.concat(Stream.of(ResultSamples.SHARED_HOST), Stream.of(findings)).toList();
     List<ScenarioResult> rows =
         plan.scenarios().stream()
             .flatMap(whole -> Stream.concat(Stream.of(whole), whole.parts().stream()))
@@ -92,7 +98,14 @@ final class SyntheticResults {
             .toList();
     BenchResult empty = samples.build();
     return new BenchResult(
-        empty.schemaVersion(), empty.id(), empty.status(), empty.startedAt(), empty.endedAt(), plan.source(), empty.environment(), rows);
+        empty.schemaVersion(),
+        empty.id(),
+        empty.status(),
+        empty.startedAt(),
+        empty.endedAt(),
+        plan.source(),
+        empty.environment(),
+        rows);
   }
 
   private List<RunResult> runs(Scenario row) {
@@ -132,7 +145,11 @@ final class SyntheticResults {
       histogram.recordValueWithCount(100 * medianNs, slow);
     }
     Latency latency =
-        Latency.of(histogram, medianNs * (count + 99 * slow), medianNs, slow > 0 ? 100 * medianNs : medianNs);
+        Latency.of(
+            histogram,
+            medianNs * (count + 99 * slow),
+            medianNs,
+            slow > 0 ? 100 * medianNs : medianNs);
     long windowNs = SECONDS * NS_PER_S;
     return new IterationResult(
         IterationResult.Kind.MEASUREMENT,
@@ -162,14 +179,33 @@ final class SyntheticResults {
             .map(
                 row ->
                     new RequestImpact(
-                        row.operation(), 900.0 + number, Map.of(), 390, 12_930, Map.of(member, 11_650L), 20_000, 7004, 1.9, 14.2, 604.0, 15.1, number % 2 == 0 ? null : Double.valueOf(12)))
+                        row.operation(),
+                        900.0 + number,
+                        Map.of(),
+                        390,
+                        12_930,
+                        Map.of(member, 11_650L),
+                        20_000,
+                        7004,
+                        1.9,
+                        14.2,
+                        604.0,
+                        15.1,
+                        number % 2 == 0 ? null : Double.valueOf(12)))
             .toList();
     List<SeenChange> seen =
         Stream.of(SeenChange.Kind.values())
-            .map(kind -> new SeenChange(at + kind.name().length(), member + " changed: " + kind, kind, member))
+            .map(
+                kind ->
+                    new SeenChange(
+                        at + kind.name().length(), member + " changed: " + kind, kind, member))
             .sorted(Comparator.comparingDouble(SeenChange::atSeconds))
             .toList();
-    String what = member + (joins ? " joined as a learner, at attempt 2" : ", the leader, was stopped gracefully");
+    String what =
+        member
+            + (joins
+                ? " joined as a learner, at attempt 2"
+                : ", the leader, was stopped gracefully");
     return new DisturbStep(event, what, null, at, 0.1, impacts, seen, joins ? member : null);
   }
 
@@ -180,10 +216,41 @@ final class SyntheticResults {
             .mapToObj(
                 i ->
                     i % 2 == 0
-                        ? new CapacityTrial(holds - 100 * i, 1, TrialReason.BETWEEN, TrialVerdict.HOLDS, false, 60, 0.1, 2, 6.0, 15.8, null)
-                        : new CapacityTrial(holds + 100 * i, 1, TrialReason.BETWEEN, TrialVerdict.FAILS, true, 6, 71, 1, 1970.0, 6100.0, 4.0))
+                        ? new CapacityTrial(
+                            holds - 100 * i,
+                            1,
+                            TrialReason.BETWEEN,
+                            TrialVerdict.HOLDS,
+                            false,
+                            60,
+                            0.1,
+                            2,
+                            6.0,
+                            15.8,
+                            null)
+                        : new CapacityTrial(
+                            holds + 100 * i,
+                            1,
+                            TrialReason.BETWEEN,
+                            TrialVerdict.FAILS,
+                            true,
+                            6,
+                            71,
+                            1,
+                            1970.0,
+                            6100.0,
+                            4.0))
             .toList();
     return new CapacityResult(
-        scenario, 1, List.of(Slo.parse("p99<20ms"), Slo.parse("errors<0.1%")), null, holds, holds + 100, true, CapacityResult.End.COMPLETE, "", tried);
+        scenario,
+        1,
+        List.of(Slo.parse("p99<20ms"), Slo.parse("errors<0.1%")),
+        null,
+        holds,
+        holds + 100,
+        true,
+        CapacityResult.End.COMPLETE,
+        "",
+        tried);
   }
 }

@@ -1,23 +1,22 @@
 package org.etcdbench.report.format;
 
+import java.io.IOException;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
-import java.io.IOException;
-import java.util.List;
-import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
-
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.table.CapacityCells;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.report.digits.Amounts;
@@ -17,9 +18,9 @@ import org.etcdbench.report.table.DisturbCells;
 
 /** The table of a disturb summary: one row for each event, with its worst figures. */
 final class DisturbTable {
-  private static final List<String> UPPER_HEADERS = List.of("", "", "", "", "max", "p99", "recovery");
+  private static final List<String> UPPER_HEADERS = List.of("", "", "", "", "max", "recovery");
   private static final List<String> HEADERS =
-      List.of("time", "event", "unavailable", "errors", "latency", "during", "time");
+      List.of("time", "event", "unavailable", "errors", "latency", "time");
   private static final int EVENT_COLUMN = 1;
   private static final int MIN_EVENT_WIDTH = 16;
   private static final int MIN_ROWS = 3;
@@ -96,7 +97,6 @@ final class DisturbTable {
         time(max(step, impact -> Optional.of(impact.gapMs()))),
         step.impacts().isEmpty() ? "-" : Amounts.number((double) errors),
         time(max(step, impact -> Optional.of(impact.longestMs()))),
-        time(max(step, RequestImpact::p99Meanwhile)),
         recovery(step));
   }
 
@@ -117,10 +117,23 @@ final class DisturbTable {
     return ms.map(Amounts::time).orElse("-");
   }
 
+  private Optional<String> p99() {
+    Optional<String> before =
+        max(steps.get(0), RequestImpact::p99Before)
+            .map(ms -> Amounts.time(ms) + " before the first event");
+    Optional<String> during =
+        steps.stream()
+            .flatMap(step -> max(step, RequestImpact::p99Meanwhile).stream())
+            .max(Double::compare)
+            .map(ms -> "up to " + Amounts.time(ms) + " during an event");
+    return Stream.concat(before.stream(), during.stream())
+        .reduce((first, second) -> first + " and " + second)
+        .map(text -> "The p99 latency was " + text + ".");
+  }
+
   private List<String> notes(List<DisturbStep> shown) {
     List<String> notes = new ArrayList<>();
-    max(steps.get(0), RequestImpact::p99Before)
-        .ifPresent(ms -> notes.add("Before the first event, p99 was " + Amounts.time(ms) + "."));
+    p99().ifPresent(notes::add);
     long down =
         shown.stream()
             .flatMap(step -> step.impacts().stream())

@@ -3,6 +3,7 @@ package org.etcdbench.report.format;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.format.terminal.Wrap;
@@ -14,6 +15,11 @@ final class SummaryPage {
 
   /** The length at which even important table rows move to the full report. */
   static final int MAX_LINES = 27;
+
+  /** A line must not break between a time and its unit. */
+  private static final Pattern BEFORE_UNIT = Pattern.compile("(?<=\\d) (?=m?s\\b)");
+
+  private static final String NO_BREAK = "\u00a0";
 
   private final List<String> lines = new ArrayList<>();
   private final int width;
@@ -43,7 +49,9 @@ final class SummaryPage {
 
   /** Adds an indented paragraph, with a label in the indent of its first line. */
   void paragraph(String label, int indent, String text) {
-    lines.addAll(Wrap.lines(label, indent, Tint.plain(text), width));
+    String joined = BEFORE_UNIT.matcher(Tint.plain(text)).replaceAll(NO_BREAK);
+    Wrap.lines(label, indent, joined, width)
+        .forEach(line -> lines.add(line.replace(NO_BREAK, " ")));
   }
 
   /** Adds lines without wrapping them. */

@@ -1,13 +1,13 @@
 package org.etcdbench.report.format;
 
-import java.util.Comparator;
-import java.util.stream.IntStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.digits.Amounts;
@@ -116,7 +116,8 @@ final class SummaryTable {
     long important = Math.max(USUAL_ROWS, all.stream().filter(line -> !line.test().part()).count());
     int rows = Math.min(all.size(), SummaryPage.MAX_LINES);
     while (true) {
-      List<String> lines = render.apply(ranked.stream().limit(rows).sorted().map(all::get).toList());
+      List<String> lines =
+          render.apply(ranked.stream().limit(rows).sorted().map(all::get).toList());
       int limit = rows <= important ? SummaryPage.MAX_LINES : SummaryPage.USUAL_LINES;
       if (rows <= MIN_ROWS || otherLines + lines.size() <= limit) {
         return lines;
@@ -127,8 +128,17 @@ final class SummaryTable {
 
   /** Indexes by importance: tests before their parts, and invalid rows before valid ones. */
   private static List<Integer> ranked(List<Line> all) {
+    // of the watchers, the last one bounds the others
+    List<TestRow> watchers =
+        all.stream()
+            .map(Line::test)
+            .filter(test -> test.part() && !test.times().isEmpty())
+            .distinct()
+            .toList();
+    List<TestRow> earlierWatchers = watchers.subList(0, Math.max(0, watchers.size() - 1));
     List<Line> slowest =
         all.stream()
+            .filter(line -> !watchers.contains(line.test()))
             .filter(line -> line.test().part() && Double.isFinite(line.figures().longestMs()))
             .sorted(Comparator.comparingDouble(line -> -line.figures().longestMs()))
             .limit(SLOWEST_PARTS)
@@ -136,10 +146,14 @@ final class SummaryTable {
     Comparator<Line> importance =
         Comparator.comparing((Line line) -> line.test().part())
             .thenComparing(line -> line.figures().usable())
+            .thenComparing(line -> earlierWatchers.contains(line.test()))
             .thenComparing(line -> !line.changed())
             .thenComparing(line -> !slowest.contains(line))
             .thenComparingDouble(line -> line.test().part() ? -line.figures().perSec() : 0);
-    return IntStream.range(0, all.size()).boxed().sorted(Comparator.comparing(all::get, importance)).toList();
+    return IntStream.range(0, all.size())
+        .boxed()
+        .sorted(Comparator.comparing(all::get, importance))
+        .toList();
   }
 
   /** The widest layout that fits; names are wrapped as a last resort. */
@@ -218,7 +232,7 @@ final class SummaryTable {
   }
 
   private String latencyName() {
- return summary.latencyName().replace(" latency", "");
+    return summary.latencyName().replace(" latency", "");
   }
 
   private String first(TestRow test, String value, boolean open) {
@@ -281,19 +295,25 @@ final class SummaryTable {
         .flatMap(
             test ->
                 test.figures().stream()
-                    .flatMap(one -> one.phases().isEmpty() || test.part() ? Stream.of(one) : one.phases().stream())
+                    .flatMap(
+                        one ->
+                            one.phases().isEmpty() || test.part() || test.figures().size() > 1
+                                ? Stream.of(one)
+                                : one.phases().stream())
                     .map(one -> new Line(test, one)))
         .toList();
   }
 
   private TextGrid below(List<Line> lines, Layout layout, int nameWidth) {
     boolean compact = layout.atLeast(Layout.COMPACT);
-    List<Column<Line>> columns = names(Line::test, line -> compact ? compactName(line) : name(line.test()), layout);
+    List<Column<Line>> columns =
+        names(Line::test, line -> compact ? compactName(line) : name(line.test()), layout);
     if (summary.compares() || (!compact && lines.stream().anyMatch(Line::phase))) {
       String head = summary.compares() ? summary.key().label().replace('_', ' ') : "phase";
       columns.add(Column.figure(head, line -> value(line, compact)));
     }
-    columns.add(Column.figure("requests/s", line -> known(Amounts.number(line.figures().perSec()))));
+    columns.add(
+        Column.figure("requests/s", line -> known(Amounts.number(line.figures().perSec()))));
     if (!layout.atLeast(Layout.MINIMAL)
         && lines.stream().anyMatch(line -> Double.isFinite(line.figures().perSecErrorPct()))) {
       columns.add(Column.figure("\u00b1", line -> Amounts.error(line.figures().perSecErrorPct())));
@@ -311,7 +331,8 @@ final class SummaryTable {
     if (compact) {
       List<TextGrid.Head> heads = new ArrayList<>();
       heads.add(new TextGrid.Head("", beforeLatencies));
-      heads.add(new TextGrid.Head(latencies.size() > 1 ? "latency (ms)" : "(ms)", latencies.size()));
+      heads.add(
+          new TextGrid.Head(latencies.size() > 1 ? "latency (ms)" : "(ms)", latencies.size()));
       IntStream.range(beforeLatencies + latencies.size(), columns.size())
           .forEach(column -> heads.add(new TextGrid.Head("", 1)));
       grid.addHeads(heads);
@@ -323,11 +344,14 @@ final class SummaryTable {
   private List<Column<Line>> latencies(List<Line> lines, String unit) {
     List<Column<Line>> columns = new ArrayList<>();
     if (lines.stream().anyMatch(line -> Double.isFinite(line.figures().medianMs()))) {
-      columns.add(Column.figure("median" + unit, line -> known(Amounts.ms(line.figures().medianMs()))));
+      columns.add(
+          Column.figure("median" + unit, line -> known(Amounts.ms(line.figures().medianMs()))));
     }
-    columns.add(Column.figure(latencyName() + unit, line -> known(Amounts.ms(line.figures().latencyMs()))));
+    columns.add(
+        Column.figure(latencyName() + unit, line -> known(Amounts.ms(line.figures().latencyMs()))));
     if (lines.stream().anyMatch(Line::rare)) {
-      columns.add(Column.figure("max" + unit, line -> known(Amounts.ms(line.figures().longestMs()))));
+      columns.add(
+          Column.figure("max" + unit, line -> known(Amounts.ms(line.figures().longestMs()))));
     }
     return columns;
   }
@@ -356,7 +380,8 @@ final class SummaryTable {
   }
 
   /** The columns that identify a test. */
-  private <T> List<Column<T>> names(Function<T, TestRow> test, Function<T, String> name, Layout layout) {
+  private <T> List<Column<T>> names(
+      Function<T, TestRow> test, Function<T, String> name, Layout layout) {
     List<Column<T>> columns = new ArrayList<>();
     columns.add(Column.text("", name));
     if (any(row -> !row.target().isEmpty()) && !movesBelow(TestRow::target, layout)) {
@@ -381,8 +406,7 @@ final class SummaryTable {
 
   /** Each phase shows its own rate, and the rates of a mix would fill a third of the line. */
   private boolean phasedMix() {
-    return !summary.compares()
-        && any(TestRow::part)
+    return any(TestRow::part)
         && !any(row -> row.figures().stream().anyMatch(one -> one.phases().isEmpty()));
   }
 
@@ -400,7 +424,8 @@ final class SummaryTable {
     return new TextGrid(columns.size(), left);
   }
 
-  private static <T> void write(TextGrid grid, List<Column<T>> columns, List<T> lines, int nameWidth) {
+  private static <T> void write(
+      TextGrid grid, List<Column<T>> columns, List<T> lines, int nameWidth) {
     grid.addCells(columns.stream().map(Column::head).toList());
     String operation = "";
     for (T line : lines) {

@@ -9,9 +9,9 @@ import org.etcdbench.report.format.jmh.JmhTable;
 import org.etcdbench.report.summary.DisturbAnswer;
 
 /**
- * For a terminal: where and with what it was measured, JMH's table of primary metrics, the
- * comparison by the most telling key, the phases of loads that have them, what runs did to their
- * clusters, what members logged meanwhile, and the findings.
+ * The full report for a terminal: all capacity trials or disturb events, the environment, JMH's
+ * table of primary metrics, the comparison by the most telling key, the phases of loads that have
+ * them, what runs did to their clusters, what members logged meanwhile, and the findings.
  */
 final class TextFormat implements ReportFormat {
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.report.format.terminal.Tint;
-
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;

@@ -205,7 +205,8 @@ public record CapacityAnswer(
     if (holds.isEmpty()) {
       return fails()
           .map(rate -> who + " did not meet " + target + " even at " + rate(rate) + ".")
-          .orElse("No tested rate was shown to meet " + target + " with " + who + " (" + test + ").");
+          .orElse(
+              "No tested rate was shown to meet " + target + " with " + who + " (" + test + ").");
     }
     String atLeast =
         searches.stream().anyMatch(s -> s.end() == End.HIGHEST_ALLOWED || s.end() == End.GENERATOR)
@@ -225,7 +226,8 @@ public record CapacityAnswer(
     return switch (search.askedVerdict()) {
       case HOLDS -> who + " sustained " + what;
       case FAILS -> who + " did not sustain " + what;
-      case UNDECIDED -> "There is not enough data to decide whether " + who + " can sustain " + what;
+      case UNDECIDED ->
+          "There is not enough data to decide whether " + who + " can sustain " + what;
     };
   }
 
@@ -300,7 +302,9 @@ public record CapacityAnswer(
             .toList();
     String latency =
         p99.isEmpty() ? "" : " with a p99 of at most " + Amounts.time(p99.get(p99.size() - 1));
-    return "The test ran at " + Amounts.number(perSec) + "/s for "
+    return "The test ran at "
+        + Amounts.number(perSec)
+        + "/s for "
         + time
         + latency
         + (seconds >= CONFIRMED_SECONDS ? "." : ". A reliable result needs at least 3 minutes.");

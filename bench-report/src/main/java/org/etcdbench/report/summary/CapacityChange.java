@@ -76,7 +76,12 @@ public record CapacityChange(
   /** The change in a sentence. */
   public String sentence() {
     if (base.holds().isEmpty() || other.holds().isEmpty()) {
-      return test + ": " + to + " and " + from + " cannot be compared: at least one has no passing rate.";
+      return test
+          + ": "
+          + to
+          + " and "
+          + from
+          + " cannot be compared: at least one has no passing rate.";
     }
     double before = base.holds().get();
     double after = other.holds().get();

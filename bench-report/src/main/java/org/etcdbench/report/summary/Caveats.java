@@ -155,7 +155,7 @@ final class Caveats {
     return "Each member had "
         + cpus
         + (Double.parseDouble(cpus) > 1 ? " CPUs" : " CPU")
-        + " and shared one disk"
+        + ", and all shared one disk"
         + DiskTimes.of(comparison).map(times -> " (" + times + ")").orElse("")
         + waited
         + ". "
@@ -179,7 +179,9 @@ final class Caveats {
       return machine + ", so " + NO_CAPACITY;
     }
     return machine
-        + ", so " + NO_CAPACITY + " Expect a smaller drop on separate machines."
+        + ", so "
+        + NO_CAPACITY
+        + " Expect a smaller drop on separate machines."
         + OwnMachines.estimate(comparison).map(estimate -> " " + estimate).orElse("");
   }
 

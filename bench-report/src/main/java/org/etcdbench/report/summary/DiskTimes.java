@@ -25,7 +25,7 @@ final class DiskTimes {
         return Optional.empty();
       }
       String time = Amounts.time(ms.get());
- times.add(times.isEmpty() ? "WAL sync " + time : time + " with " + value + " members");
+      times.add(times.isEmpty() ? "WAL sync " + time : time + " with " + value + " members");
     }
     return times.size() > 1 ? Optional.of(String.join(", ", times)) : Optional.empty();
   }

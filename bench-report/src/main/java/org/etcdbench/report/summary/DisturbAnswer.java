@@ -202,7 +202,11 @@ public record DisturbAnswer(
     return worst.entrySet().stream()
         .map(
             step ->
-                "The longest unavailability was " + String.join(" and ", step.getValue()) + " (" + step.getKey().what() + ").")
+                "The longest unavailability was "
+                    + String.join(" and ", step.getValue())
+                    + " ("
+                    + step.getKey().what()
+                    + ").")
         .toList();
   }
 
@@ -231,7 +235,8 @@ public record DisturbAnswer(
     return "Acknowledged writes are missing: "
         + lost
         + audited
-        + (audit.examples().isEmpty() ? "" : ". Examples: " + String.join("; ", audit.examples())) + ".";
+        + (audit.examples().isEmpty() ? "" : ". Examples: " + String.join("; ", audit.examples()))
+        + ".";
   }
 
   /** A time after the load began: {@code 1:05}. */

@@ -1,7 +1,7 @@
 package org.etcdbench.report.summary;
 
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.digits.Decimals;
@@ -27,10 +27,18 @@ final class Tolerance {
       return "The cluster tolerates " + failures(smallest, "member failure") + ".";
     }
     String first =
-        "With " + Decimals.count(smallest, "member") + " the cluster tolerates " + failures(smallest, "failure");
+        "With "
+            + Decimals.count(smallest, "member")
+            + " the cluster tolerates "
+            + failures(smallest, "failure");
     return sizes.stream()
         .skip(1)
-        .map(size -> "; with " + size + " it tolerates " + (tolerated(size) == 0 ? "none" : tolerated(size)))
+        .map(
+            size ->
+                "; with "
+                    + size
+                    + " it tolerates "
+                    + (tolerated(size) == 0 ? "none" : tolerated(size)))
         .collect(Collectors.joining("", first, "."));
   }
 

@@ -15,7 +15,15 @@ import org.etcdbench.report.summary.CapacityAnswer;
 public final class CapacityCells {
   /** Above the trials, text columns last. */
   public static final List<String> HEADERS =
-      List.of("rate/s", "median (ms)", "p99 (ms)", "late requests", "late episodes", "duration", "verdict", "why tried");
+      List.of(
+          "rate/s",
+          "median (ms)",
+          "p99 (ms)",
+          "late requests",
+          "late episodes",
+          "duration",
+          "verdict",
+          "why tried");
 
   /** From here on columns hold words. */
   public static final int FIRST_TEXT = 6;
@@ -29,9 +37,7 @@ public final class CapacityCells {
   public static String title(BenchResult result) {
     String version = result.environment().etcdVersion();
     String what = "etcd" + (version.isEmpty() ? "" : " " + version) + ": capacity";
-    return shared(result)
-        ? what + " " + machine(result) + " (not valid for other machines)"
-        : what;
+    return shared(result) ? what + " " + machine(result) + " (not valid for other machines)" : what;
   }
 
   private static boolean shared(BenchResult result) {

@@ -1,9 +1,7 @@
 package org.etcdbench.report.table;
 
-
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.TrialReason;
-
 
 /** Describes the trials of a capacity search, for tables and progress messages. */
 public final class CapacityWords {

@@ -19,7 +19,16 @@ public final class DisturbCells {
   /** Above the lines of {@link #lines}. */
   public static final List<String> HEADERS =
       List.of(
-"time", "event", "operation", "unavailable", "errors", "max latency", "p99 before", "p99 during", "p99 after", "recovery time");
+          "time",
+          "event",
+          "operation",
+          "unavailable",
+          "errors",
+          "max latency",
+          "p99 before",
+          "p99 during",
+          "p99 after",
+          "recovery time");
 
   /** Columns up to here hold words. */
   public static final int FIRST_FIGURE = 3;
@@ -27,9 +36,9 @@ public final class DisturbCells {
   /** How the figures are measured, without a final period. */
   public static final String LEGEND =
       "Each event is measured until the next one starts. Unavailable is the longest time in which no request succeeded on any member."
-      + " Errors in parentheses come from clients connected only to a member that was down. Max latency includes failed requests."
-      + " Recovery time runs from the start of the event until latency is back to its previous level."
-      + " The p99 during an event covers the recovery time, but at least 10 s; the p99 after it covers the rest";
+          + " Errors in parentheses come from clients connected only to a member that was down. Max latency includes failed requests."
+          + " Recovery time runs from the start of the event until latency is back to its previous level."
+          + " The p99 during an event covers the recovery time, but at least 10 s; the p99 after it covers the rest";
 
   private DisturbCells() {}
 

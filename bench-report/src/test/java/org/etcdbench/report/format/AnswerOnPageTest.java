@@ -40,7 +40,8 @@ class AnswerOnPageTest {
 
     assertThat(text(sheet))
         .startsWith("etcd 3.6.4: 7 members compared with 3")
-        .contains("RESULT", "With 3 members the cluster tolerates 1 failure; with 7 it tolerates 3.");
+        .contains(
+            "RESULT", "With 3 members the cluster tolerates 1 failure; with 7 it tolerates 3.");
     assertThat(lines(sheet))
         .anyMatch(line -> line.matches("Writes to the leader \\| 3 \\| 62\\d \\|  \\| " + TIME))
         .anyMatch(line -> line.matches("7 \\| 31\\d \\| -(49|50|51)% \\| " + TIME));
@@ -52,7 +53,9 @@ class AnswerOnPageTest {
     String all = text(page.getDocumentElement());
 
     assertThat(all.split("PRELIMINARY", -1)).hasSize(2);
-    assertThat(all).contains("3 runs per test; a reliable result needs at least 5.").doesNotContain("VALID");
+    assertThat(all)
+        .contains("3 runs per test; a reliable result needs at least 5.")
+        .doesNotContain("VALID");
     assertThat(all).doesNotContain("\u00b1", "margin of error", "too few runs");
     assertThat(text(sheet(page))).contains("./etcd-bench run ");
   }

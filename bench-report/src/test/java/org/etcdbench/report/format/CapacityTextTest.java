@@ -33,7 +33,8 @@ class CapacityTextTest {
     new CapacityText(result(search(3, 4200, 4600, 600)), 80, false).writeFull(out);
 
     assertThat(out.toString())
-        .containsPattern("4,600 +19\\.7 +61\\.0 +71% +1 +6 s +failed \\(overloaded\\) +because the last rate");
+        .containsPattern(
+            "4,600 +19\\.7 +61\\.0 +71% +1 +6 s +failed \\(overloaded\\) +because the last rate");
   }
 
   @Test
@@ -56,6 +57,8 @@ class CapacityTextTest {
     assertThat(
             CapacityChange.bySize(result(search(3, 4000, 4200, 600), search(7, 4100, 4300, 600))))
         .extracting(CapacityChange::sentence)
-        .allMatch(sentence -> sentence.contains("no measurable difference between 7 members and 3 members"));
+        .allMatch(
+            sentence ->
+                sentence.contains("no measurable difference between 7 members and 3 members"));
   }
 }

@@ -72,9 +72,10 @@ class DisturbTextTest {
   @Test
   void saysFirstWhatWasLostAndThenStepByStepWhatClientsNoticed() throws IOException {
     StringBuilder full = new StringBuilder();
-new DisturbText(DisturbAnswer.of(result(CLEAN, killed())).orElseThrow(), 80, false).writeFull(full);
+    new DisturbText(DisturbAnswer.of(result(CLEAN, killed())).orElseThrow(), 80, false)
+        .writeFull(full);
 
-assertThat(full.toString().lines().toList())
+    assertThat(full.toString().lines().toList())
         .startsWith(
             "etcd 3.6.4: 3 members disturbed",
             "",
@@ -91,9 +92,11 @@ assertThat(full.toString().lines().toList())
     String summary = text(result(CLEAN, killed()));
 
     assertThat(summary)
-        .containsPattern("\n0:20  m1, the leader, was killed +1\\.2 s +1,930 +7\\.0 s +604 ms +2 s\n");
+        .containsPattern("\n0:20  m1, the leader, was killed +1\\.2 s +1,930 +7\\.0 s +2 s\n");
     assertThat(summary.replace('\n', ' '))
-        .contains("Before the first event, p99 was 4.2 ms.", "account for 1,650 of the errors");
+        .contains(
+            "4.2 ms before the first event and up to 604 ms during an event",
+            "account for 1,650 of the errors");
   }
 
   @Test

@@ -37,7 +37,8 @@ class SummaryTest {
     assertThat(summary.standing()).isEqualTo(new Standing(Badge.RESULT, "5 runs per test.", ""));
     assertThat(summary.answer()).matches("With 7 members, write throughput is \\d\\d% lower\\.");
     assertThat(summary.certainty()).matches("95% confidence interval: -5\\d% to -4\\d%\\.");
-    assertThat(summary.faultTolerance()).isEqualTo("With 3 members the cluster tolerates 1 failure; with 7 it tolerates 3.");
+    assertThat(summary.faultTolerance())
+        .isEqualTo("With 3 members the cluster tolerates 1 failure; with 7 it tolerates 3.");
     assertThat(summary.caveats())
         .containsExactly(
             "All members shared one machine with 8 CPUs, so these results do not measure capacity.");

@@ -47,7 +47,8 @@ public final class TextGrid {
   /** Adds a line with a cell for each column. */
   public void addCells(List<String> cells) {
     if (cells.size() != columns) {
-      throw new IllegalArgumentException("number of cells must be " + columns + ", got: " + cells.size());
+      throw new IllegalArgumentException(
+          "number of cells must be " + columns + ", got: " + cells.size());
     }
     lines.add(new Cells(List.copyOf(cells)));
   }
@@ -57,7 +58,8 @@ public final class TextGrid {
     List<String> line = new ArrayList<>(cells);
     String indent = "";
     String cell = cells.get(column);
-    for (String part : cell.length() <= width ? List.of(cell) : Wrap.at(cell, width - GAP.length())) {
+    for (String part :
+        cell.length() <= width ? List.of(cell) : Wrap.at(cell, width - GAP.length())) {
       line.set(column, indent + part);
       addCells(line);
       line.replaceAll(printed -> "");
@@ -69,7 +71,8 @@ public final class TextGrid {
   public void addHeads(List<Head> heads) {
     int above = heads.stream().mapToInt(Head::columns).sum();
     if (above != columns) {
-      throw new IllegalArgumentException("headings must span " + columns + " columns, got: " + above);
+      throw new IllegalArgumentException(
+          "headings must span " + columns + " columns, got: " + above);
     }
     lines.add(new Heads(List.copyOf(heads)));
   }
