@@ -106,7 +106,6 @@ class SummarySizeTest {
   }
 
   private static void assertFits(String summary, int maxLines) {
-    System.out.println(summary + "=========== " + summary.lines().count()); // DEBUG
     assertThat(summary.lines().count()).as("%s", summary).isBetween(3L, (long) maxLines);
     assertThat(summary.lines().filter(line -> !isCommandOrPath(line)))
         .as("%s", summary)
