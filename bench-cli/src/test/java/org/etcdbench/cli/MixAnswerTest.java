@@ -36,7 +36,7 @@ class MixAnswerTest {
     String answer = CliRun.runBare("report", json.toString()).out();
 
     assertThat(answer)
-        .contains("max (ms)", "INVALID")
+        .contains("latency (ms)", " max\n", "INVALID")
         .doesNotContain("kept up")
         .containsPattern("full lists.* - .*\\d");
   }
