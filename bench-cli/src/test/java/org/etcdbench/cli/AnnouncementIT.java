@@ -1,10 +1,10 @@
 package org.etcdbench.cli;
 
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.cluster.Cluster;
@@ -58,7 +58,9 @@ class AnnouncementIT {
           Stream.of(
               profile,
               "--endpoints",
-              cluster.endpoints().stream().map(member -> member.uri().toString()).collect(Collectors.joining(",")),
+              cluster.endpoints().stream()
+                  .map(member -> member.uri().toString())
+                  .collect(Collectors.joining(",")),
               "--out",
               directory.resolve("results").toString());
 
