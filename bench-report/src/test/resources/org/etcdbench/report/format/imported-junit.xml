@@ -11,7 +11,7 @@
   <testcase classname="etcd-bench.kept-by-hand_md" name="the result is complete" time="0.000">
   </testcase>
   <testcase classname="etcd-bench.kept-by-hand_md" name="there are enough runs for a decision" time="0.000">
-    <skipped message="INVALID: 3 of 8 measurements must not be used: too many errors; throughput and latency do not match."/>
+    <skipped message="INVALID: 3 of 8 measurements are invalid: too many errors; throughput and latency do not match."/>
   </testcase>
   <testcase classname="etcd-bench.kept-by-hand_md" name="put leader 1/1 members=3 value_size=256 driver=other" time="0.000">
     <system-out>
@@ -36,8 +36,8 @@ littles_law_pct=-0.13
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.kept-by-hand_md" name="put all 100/100 members=3 value_size=1024 driver=other" time="0.000">
-    <failure message="120 of 10000 requests failed (allowed are 0.1%)" type="ERRORS">INVALID put all 100/100 members=3 value_size=1024
-  ERRORS: 120 of 10000 requests failed (allowed are 0.1%)</failure>
+    <failure message="120 of 10000 requests failed (limit 0.1%)" type="ERRORS">INVALID put all 100/100 members=3 value_size=1024
+  ERRORS: 120 of 10000 requests failed (limit 0.1%)</failure>
     <system-out>
 runs=1
 requests=10000
@@ -60,8 +60,8 @@ littles_law_pct=-0.04
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.kept-by-hand_md" name="range serializable 100/100 members=3 value_size=256 driver=other" time="0.000">
-    <failure message="8412/s x 95.9 ms = 806.7 requests under way, and it has 100 clients: its latency or its qps is off by 8.1x: one of the two does not belong to these requests" type="LITTLES_LAW">INVALID range serializable 100/100 members=3 value_size=256
-  LITTLES_LAW: 8412/s x 95.9 ms = 806.7 requests under way, and it has 100 clients: its latency or its qps is off by 8.1x: one of the two does not belong to these requests</failure>
+    <failure message="8412/s x 95.9 ms = 806.7 requests in flight, but the test has 100 clients: the latency or the throughput is off by 8.1x, so they cannot both describe the same requests" type="LITTLES_LAW">INVALID range serializable 100/100 members=3 value_size=256
+  LITTLES_LAW: 8412/s x 95.9 ms = 806.7 requests in flight, but the test has 100 clients: the latency or the throughput is off by 8.1x, so they cannot both describe the same requests</failure>
     <system-out>
 runs=1
 requests=10000
@@ -71,8 +71,8 @@ littles_law_pct=706.71
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.kept-by-hand_md" name="range serializable 100/100 members=7 value_size=256 driver=other" time="0.000">
-    <failure message="10608/s x 83 ms = 880.5 requests under way, and it has 100 clients: its latency or its qps is off by 8.8x: one of the two does not belong to these requests" type="LITTLES_LAW">INVALID range serializable 100/100 members=7 value_size=256
-  LITTLES_LAW: 10608/s x 83 ms = 880.5 requests under way, and it has 100 clients: its latency or its qps is off by 8.8x: one of the two does not belong to these requests</failure>
+    <failure message="10608/s x 83 ms = 880.5 requests in flight, but the test has 100 clients: the latency or the throughput is off by 8.8x, so they cannot both describe the same requests" type="LITTLES_LAW">INVALID range serializable 100/100 members=7 value_size=256
+  LITTLES_LAW: 10608/s x 83 ms = 880.5 requests in flight, but the test has 100 clients: the latency or the throughput is off by 8.8x, so they cannot both describe the same requests</failure>
     <system-out>
 runs=1
 requests=10000

@@ -13,7 +13,7 @@
     <property name="Started at" value="2026-01-31T12:00:00Z"/>
   </properties>
   <testcase classname="etcd-bench.quick" name="the result is complete" time="0.000">
-    <failure message="4 runs of 3 scenarios measured, more was asked for: the user stopped it." type="INTERRUPTED">4 runs of 3 scenarios measured, more was asked for: the user stopped it.</failure>
+    <failure message="4 runs of 3 scenarios measured, fewer than requested: the benchmark was interrupted." type="INTERRUPTED">4 runs of 3 scenarios measured, fewer than requested: the benchmark was interrupted.</failure>
   </testcase>
   <testcase classname="etcd-bench.quick" name="there are enough runs for a decision" time="0.000">
     <skipped message="PARTIAL: Stopped by the user after 4 runs."/>
