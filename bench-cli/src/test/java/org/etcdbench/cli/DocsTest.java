@@ -154,7 +154,9 @@ class DocsTest {
       CliRun.runBare(dry.toArray(String[]::new)).endsWith(ExitCode.OK);
       // the driver that needs no members refuses options about their image
       boolean inContainers = args.stream().anyMatch(arg -> arg.startsWith("docker"));
-      if (!args.contains("--dry-run") && !inContainers && !takesTurns(args)) {
+      // nor can it serve the watchers of this profile
+      boolean watched = args.stream().anyMatch(arg -> arg.contains("kubernetes"));
+      if (!args.contains("--dry-run") && !inContainers && !watched && !takesTurns(args)) {
         reallyRun(args);
       }
     }

@@ -58,7 +58,7 @@ class EveryEventIT {
 
     CliRun run =
         disturb(
-                "--etcd-version 3.4 --tls --auth -p etcd.args=--bcrypt-cost=4 -p generator-warmup=0s -p rate=20 -p value-size=10KiB -p key-space=100",
+                "--full --etcd-version 3.4 --tls --auth -p etcd.args=--bcrypt-cost=4 -p generator-warmup=0s -p rate=20 -p value-size=10KiB -p key-space=100",
                 EVENTS)
             .measures(directory.resolve("results"));
 
@@ -72,6 +72,7 @@ class EveryEventIT {
         .filteredOn(step -> step.event().startsWith("kill"))
         .flatExtracting(DisturbStep::seen)
         .anyMatch(change -> change.kind() == DisturbStep.SeenChange.Kind.STOPPED_RESPONDING);
+    assertThat(run.out()).contains("p99 before", "# etcd-bench version:");
     assertThat(result.audited().orElseThrow().acknowledged()).isPositive();
     assertThat(
             DisturbAnswer.of(ResultFiles.load(directory.resolve("results/latest")))

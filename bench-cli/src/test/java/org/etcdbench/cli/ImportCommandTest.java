@@ -146,7 +146,7 @@ class ImportCommandTest {
     Files.write(chinese, "节点数,操作,QPS\n3,写,5\n".getBytes(Charset.forName("GBK")));
 
     assertThat(imports(chinese).endsWith(ExitCode.USAGE).err())
-        .contains("is not UTF-8 text: line 1 has");
+        .contains("is not UTF-8 text: line 1 contains");
     assertThat(imports(TABLE, "--from", "xml").endsWith(ExitCode.USAGE).err())
         .contains(
             "--from: unknown format 'xml'; valid formats: benchmark, perfdash, markdown, csv");

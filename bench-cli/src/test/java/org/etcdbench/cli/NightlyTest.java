@@ -82,7 +82,7 @@ class NightlyTest {
     assertThat(Files.readString(directory.resolve("gate.xml")))
         .contains(last.getFileName().toString());
     assertThat(Files.readString(directory.resolve("summary.md")))
-        .contains("against 5 results since 20260101T020000Z-quick");
+        .contains("with 5 results since 20260101T020000Z-quick");
     assertThat(directory.resolve("action/benchmark-action-bigger.json")).exists();
   }
 

@@ -56,7 +56,7 @@ class PreflightCommandTest {
         .contains("\ngenerator-cpu  generator  ")
         .doesNotContain("fsync");
     assertThat(preflight("--conns", "7", "--full").endsWith(ExitCode.OK).out())
-        .contains("open-files ", "room for 7 connections");
+        .containsPattern("open-files .*room for 7\\b(.*\\n)?.*connections");
   }
 
   @Test

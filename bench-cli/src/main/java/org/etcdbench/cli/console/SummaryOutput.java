@@ -10,6 +10,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.CapacityText;
 import org.etcdbench.report.format.DisturbText;
+import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.TextSummary;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.DisturbAnswer;
@@ -64,6 +65,16 @@ public final class SummaryOutput {
       throw new FailedException("cannot print: " + e.getMessage(), e);
     }
     to.flush();
+  }
+
+  /** Prints the full text report. */
+  public void printFull(BenchResult result) {
+    try {
+      ReportFormats.byName("text").write(result, out);
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    out.flush();
   }
 
   /** Prints how capacities differ. */

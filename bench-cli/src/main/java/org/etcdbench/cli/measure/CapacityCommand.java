@@ -15,6 +15,7 @@ import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.ShippedProfiles;
@@ -79,6 +80,7 @@ public final class CapacityCommand implements Callable<Integer> {
   private List<String> slo = new ArrayList<>();
 
   @Mixin private JsonOption json;
+  @Mixin private Detail detail;
 
   @Heading(Heading.Group.OUTPUT)
   @Option(
@@ -157,6 +159,8 @@ public final class CapacityCommand implements Callable<Integer> {
       } catch (IOException e) {
         throw new FailedException("cannot print: " + e.getMessage(), e);
       }
+    } else if (detail.full()) {
+      new SummaryOutput(surroundings.screen(), to).printFull(result);
     } else {
       new SummaryOutput(surroundings.screen(), to).print(result);
     }

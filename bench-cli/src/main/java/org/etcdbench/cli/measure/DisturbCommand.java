@@ -17,6 +17,7 @@ import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.ShippedProfiles;
@@ -104,6 +105,7 @@ public final class DisturbCommand implements Callable<Integer> {
   private List<String> slo = new ArrayList<>();
 
   @Mixin private JsonOption json;
+  @Mixin private Detail detail;
 
   public DisturbCommand(Surroundings surroundings) {
     this.surroundings = surroundings;
@@ -162,6 +164,8 @@ public final class DisturbCommand implements Callable<Integer> {
       } catch (IOException e) {
         throw new FailedException("cannot print: " + e.getMessage(), e);
       }
+    } else if (outcome.measured() && detail.full()) {
+      new SummaryOutput(surroundings.screen(), to).printFull(result);
     } else if (outcome.measured()) {
       new SummaryOutput(surroundings.screen(), to).print(answer);
     }

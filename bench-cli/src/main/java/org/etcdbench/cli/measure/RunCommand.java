@@ -37,7 +37,6 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.report.format.KeptResultJson;
-import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -284,7 +283,7 @@ public final class RunCommand implements Callable<Integer> {
         KeptResultJson.write(outcome.result(), directory.map(Path::toString).orElse(""), out);
       } else if (detail.full()) {
         err.println();
-        ReportFormats.byName("text").write(outcome.result(), out);
+        new SummaryOutput(surroundings.screen(), out).printFull(outcome.result());
       } else {
         SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
         output.print(summary);
