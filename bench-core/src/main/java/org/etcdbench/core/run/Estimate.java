@@ -1,6 +1,7 @@
 package org.etcdbench.core.run;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
@@ -86,7 +87,7 @@ public final class Estimate {
     return ScenarioWrites.prefilled(scenario)
         .map(data -> PrefillPace.MANAGED.time(data.keySpace(), data))
         .reduce(Duration.ZERO, Duration::plus)
-        .withNanos(0);
+        .truncatedTo(ChronoUnit.SECONDS);
   }
 
   /** One warm-up iteration of a scenario. */

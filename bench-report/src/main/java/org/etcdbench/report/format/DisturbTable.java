@@ -105,7 +105,7 @@ final class DisturbTable {
       return "-";
     }
     boolean recovered = step.impacts().stream().allMatch(impact -> impact.recovery().isPresent());
-    return recovered ? DisturbCells.recovery(max(step, RequestImpact::recovery)) : "not yet";
+    return DisturbCells.recovery(recovered ? max(step, RequestImpact::recovery) : Optional.empty());
   }
 
   private static Optional<Double> max(
