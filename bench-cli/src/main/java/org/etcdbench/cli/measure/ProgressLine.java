@@ -196,7 +196,7 @@ final class ProgressLine implements RunListener {
   private static String figures(RunResult result) {
     Measured measured = Measured.of(result);
     if (measured.okCount() == 0) {
-      return ": no request succeeded";
+      return measured.errors() > 0 ? ": no request succeeded" : ": nothing was measured";
     }
     double p99Ms = Metrics.LATENCY_P99.ifSupported(measured) / Decimals.NS_PER_MS;
     return String.format(Locale.ROOT, ": %s requests/s", Amounts.number(measured.okPerSec()))
