@@ -29,8 +29,10 @@ class GateCommandTest {
 
     assertThat(run.out())
         .startsWith(
-            "PASS: no regression in 1 metric.\n"
-                + "Compared 20260102T000000Z-quick with 20260101T000000Z-quick.\n");
+            """
+            PASS: no regression in 1 metric.
+            Compared 20260102T000000Z-quick with 20260101T000000Z-quick.
+            """);
   }
 
   @Test
@@ -40,8 +42,10 @@ class GateCommandTest {
 
     assertThat(run.out())
         .startsWith(
-            "REGRESSION: 2 of 2 metrics got worse (99% confidence).\n"
-                + "Compared 20260102T000000Z-quick with 20260101T000000Z-quick.\n")
+            """
+            REGRESSION: 2 of 2 metrics got worse (99% confidence).
+            Compared 20260102T000000Z-quick with 20260101T000000Z-quick.
+            """)
         .contains("REGRESSION: worse");
   }
 

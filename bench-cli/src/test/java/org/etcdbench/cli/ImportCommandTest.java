@@ -155,7 +155,7 @@ class ImportCommandTest {
     assertThat(imports(directory.resolve("none")).endsWith(ExitCode.USAGE).err())
         .contains("none: No such file or directory");
     assertThat(imports(TABLE, "--from", "perfdash").endsWith(ExitCode.USAGE).err())
-        .contains("hand-made-table.md, line 1: broken JSON");
+        .contains("hand-made-table.md, line 1: invalid JSON");
     assertThat(results()).doesNotExist();
   }
 

@@ -47,7 +47,7 @@ final class DryRun {
         plan.source().name(),
         Decimals.count(plan.scenarios().size(), "test"),
         Decimals.count(plan.runs(), "run"),
-        Decimals.count(plan.scenarios().size() * plan.runs(), "run"),
+        Decimals.count((long) plan.scenarios().size() * plan.runs(), "run"),
         Clock.text(expected));
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));
