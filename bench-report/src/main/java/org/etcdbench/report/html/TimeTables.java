@@ -112,7 +112,9 @@ final class TimeTables {
         ? Optional.empty()
         : Optional.of(
             found.left().entrySet().stream()
-                .map(kind -> kind.getValue() + " more " + kind.getKey())
+                .map(
+                    kind ->
+                        Decimals.count(kind.getValue(), "more event") + " (" + kind.getKey() + ")")
                 .collect(Collectors.joining(", ")));
   }
 }

@@ -49,7 +49,7 @@ class TimeEventsTest {
                 events(Kind.LATE_HEARTBEAT, 1, 300L, 4)));
 
     assertThat(found.left()).containsExactly(entry("slow apply", 53L));
-    assertThat(TimeTables.left(found)).hasValue("53 more slow apply");
+    assertThat(TimeTables.left(found)).hasValue("53 more events (slow apply)");
   }
 
   @Test
