@@ -64,7 +64,7 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
   }
 
   static String sentence(@Nullable Integer exitCode, boolean outOfMemory) {
-    return "its container exited with code " + exitCode + (outOfMemory ? " (OOM-killed)" : "");
+    return "its container ended with exit code " + exitCode + (outOfMemory ? " (OOM-killed)" : "");
   }
 
   /** The engine that does not tell of a container any more is no engine to measure on. */

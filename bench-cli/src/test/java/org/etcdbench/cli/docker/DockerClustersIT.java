@@ -171,7 +171,7 @@ class DockerClustersIT extends ClusterProviderContract {
       assertThatThrownBy(() -> clusters.open(1, "argument"))
           .isExactlyInstanceOf(ClusterException.class)
           .hasMessageStartingWith(
-              "member m1 did not start: its container exited with code 2; its log:\n")
+              "member m1 did not start: its container ended with exit code 2; its log:\n")
           .hasMessageContaining("flag provided but not defined: -no-such-flag")
           .hasMessageContaining("\nMember logs: " + directory.resolve("failed"));
       requireNothingLeft();

@@ -83,9 +83,9 @@ class EngineTest {
 
   @Test
   void saysHowAContainerEnded() {
-    assertThat(Ending.sentence(2, false)).isEqualTo("its container exited with code 2");
+    assertThat(Ending.sentence(2, false)).isEqualTo("its container ended with exit code 2");
     assertThat(Ending.sentence(137, true))
-        .isEqualTo("its container exited with code 137 (OOM-killed)");
+        .isEqualTo("its container ended with exit code 137 (OOM-killed)");
   }
 
   @ParameterizedTest
