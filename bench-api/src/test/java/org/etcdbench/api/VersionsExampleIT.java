@@ -24,7 +24,7 @@ class VersionsExampleIT {
             .measure("put")
             .clients(10)
             .warmup(ofMillis(200))
-            .time(ofMillis(500))
+            .set("measurement.requests", 2000)
             .runs(4)
             .compareVersions("3.4", "3.5");
 
