@@ -588,6 +588,8 @@
                 <excludes>
                   <!-- compiled from the HTML templates -->
                   <exclude>org.etcdbench.report.html.*Generated</exclude>
+                  <!-- nested in a package-private annotation, so no program could name it -->
+                  <exclude>org.etcdbench.cli.Heading$Group</exclude>
                 </excludes>
               </parameter>
             </configuration>
