@@ -179,9 +179,8 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   /**
-   * Whether drivers are compared by what a request costs them. That differs from start to start, as
-   * Java compiles the same program anew, so each repetition begins with a start unless somebody
-   * asked for runs.
+   * Whether drivers are compared by their cost per request. JIT compilation makes that cost vary
+   * between processes, so each repetition gets its own process unless the user set runs.
    */
   private boolean comparesDrivers(Plan plan) {
     return given().size() > 1

@@ -20,7 +20,7 @@ public final class SloOption {
   /**
    * Reads targets, each text with one or several.
    *
-   * @throws UsageException if one is none
+   * @throws org.etcdbench.cli.console.UsageException if a target is invalid
    */
   public static List<Slo> parse(List<String> texts) {
     return Options.read(
