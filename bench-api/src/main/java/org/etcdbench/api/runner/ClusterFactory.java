@@ -1,7 +1,6 @@
 package org.etcdbench.api.runner;
 
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,8 +103,7 @@ final class ClusterFactory {
       return new BorrowedLimits(limits);
     }
     try {
-      CpuLimits prepared =
-          CpuLimits.prepare(plan.machine().cpus(), Collections.max(plan.sizes()), options.time());
+      CpuLimits prepared = CpuLimits.prepare(plan.cpuDemand(), options.time());
       if (plan.machine().cpus() != CpuShare.Rule.SHARED) {
         listener.progress(prepared.memberCpus().sentence());
       }

@@ -96,8 +96,7 @@ public final class DockerClusters implements ClusterProvider {
     Engine engine = Engine.connect(environment);
     boolean ready = false;
     try {
-      ContainerCpus cpus =
-          ContainerCpus.of(settings.cpus(), settings.largest(), engine.limitsCpus());
+      ContainerCpus cpus = ContainerCpus.of(settings.demand(), engine.limitsCpus());
       if (settings.cpus() != CpuShare.Rule.SHARED) {
         progress.accept(cpus.memberCpus().sentence());
       }
@@ -186,6 +185,17 @@ public final class DockerClusters implements ClusterProvider {
 
   @Override
   public Cluster open(int members, String name) throws ClusterException, InterruptedException {
+    return start(members, cpus);
+  }
+
+  @Override
+  public Cluster openUnlimited(int members, String name)
+      throws ClusterException, InterruptedException {
+    return start(members, ContainerCpus.of(CpuShare.Rule.SHARED, members, false));
+  }
+
+  private Cluster start(int members, ContainerCpus limits)
+      throws ClusterException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       // names of the engine's are more limited than names of runs
       String unique = work.path().getFileName() + "-" + attempts.incrementAndGet();
@@ -195,7 +205,7 @@ public final class DockerClusters implements ClusterProvider {
                 settings,
                 image,
                 access,
-                cpus,
+                limits,
                 time,
                 work.path().resolve(unique),
                 ownership.ofCluster(unique),

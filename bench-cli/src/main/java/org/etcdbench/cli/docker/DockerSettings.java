@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.cluster.local.LocalSecurity;
+import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param failedLogs where the logs of members stay that did not get ready
  * @param security how members are secured; null if everybody is let in
  * @param version the etcd that the image must hold
- * @param cpus what each member gets of the CPUs
- * @param largest size of the largest cluster
+ * @param demand what members need of the CPUs
  */
 public record DockerSettings(
     EtcdImage image,
@@ -28,16 +28,28 @@ public record DockerSettings(
     Path failedLogs,
     @Nullable LocalSecurity security,
     VersionPrefix version,
-    CpuShare cpus,
-    int largest) {
+    CpuDemand demand) {
   /** Copies the list. */
   public DockerSettings {
     Objects.requireNonNull(image, "image is null");
     Objects.requireNonNull(workRoot, "workRoot is null");
     Objects.requireNonNull(failedLogs, "failedLogs is null");
     Objects.requireNonNull(version, "version is null");
-    Objects.requireNonNull(cpus, "cpus is null");
+    Objects.requireNonNull(demand, "demand is null");
     args = List.copyOf(args);
+  }
+
+  /** For one cluster at a time, with at most {@code largest} members. */
+  public DockerSettings(
+      EtcdImage image,
+      List<String> args,
+      Path workRoot,
+      Path failedLogs,
+      @Nullable LocalSecurity security,
+      VersionPrefix version,
+      CpuShare cpus,
+      int largest) {
+    this(image, args, workRoot, failedLogs, security, version, CpuDemand.of(cpus, largest));
   }
 
   /** Members that share all CPUs. */
@@ -64,6 +76,16 @@ public record DockerSettings(
   /** Members that let everybody in. */
   public DockerSettings(EtcdImage image, List<String> args, Path workRoot, Path failedLogs) {
     this(image, args, workRoot, failedLogs, null);
+  }
+
+  /** What each member gets of the CPUs. */
+  public CpuShare cpus() {
+    return demand.asked();
+  }
+
+  /** The size of the largest cluster. */
+  public int largest() {
+    return demand.largest();
   }
 
   /** How members are secured; empty if everybody is let in. */

@@ -1,7 +1,6 @@
 package org.etcdbench.cli.measure;
 
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.api.runner.Site;
@@ -53,8 +52,7 @@ record ContainerClusters(
               failedLogs,
               security,
               image.isPresent() ? VersionPrefix.parse(plan.etcdVersion()) : VersionPrefix.ANY,
-              plan.machine().cpus(),
-              Collections.max(plan.sizes())),
+              plan.cpuDemand()),
           surroundings.environment(),
           surroundings.time(),
           progress);

@@ -41,6 +41,14 @@ public interface ClusterProvider extends AutoCloseable {
    */
   Cluster open(int members, String name) throws ClusterException, InterruptedException;
 
+  /**
+   * The same as {@link #open}, with members that share all CPUs whatever {@link #memberCpus} says.
+   */
+  default Cluster openUnlimited(int members, String name)
+      throws ClusterException, InterruptedException {
+    return open(members, name);
+  }
+
   /** Removes what was prepared for clusters, which must have been closed before. */
   @Override
   void close();

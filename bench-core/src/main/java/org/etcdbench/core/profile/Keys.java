@@ -52,6 +52,7 @@ final class Keys {
           "slo",
           "events",
           "member-cpus",
+          "pairing",
           "peer-delay",
           "peer-jitter");
 

@@ -23,6 +23,7 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ShortestLease;
@@ -66,6 +67,7 @@ final class PlanReader {
     StopRules stopRules = stopRules();
     Axis<CpuShare> cpus = cpus(top);
     PeerDelay delay = delay(top);
+    Axis<Pairing> pairing = top.single("pairing", (key, value) -> Pairing.parse(value));
     List<Slo> slo = top.list("slo", PlanReader::slo).plain();
     List<String> events = top.list("events", PlanReader::event).plain();
     Section etcd = top.inner("etcd", Keys.ETCD);
@@ -105,7 +107,8 @@ final class PlanReader {
         security,
         observed.orElseThrow(),
         stopRules,
-        new MemberMachine(cpus.only(defaultShare(scenarios)), delay),
+        new MemberMachine(
+            cpus.only(defaultShare(scenarios)), delay, pairing.only(Pairing.SIMULTANEOUS)),
         fresh,
         warmup.untilSteady(),
         forks.given());

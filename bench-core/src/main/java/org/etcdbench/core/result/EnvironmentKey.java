@@ -112,7 +112,10 @@ public enum EnvironmentKey {
   /** Before shares were written down, managed members shared all CPUs. */
   private static String memberCpus(Environment environment) {
     boolean managed = environment.kindOfCluster().filter(ClusterKind::managed).isPresent();
-    return environment.sharesOfMembers().map(MemberCpus::label).orElse(managed ? "shared" : "");
+    return environment
+        .sharesOfMembers()
+        .map(MemberCpus::fingerprint)
+        .orElse(managed ? "shared" : "");
   }
 
   private static String cluster(Environment environment) {

@@ -139,7 +139,13 @@ public record Finding(Code code, String message) {
     /** The deadlines of a mass expiry were spread over more than a fifth of the TTL. */
     LEASES_STAGGERED(Severity.NOTE),
     /** A member did not report its status, so its outages and leadership were not recorded. */
-    MEMBER_UNOBSERVED(Severity.NOTE);
+    MEMBER_UNOBSERVED(Severity.NOTE),
+    /** Members waited for the CPU quota that etcd-bench set, and latencies include that wait. */
+    THROTTLED_LATENCY(Severity.NOTE),
+    /**
+     * The machine was nearly saturated, so clusters that ran together may have slowed each other.
+     */
+    CLUSTERS_INTERFERED(Severity.NOTE);
 
     private final Severity severity;
 

@@ -3,6 +3,7 @@ package org.etcdbench.core.result;
 import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param share CPUs that each member could keep busy at most, the same at every cluster size; null
  *     where members shared them all
  * @param how by what means, or why there was no limit, as part of a sentence
+ * @param method which tests the share applied to; null without a share, and in results that predate
+ *     this field, where it applied to every test
  */
-public record MemberCpus(@Nullable Double share, String how) {
+public record MemberCpus(@Nullable Double share, String how, @Nullable Method method) {
 
   /** Stands for a share where there is none. */
   public static final String SHARED = "shared";
@@ -25,6 +28,44 @@ public record MemberCpus(@Nullable Double share, String how) {
     }
   }
 
+  /** Without a recorded method. */
+  public MemberCpus(@Nullable Double share, String how) {
+    this(share, how, null);
+  }
+
+  /** Which tests a share applies to. */
+  public enum Method {
+    /** Every test, with a quota, because the user asked for this number of CPUs. */
+    REQUESTED_QUOTA,
+    /** Every test. Members have dedicated CPUs, so nothing throttles them. */
+    DEDICATED,
+    /** Throughput tests only, with a quota, one cluster size after the other. */
+    ALTERNATING_QUOTA,
+    /** Throughput tests only, with a quota, all cluster sizes at the same time. */
+    SIMULTANEOUS_QUOTA
+  }
+
+  /** Whether the share is enforced by stopping members, which adds to their latency. */
+  public boolean throttles() {
+    return share != null && method != Method.DEDICATED;
+  }
+
+  /** Whether the share applies to this test. In other tests, members share all CPUs. */
+  public boolean appliesTo(Scenario test) {
+    return share != null && (!throughputTestsOnly() || test.saturates());
+  }
+
+  private boolean throughputTestsOnly() {
+    return method == Method.ALTERNATING_QUOTA || method == Method.SIMULTANEOUS_QUOTA;
+  }
+
+  /** The {@link #label} and the method, where that makes results incomparable. */
+  String fingerprint() {
+    return label()
+        + (throughputTestsOnly() ? " in throughput tests" : "")
+        + (method == Method.SIMULTANEOUS_QUOTA ? ", sizes loaded together" : "");
+  }
+
   /** CPUs that each member could keep busy; empty where members shared them all. */
   public Optional<Double> equalShare() {
     return Optional.ofNullable(share);
@@ -34,7 +75,12 @@ public record MemberCpus(@Nullable Double share, String how) {
   public String sentence() {
     return share == null
         ? "Members share all CPUs: " + how
-        : "Each member has " + label() + (share > 1 ? " CPUs" : " CPU") + ", " + how;
+        : "Each member has "
+            + label()
+            + (share > 1 ? " CPUs" : " CPU")
+            + (throughputTestsOnly() ? " in throughput tests" : "")
+            + ", "
+            + how;
   }
 
   /** The share as a number, or {@code shared}. */

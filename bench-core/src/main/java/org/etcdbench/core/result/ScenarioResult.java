@@ -95,6 +95,19 @@ public record ScenarioResult(
     return imported.figures().any() ? Objects.requireNonNullElse(imported.figures().runs(), 1) : 0;
   }
 
+  /**
+   * Whether members waited for a CPU quota, so that the latencies are not etcd's own. Results that
+   * predate the finding have the kernel's throttling count.
+   */
+  public boolean throttled() {
+    return verdict.findings().stream()
+            .anyMatch(finding -> finding.code() == Finding.Code.THROTTLED_LATENCY)
+        || runs.stream()
+            .flatMap(run -> run.observations().stream())
+            .flatMap(observed -> observed.members().stream())
+            .anyMatch(member -> member.gauge(MemberMetrics.CPU_THROTTLED).isPresent());
+  }
+
   /** Why the numbers are what they are; empty where nobody asked. */
   public Optional<Cause> foundCause() {
     return Optional.ofNullable(cause);

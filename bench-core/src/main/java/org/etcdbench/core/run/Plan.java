@@ -3,12 +3,15 @@ package org.etcdbench.core.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.MemberMachine;
+import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
@@ -276,6 +279,28 @@ public record Plan(
         freshMembers,
         warmUntilSteady,
         forked);
+  }
+
+  /** What the plan needs of the machine's CPUs. */
+  public CpuDemand cpuDemand() {
+    List<Scenario> saturating = scenarios.stream().filter(Scenario::saturates).toList();
+    boolean together = sizes().size() > 1 && saturating.stream().allMatch(Plan::canRunInStep);
+    return new CpuDemand(
+        machine.cpus(),
+        sizes(),
+        !saturating.isEmpty(),
+        together ? machine.pairing() : Pairing.ALTERNATING);
+  }
+
+  /**
+   * Loads stay in step only if their lengths are fixed, and a user's code may not be thread-safe.
+   */
+  private static boolean canRunInStep(Scenario scenario) {
+    return scenario.driver() != DriverKind.OTHER
+        && Stream.of(scenario.warmup(), scenario.measurement())
+            .allMatch(
+                iterations ->
+                    iterations.count() == 0 || iterations.length() instanceof IterationLength.Time);
   }
 
   /** The drivers in use, in the order in which they first occur. */

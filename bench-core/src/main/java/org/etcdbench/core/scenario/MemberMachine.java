@@ -7,8 +7,9 @@ import java.util.Objects;
  *
  * @param cpus its share of this machine's CPUs
  * @param peerDelay its way to other members
+ * @param pairing whether clusters of different sizes may use the machine at the same time
  */
-public record MemberMachine(CpuShare cpus, PeerDelay peerDelay) {
+public record MemberMachine(CpuShare cpus, PeerDelay peerDelay, Pairing pairing) {
   /** This machine, as it is, for all members together. */
   public static final MemberMachine SHARED =
       new MemberMachine(CpuShare.Rule.SHARED, PeerDelay.NONE);
@@ -17,5 +18,11 @@ public record MemberMachine(CpuShare cpus, PeerDelay peerDelay) {
   public MemberMachine {
     Objects.requireNonNull(cpus, "cpus is null");
     Objects.requireNonNull(peerDelay, "peerDelay is null");
+    Objects.requireNonNull(pairing, "pairing is null");
+  }
+
+  /** With the default pairing. */
+  public MemberMachine(CpuShare cpus, PeerDelay peerDelay) {
+    this(cpus, peerDelay, Pairing.SIMULTANEOUS);
   }
 }

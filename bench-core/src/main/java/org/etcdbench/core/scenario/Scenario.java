@@ -48,6 +48,10 @@ public record Scenario(
     @Nullable String keys,
     @Nullable Duration ttl,
     @Nullable Watching watching) {
+
+  /** Fewer clients do not keep a leader busy. */
+  private static final int SATURATING_CLIENTS = 32;
+
   /** How long a lease lasts unless one says so. */
   public static final Duration DEFAULT_TTL = Duration.ofSeconds(60);
 
@@ -281,6 +285,14 @@ public record Scenario(
    */
   public boolean mostlyWaits() {
     return (operation.takesTurns() && operation.waitsForLeases()) || operation.catchesUp();
+  }
+
+  /**
+   * Whether this is a throughput test: a closed load with enough clients to keep members busy. The
+   * latency of such a test is mostly queueing.
+   */
+  public boolean saturates() {
+    return clients().orElse(0) >= SATURATING_CLIENTS && !mostlyWaits();
   }
 
   /** After which a request has failed: its timeout, and the time of a lease that it waits for. */

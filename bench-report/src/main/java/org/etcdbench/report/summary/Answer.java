@@ -23,9 +23,9 @@ final class Answer {
   private static final int MOST_STEPS = 2;
 
   /** More tests at the same rate are summarized instead of listed. */
-private static final int MOST_LISTED = 2;
+  private static final int MOST_LISTED = 2;
 
-private static final double PERCENT = 100;
+  private static final double PERCENT = 100;
 
   private final ComparedKey key;
   private final List<String> values;
@@ -195,7 +195,7 @@ private static final double PERCENT = 100;
 
   private void rates(TestRow test, List<Figures> figures, List<String> kept, List<String> tooMuch) {
     String what = " " + requestsPerSecond(test);
-figures.stream()
+    figures.stream()
         .filter(Figures::keptUp)
         .max(Comparator.comparingDouble(Figures::offeredPerSec))
         .ifPresent(most -> kept.add(Amounts.number(most.offeredPerSec()) + what + latency(most)));
@@ -205,30 +205,47 @@ figures.stream()
         .ifPresent(least -> tooMuch.add(Amounts.number(least.offeredPerSec()) + what));
   }
 
-  /** Such as {@code writes/s}, with whatever distinguishes the test from others of its operation. */
-private String requestsPerSecond(TestRow test) {
-  List<TestRow> alike = tests.stream().filter(other -> other.operation().equals(test.operation())).toList();
-  boolean byTarget = alike.stream().map(TestRow::target).distinct().count() > 1;
-  String requests = RowWords.perSecond((byTarget ? test.name() : test.operation()).toLowerCase(Locale.ROOT));
-  boolean byLoad = byRate() && alike.stream().map(TestRow::load).distinct().count() > 1;
-  return requests + (byLoad && !test.load().isEmpty() ? " with " + test.load() : "");
-}
-
-/** One sentence for several tests that all sustained the same rate, as a gentle run's do. */
-private Optional<String> sameRate() {
-  List<Figures> all = tests.stream().flatMap(test -> test.figures().stream()).toList();
-  boolean plain = tests.stream().allMatch(test -> test.open() && test.times().isEmpty())
-      && all.stream().allMatch(one -> one.keptUp() && one.phases().isEmpty())
-      && all.stream().map(one -> Amounts.number(one.offeredPerSec())).distinct().count() == 1;
-  if (!plain || tests.size() <= MOST_LISTED) {
-    return Optional.empty();
+  /**
+   * Such as {@code writes/s}, with whatever distinguishes the test from others of its operation.
+   */
+  private String requestsPerSecond(TestRow test) {
+    List<TestRow> alike =
+        tests.stream().filter(other -> other.operation().equals(test.operation())).toList();
+    boolean byTarget = alike.stream().map(TestRow::target).distinct().count() > 1;
+    String requests =
+        RowWords.perSecond((byTarget ? test.name() : test.operation()).toLowerCase(Locale.ROOT));
+    boolean byLoad = byRate() && alike.stream().map(TestRow::load).distinct().count() > 1;
+    return requests + (byLoad && !test.load().isEmpty() ? " with " + test.load() : "");
   }
-  String worst = all.stream().mapToDouble(Figures::latencyMs).max().stream().filter(Double::isFinite)
-      .mapToObj(ms -> " The highest " + latencyName + " latency was " + Amounts.time(ms) + ".").findFirst().orElse("");
-  return Optional.of(members + " kept up with " + Amounts.number(all.get(0).offeredPerSec()) + " requests/s in all " + tests.size() + " tests." + worst);
-}
 
-private String keepsUp(List<String> kept, List<String> tooMuch) {
+  /** One sentence for several tests that all sustained the same rate, as a gentle run's do. */
+  private Optional<String> sameRate() {
+    List<Figures> all = tests.stream().flatMap(test -> test.figures().stream()).toList();
+    boolean plain =
+        tests.stream().allMatch(test -> test.open() && test.times().isEmpty())
+            && all.stream().allMatch(one -> one.keptUp() && one.phases().isEmpty())
+            && all.stream().map(one -> Amounts.number(one.offeredPerSec())).distinct().count() == 1;
+    if (!plain || tests.size() <= MOST_LISTED) {
+      return Optional.empty();
+    }
+    String worst =
+        all.stream().mapToDouble(Figures::latencyMs).max().stream()
+            .filter(Double::isFinite)
+            .mapToObj(
+                ms -> " The highest " + latencyName + " latency was " + Amounts.time(ms) + ".")
+            .findFirst()
+            .orElse("");
+    return Optional.of(
+        members
+            + " kept up with "
+            + Amounts.number(all.get(0).offeredPerSec())
+            + " requests/s in all "
+            + tests.size()
+            + " tests."
+            + worst);
+  }
+
+  private String keepsUp(List<String> kept, List<String> tooMuch) {
     String not = tooMuch.isEmpty() ? "" : "but not with " + Title.listed(tooMuch);
     if (kept.isEmpty()) {
       return not.isEmpty() ? "" : members + " did not keep up with " + Title.listed(tooMuch) + ".";

@@ -1,6 +1,5 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.core.scenario.Target;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -16,6 +15,7 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.imported.ImportedSamples;
 import org.etcdbench.report.summary.Standing.Badge;
 import org.junit.jupiter.api.Test;
@@ -175,30 +175,42 @@ class SummaryTest {
   }
 
   @Test
-void summarizesSeveralTestsAtTheSameRateInOneSentence() {
-  assertThat(Summary.of(gentle(Target.LEADER, Target.ALL, Target.FOLLOWERS)).answer())
-     .matches("3 members kept up with 500 requests/s in all 3 tests\\. The highest p99 latency was \\d\\.\\d ms\\.");
-}
-
-@Test
-void namesTheTargetsOfTestsWithTheSameOperation() {
-  assertThat(Summary.of(gentle(Target.LEADER, Target.ALL)).answer())
-     .contains("500 writes/s to the leader (p99", "500 writes/s to all members (p99");
-}
-
-private static BenchResult gentle(Target... targets) {
-  OpenSamples open = new OpenSamples();
-  ResultSamples samples = new ResultSamples();
-  Scenario put = OpenSamples.put(DriverKind.LEAN, 500, Arrival.CONSTANT);
-  for (Target target : targets) {
-    Scenario scenario = new Scenario(put.members(), put.driver(), put.operation(), null, target, put.load(), put.data(), put.warmup(), put.measurement(), put.timeout());
-    samples.row(scenario, open.runs(samples, scenario, 4));
+  void summarizesSeveralTestsAtTheSameRateInOneSentence() {
+    assertThat(Summary.of(gentle(Target.LEADER, Target.ALL, Target.FOLLOWERS)).answer())
+        .matches(
+            "3 members kept up with 500 requests/s in all 3 tests\\. The highest p99 latency was \\d\\.\\d ms\\.");
   }
-  return samples.build();
-}
 
-@Test
-void saysWhichPhaseWasTooMuch() {
+  @Test
+  void namesTheTargetsOfTestsWithTheSameOperation() {
+    assertThat(Summary.of(gentle(Target.LEADER, Target.ALL)).answer())
+        .contains("500 writes/s to the leader (p99", "500 writes/s to all members (p99");
+  }
+
+  private static BenchResult gentle(Target... targets) {
+    OpenSamples open = new OpenSamples();
+    ResultSamples samples = new ResultSamples();
+    Scenario put = OpenSamples.put(DriverKind.LEAN, 500, Arrival.CONSTANT);
+    for (Target target : targets) {
+      Scenario scenario =
+          new Scenario(
+              put.members(),
+              put.driver(),
+              put.operation(),
+              null,
+              target,
+              put.load(),
+              put.data(),
+              put.warmup(),
+              put.measurement(),
+              put.timeout());
+      samples.row(scenario, open.runs(samples, scenario, 4));
+    }
+    return samples.build();
+  }
+
+  @Test
+  void saysWhichPhaseWasTooMuch() {
     ResultSamples samples = new ResultSamples();
     Scenario scenario = OpenSamples.phases();
     samples.row(scenario, new OpenSamples().runs(samples, scenario, 4));

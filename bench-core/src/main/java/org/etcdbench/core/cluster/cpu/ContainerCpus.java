@@ -1,8 +1,8 @@
 package org.etcdbench.core.cluster.cpu;
 
 import java.util.Optional;
-import java.util.OptionalDouble;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +32,19 @@ public record ContainerCpus(MemberCpus memberCpus, @Nullable Quota limit) {
    *     cannot be held to
    */
   public static ContainerCpus of(CpuShare asked, int largest, boolean enforced) {
+    return of(CpuDemand.of(asked, largest), enforced);
+  }
+
+  /** The same for everything that a plan needs. */
+  public static ContainerCpus of(CpuDemand demand, boolean enforced) {
+    CpuShare asked = demand.asked();
     if (asked == CpuShare.Rule.SHARED) {
       return new ContainerCpus(CpuLimits.NONE.memberCpus(), null);
     }
     ShareOfMachine machine = ShareOfMachine.here();
-    OptionalDouble cpus = machine.of(asked, largest);
-    if (cpus.isEmpty()) {
-      return new ContainerCpus(machine.tooMany(largest).memberCpus(), null);
+    Share share = machine.quota(demand).orElse(null);
+    if (share == null) {
+      return new ContainerCpus(machine.withoutQuota(demand).memberCpus(), null);
     }
     if (!enforced) {
       String why = "the container engine cannot limit CPUs on this kernel";
@@ -47,9 +53,9 @@ public record ContainerCpus(MemberCpus memberCpus, @Nullable Quota limit) {
       }
       return new ContainerCpus(new MemberCpus(null, why), null);
     }
-    Share share = new Share(cpus.getAsDouble(), largest);
+
     return new ContainerCpus(
-        new MemberCpus(share.cpus(), "limited to " + share.text() + " by the container engine"),
+        share.by("limited to " + share.text() + " by the container engine"),
         new Quota(share.quotaUs(), share.periodUs(), share.threads()));
   }
 

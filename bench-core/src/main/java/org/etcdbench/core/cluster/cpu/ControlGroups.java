@@ -114,7 +114,7 @@ final class ControlGroups implements CpuLimits {
 
   @Override
   public MemberCpus memberCpus() {
-    return new MemberCpus(share.cpus(), "limited to " + share.text() + " by a control group");
+    return share.by("limited to " + share.text() + " by a control group");
   }
 
   @Override

@@ -2,8 +2,8 @@ package org.etcdbench.core.cluster.cpu;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.OptionalDouble;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.time.Time;
 
@@ -50,14 +50,13 @@ public interface CpuLimits extends AutoCloseable {
    *     have, or cannot hold members to
    */
   static CpuLimits prepare(CpuShare asked, int largest, Time time) throws InterruptedException {
-    if (asked == CpuShare.Rule.SHARED) {
-      return NONE;
-    }
-    ShareOfMachine shares = ShareOfMachine.here();
-    OptionalDouble cpus = shares.of(asked, largest);
-    if (cpus.isEmpty()) {
-      return shares.tooMany(largest);
-    }
-    return new Means(CpuQuotas.here(), time).best(new Share(cpus.getAsDouble(), largest), asked);
+    return prepare(CpuDemand.of(asked, largest), time);
+  }
+
+  /** The same for everything that a plan needs. */
+  static CpuLimits prepare(CpuDemand demand, Time time) throws InterruptedException {
+    return demand.asked() == CpuShare.Rule.SHARED
+        ? NONE
+        : new Means(CpuQuotas.here(), time).best(ShareOfMachine.here(), demand);
   }
 }

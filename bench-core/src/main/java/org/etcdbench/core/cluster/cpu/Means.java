@@ -3,6 +3,8 @@ package org.etcdbench.core.cluster.cpu;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.time.Time;
 
@@ -19,25 +21,33 @@ record Means(CpuQuotas machine, Time time) {
      *
      * @throws IOException if this machine does not have it; the message says why
      */
-    CpuLimits open(Share share) throws IOException, InterruptedException;
+    CpuLimits open() throws IOException, InterruptedException;
   }
 
-  CpuLimits best(Share share, CpuShare asked) throws InterruptedException {
-    List<Candidate> candidates =
-        List.of(
-            wanted -> OwnCpus.open(CpuList.HERE, wanted),
-            wanted -> UserSystemd.open(machine, wanted),
-            wanted -> ControlGroups.open(machine, wanted, time));
+  CpuLimits best(ShareOfMachine shares, CpuDemand demand) throws InterruptedException {
+    List<Candidate> candidates = new ArrayList<>();
+    shares
+        .dedicated(demand)
+        .ifPresent(share -> candidates.add(() -> OwnCpus.open(CpuList.HERE, share)));
+    Optional<Share> quota = shares.quota(demand);
+    quota.ifPresent(
+        share -> {
+          candidates.add(() -> UserSystemd.open(machine, share));
+          candidates.add(() -> ControlGroups.open(machine, share, time));
+        });
     List<String> reasons = new ArrayList<>();
     for (Candidate candidate : candidates) {
       try {
-        return candidate.open(share);
+        return candidate.open();
       } catch (IOException e) {
         reasons.add(e.getMessage());
       }
     }
+    if (quota.isEmpty()) {
+      return shares.withoutQuota(demand);
+    }
     String why = "CPU limits are not available on this machine: " + String.join("; ", reasons);
-    if (asked instanceof CpuShare.Cpus cpus) {
+    if (demand.asked() instanceof CpuShare.Cpus cpus) {
       throw new IllegalArgumentException(
           "member-cpus is " + cpus.label() + " for each member, but " + why);
     }

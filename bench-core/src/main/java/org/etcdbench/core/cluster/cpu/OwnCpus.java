@@ -88,7 +88,7 @@ final class OwnCpus implements CpuLimits {
 
   @Override
   public MemberCpus memberCpus() {
-    return new MemberCpus(share.cpus(), "reserved by CPU affinity");
+    return share.by("reserved by CPU affinity");
   }
 
   @Override

@@ -3,14 +3,16 @@ package org.etcdbench.core.cluster.cpu;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import org.etcdbench.core.result.MemberCpus;
 
 /**
  * What each member gets.
  *
  * @param cpus CPUs that it can keep busy, greater than 0
  * @param largest size of the largest cluster
+ * @param method which tests it applies to
  */
-record Share(double cpus, int largest) {
+record Share(double cpus, int largest, MemberCpus.Method method) {
 
   /**
    * A quota is used up in one piece of this length. With the least that the kernel allows, 1 ms, a
@@ -53,5 +55,10 @@ record Share(double cpus, int largest) {
   /** Threads that run Go code at a time. */
   int threads() {
     return (int) Math.max(1, Math.round(cpus));
+  }
+
+  /** The share as a result records it. */
+  MemberCpus by(String how) {
+    return new MemberCpus(cpus, how, method);
   }
 }

@@ -2,8 +2,12 @@ package org.etcdbench.core.cluster.cpu;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import org.etcdbench.core.result.MemberCpus.Method;
+import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.scenario.Pairing;
 
 /**
  * Shares out the CPUs of this machine.
@@ -26,7 +30,7 @@ record ShareOfMachine(double usable) {
   }
 
   /** Where an equal share would be too small to live on. */
-  Unlimited tooMany(int largest) {
+  private Unlimited tooMany(int largest) {
     return new Unlimited(largest + " members are too many for equal shares of " + text() + " CPUs");
   }
 
@@ -52,6 +56,37 @@ record ShareOfMachine(double usable) {
     // 0.15 x 20 is a little less than 3
     double rounded = Math.floor(exact * steps + 1e-9) / steps;
     return rounded < CpuShare.Cpus.LEAST ? OptionalDouble.empty() : OptionalDouble.of(rounded);
+  }
+
+  /** The share if every member gets dedicated CPUs; empty if there are too many members. */
+  Optional<Share> dedicated(CpuDemand demand) {
+    return share(demand, demand.largest(), Method.DEDICATED);
+  }
+
+  /** The share if members get quotas; empty if they must not, see {@link #withoutQuota}. */
+  Optional<Share> quota(CpuDemand demand) {
+    if (demand.asked() instanceof CpuShare.Cpus) {
+      return share(demand, demand.largest(), Method.REQUESTED_QUOTA);
+    }
+    if (!demand.saturates()) {
+      return Optional.empty();
+    }
+    return share(demand, demand.total(), Method.SIMULTANEOUS_QUOTA)
+        .filter(share -> demand.pairing() == Pairing.SIMULTANEOUS)
+        .or(() -> share(demand, demand.largest(), Method.ALTERNATING_QUOTA));
+  }
+
+  /** Why there is no {@link #quota}. */
+  Unlimited withoutQuota(CpuDemand demand) {
+    return demand.saturates()
+        ? tooMany(demand.largest())
+        : new Unlimited("there are too few CPUs to dedicate, and a quota would add to the latency");
+  }
+
+  private Optional<Share> share(CpuDemand demand, int members, Method method) {
+    return of(demand.asked(), members).stream()
+        .mapToObj(cpus -> new Share(cpus, demand.largest(), method))
+        .findFirst();
   }
 
   /** The number of CPUs, with a fraction if it has one. */

@@ -53,8 +53,7 @@ record UserSystemd(Share share, Path runtimeDirectory, long id) implements CpuLi
 
   @Override
   public MemberCpus memberCpus() {
-    return new MemberCpus(
-        share.cpus(), "limited to " + share.text() + " by the systemd user instance");
+    return share.by("limited to " + share.text() + " by the systemd user instance");
   }
 
   @Override

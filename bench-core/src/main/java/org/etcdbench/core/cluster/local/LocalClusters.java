@@ -144,6 +144,12 @@ public final class LocalClusters implements ClusterProvider {
     return starter.start(work.path(), members, name);
   }
 
+  @Override
+  public Cluster openUnlimited(int members, String name)
+      throws ClusterException, InterruptedException {
+    return starter.unlimited().start(work.path(), members, name);
+  }
+
   static String describe(IOException e) {
     return e.getClass().getSimpleName().replace("Exception", "") + ": " + e.getMessage();
   }

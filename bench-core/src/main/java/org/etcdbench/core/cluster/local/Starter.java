@@ -43,4 +43,9 @@ record Starter(
       }
     }
   }
+
+  /** The same without CPU limits. */
+  Starter unlimited() {
+    return new Starter(settings, access, time, ports, tie, CpuLimits.NONE, relay);
+  }
 }

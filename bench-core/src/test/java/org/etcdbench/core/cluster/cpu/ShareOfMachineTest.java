@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.scenario.CpuShare;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +54,7 @@ class ShareOfMachineTest {
     "9, 36000, 4000, 9"
   })
   void allowsFourMillisecondsInOnePiece(double cpus, long quotaUs, long periodUs, int threads) {
-    Share share = new Share(cpus, 7);
+    Share share = new Share(cpus, 7, MemberCpus.Method.REQUESTED_QUOTA);
 
     assertThat(share.quotaUs()).isEqualTo(quotaUs);
     assertThat(share.periodUs()).isEqualTo(periodUs);
@@ -63,6 +64,7 @@ class ShareOfMachineTest {
 
   @Test
   void saysTheQuotaInMilliseconds() {
-    assertThat(new Share(0.2, 7).text()).isEqualTo("4 ms per 20 ms");
+    assertThat(new Share(0.2, 7, MemberCpus.Method.REQUESTED_QUOTA).text())
+        .isEqualTo("4 ms per 20 ms");
   }
 }

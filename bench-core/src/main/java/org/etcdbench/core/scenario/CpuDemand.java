@@ -1,0 +1,35 @@
+package org.etcdbench.core.scenario;
+
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * What a plan needs of the machine's CPUs.
+ *
+ * @param asked the value of {@code member-cpus}
+ * @param sizes the distinct cluster sizes, at least one
+ * @param saturates whether any test is a {@linkplain Scenario#saturates throughput test}
+ * @param pairing whether the throughput tests of all sizes can run at the same time
+ */
+public record CpuDemand(CpuShare asked, List<Integer> sizes, boolean saturates, Pairing pairing) {
+
+  /** Copies the list. */
+  public CpuDemand {
+    sizes = List.copyOf(sizes);
+  }
+
+  /** For throughput tests on one cluster at a time. */
+  public static CpuDemand of(CpuShare asked, int largest) {
+    return new CpuDemand(asked, List.of(largest), true, Pairing.ALTERNATING);
+  }
+
+  /** The size of the largest cluster. */
+  public int largest() {
+    return Collections.max(sizes);
+  }
+
+  /** The members of all sizes together. */
+  public int total() {
+    return sizes.stream().mapToInt(Integer::intValue).sum();
+  }
+}

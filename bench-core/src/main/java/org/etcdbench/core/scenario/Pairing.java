@@ -1,0 +1,35 @@
+package org.etcdbench.core.scenario;
+
+import java.util.Arrays;
+import java.util.Locale;
+
+/** How the throughput tests of different cluster sizes are arranged in time. */
+public enum Pairing {
+  /**
+   * All sizes are loaded at the same time if CPU quotas keep them apart, so that noise on the
+   * machine affects them equally (duet benchmarking: Bulej et al., ICPE 2020).
+   */
+  SIMULTANEOUS,
+  /** One size is loaded after the other. */
+  ALTERNATING;
+
+  /** The value in a profile. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Reads a {@link #label}.
+   *
+   * @throws IllegalArgumentException if the text is not one
+   */
+  public static Pairing parse(String text) {
+    return Arrays.stream(values())
+        .filter(value -> value.label().equals(text))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "pairing must be simultaneous or alternating, got: '" + text + "'"));
+  }
+}
