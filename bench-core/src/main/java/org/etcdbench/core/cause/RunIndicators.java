@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -102,9 +103,10 @@ final class RunIndicators {
       return;
     }
     double ownPct = generatorPct + members.stream().flatMapToDouble(m -> m.cpuPct().stream()).sum();
+    double otherRunsPct = Objects.requireNonNullElse(machine.get().otherRunsPct(), 0.0);
     found.put(
         Indicator.OTHERS_BUSY_PCT,
-        Math.max(0, machine.get().busyPct() - ownPct / machine.get().cpus()));
+        Math.max(0, machine.get().busyPct() - otherRunsPct - ownPct / machine.get().cpus()));
   }
 
   /** Whether all members, also those that we have no endpoint of, run here and were watched. */

@@ -17,7 +17,6 @@ import org.etcdbench.core.record.IterationRecorder;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.GeneratorResult;
-import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
@@ -73,13 +72,13 @@ final class ClosedLoop implements WindowedLoop {
       RequestNumbers numbers,
       List<Connection> connections,
       int clients,
-      IterationLength length,
+      Window window,
       Limits limits) {
     this.time = time;
     this.workload = workload;
     this.numbers = numbers;
     this.limits = limits;
-    this.window = new Window(clients, length);
+    this.window = window;
     this.recorders = Stream.generate(IterationRecorder::inOrder).limit(workload.kinds()).toList();
     this.active = new AtomicInteger(clients);
     this.idle = new AtomicInteger(clients);

@@ -37,6 +37,7 @@ public final class Loops {
   private List<Connection> renewers = List.of();
   private volatile @Nullable Duration renewalSpread;
   private RequestListener listener = RequestListener.NONE;
+  private Duration settling = Duration.ZERO;
 
   /**
    * The loops of a run.
@@ -77,6 +78,14 @@ public final class Loops {
   /** Goes on where others have ended, so that no request of theirs is sent again. */
   public void goOnFrom(long index) {
     numbers.beginAt(index);
+  }
+
+  /**
+   * Closed loops that are made from now on suit throttled members, and run this long before they
+   * count.
+   */
+  public void expectThrottling(Duration leadIn) {
+    settling = leadIn;
   }
 
   /** The loops that are made from now on have these watchers, and rows of their events. */
@@ -186,7 +195,14 @@ public final class Loops {
   private LoadLoop closed(
       List<Connection> connections, int clients, IterationLength length, Limits limits) {
     return watched(
-        new ClosedLoop(time, workload, numbers, marking(connections), clients, length, limits),
+        new ClosedLoop(
+            time,
+            workload,
+            numbers,
+            marking(connections),
+            clients,
+            new Window(clients, length, settling),
+            limits),
         limits,
         LoadWatch.NONE,
         Optional.empty());

@@ -1,5 +1,6 @@
 package org.etcdbench.core.load;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.etcdbench.core.scenario.IterationLength;
 
@@ -13,13 +14,28 @@ final class Window {
   private static final long UNSET = Long.MIN_VALUE;
 
   private final long leadIn;
+  private final long settlingNs;
   private final IterationLength length;
   private final AtomicLong ended = new AtomicLong();
+  private volatile long firstEndNs = UNSET;
   private volatile long openedNs = UNSET;
   private volatile long closedNs = UNSET;
   private volatile boolean cutOff;
 
   Window(int clients, IterationLength length) {
+    this(clients, length, Duration.ZERO);
+  }
+
+  /**
+   * For members that are throttled, and so complete requests in bursts. A window that opened within
+   * a burst and closed with the first request of another would leave out everybody else's wait.
+   * This one opens as it closes: with the first whole round of requests that ends after a time.
+   *
+   * @param settling how long queues get to form before a timed window opens; zero for an ordinary
+   *     window
+   */
+  Window(int clients, IterationLength length, Duration settling) {
+    this.settlingNs = settling.toNanos();
     this.leadIn = clients;
     this.length = length;
   }
@@ -31,7 +47,22 @@ final class Window {
     if (length instanceof IterationLength.Requests requests) {
       return countsByNumber(doneNs, requests.count());
     }
-    return countsByTime(doneNs, ((IterationLength.Time) length).duration().toNanos());
+    long durationNs = ((IterationLength.Time) length).duration().toNanos();
+    return settlingNs == 0 ? countsByTime(doneNs, durationNs) : countsByRounds(doneNs, durationNs);
+  }
+
+  private boolean countsByRounds(long doneNs, long durationNs) {
+    if (firstEndNs == UNSET) {
+      firstEndNs = doneNs;
+    }
+    boolean roundEnds = ended.incrementAndGet() % leadIn == 0;
+    if (openedNs == UNSET) {
+      if (roundEnds && doneNs - firstEndNs >= settlingNs) {
+        openedNs = doneNs;
+      }
+      return false;
+    }
+    return !closed() && (!roundEnds || doneNs - openedNs < durationNs || end(doneNs));
   }
 
   private boolean countsByNumber(long doneNs, long count) {

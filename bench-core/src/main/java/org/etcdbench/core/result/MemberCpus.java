@@ -55,7 +55,8 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
     return share != null && (!throughputTestsOnly() || test.saturates());
   }
 
-  private boolean throughputTestsOnly() {
+  /** Whether the share is a quota that applies only to throughput tests. */
+  public boolean throughputTestsOnly() {
     return method == Method.ALTERNATING_QUOTA || method == Method.SIMULTANEOUS_QUOTA;
   }
 

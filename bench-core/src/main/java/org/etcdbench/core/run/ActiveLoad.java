@@ -195,6 +195,11 @@ final class ActiveLoad implements AutoCloseable {
     loops.tell(listener);
   }
 
+  /** See {@link Loops#expectThrottling}. */
+  void expectThrottling(Duration leadIn) {
+    loops.expectThrottling(leadIn);
+  }
+
   /** This worker's loop for one iteration, under the limits that all workers agree on. */
   LoadLoop loop(Order order, Limits agreed) {
     return order.loop(loops, connections.all(), agreed);

@@ -1,6 +1,8 @@
 package org.etcdbench.core.run;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -11,18 +13,15 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.LeftBehindException;
 import org.etcdbench.core.cluster.LoopbackCluster;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.core.workers.Crew;
 import org.jspecify.annotations.Nullable;
@@ -100,9 +99,10 @@ public final class Benchmark {
 
   /** Begins it, with nothing measured yet. */
   Course begin() {
-    List<RunOrder.Entry> order =
-        RunOrder.of(plan.scenarios(), plan.runs(), plan.freshMembers()).stream()
-            .filter(entry -> repetition == null || entry.run() == repetition)
+    List<RunOrder.Turn> order =
+        RunOrder.of(plan.scenarios(), plan.runs(), plan.freshMembers(), clusters.memberCpus())
+            .stream()
+            .filter(turn -> repetition == null || turn.run() == repetition)
             .toList();
     return new Course(time.now(), order);
   }
@@ -110,12 +110,15 @@ public final class Benchmark {
   /** A benchmark under way, which may stand still while others have their turns. */
   final class Course {
     private final Instant startedAt;
-    private final List<RunOrder.Entry> order;
+    private final List<RunOrder.Turn> order;
+    private final int totalRuns;
     private int done;
+    private int position;
     private @Nullable End end;
 
-    private Course(Instant startedAt, List<RunOrder.Entry> order) {
+    private Course(Instant startedAt, List<RunOrder.Turn> order) {
       this.startedAt = startedAt;
+      this.totalRuns = order.stream().mapToInt(turn -> turn.entries().size()).sum();
       this.order = order;
     }
 
@@ -131,7 +134,7 @@ public final class Benchmark {
 
     /** Warms the generator up, which is as warm then for other benchmarks of this process. */
     void warmUp() {
-      guard(() -> Benchmark.this.warmUp(order.get(0)));
+      guard(() -> Benchmark.this.warmUp(order.get(0).entries().get(0)));
     }
 
     /** Carries out the next run, and those that share its cluster. */
@@ -186,24 +189,59 @@ public final class Benchmark {
     private void runTurn() throws ClusterException, InterruptedException {
       boolean goesOn = true;
       while (goesOn && end == null) {
-        RunOrder.Entry entry = order.get(done);
-        Optional<RunOrder.Entry> next = order.stream().skip(done + 1L).findFirst();
-        runNext(entry, next);
+        RunOrder.Turn turn = order.get(done++);
+        Optional<RunOrder.Turn> next = order.stream().skip(done).findFirst();
+        conclude(turn, carryOut(turn, next), next);
         goesOn =
             plan.freshMembers() == FreshMembers.REPETITION
-                && next.filter(entry::sharesClusterWith).isPresent();
+                && next.filter(then -> !Collections.disjoint(then.clusters(), turn.clusters()))
+                    .isPresent();
       }
     }
 
-    private void runNext(RunOrder.Entry entry, Optional<RunOrder.Entry> next)
+    private List<RunResult> carryOut(RunOrder.Turn turn, Optional<RunOrder.Turn> next)
         throws ClusterException, InterruptedException {
-      int position = ++done;
-      listener.runStarted(entry.scenario(), entry.run(), position, order.size());
-      RunResult run = carryOut(entry, next, position, startedAt);
-      listener.runEnded(entry.scenario(), run, result(startedAt, Status.PARTIAL));
+      List<Attempt> attempts =
+          turn.entries().stream()
+              .map(
+                  entry ->
+                      new Attempt(
+                          plan,
+                          session,
+                          sharing,
+                          entry,
+                          next.flatMap(then -> then.onClusterOf(entry))))
+              .toList();
+      Duet duet = new Duet(attempts, listener);
+      duet.measure(position + 1, totalRuns);
+      position += attempts.size();
+      List<RunResult> runs = new ArrayList<>();
+      try {
+        for (Attempt attempt : attempts) {
+          duet.report(attempt);
+          RunResult run = record(attempt, startedAt);
+          listener.runEnded(attempt.entry().scenario(), run, result(startedAt, Status.PARTIAL));
+          runs.add(run);
+        }
+      } catch (ClusterException | InterruptedException | RuntimeException e) {
+        attempts.forEach(attempt -> attempt.closeAfter(e));
+        if (runs.stream().noneMatch(Benchmark::interrupted)) {
+          throw e;
+        }
+        // the interruption of the first run is what made a simultaneous one fail
+      }
+      return runs;
+    }
+
+    /** Ends the benchmark if these runs were the last, or if no other may follow them. */
+    private void conclude(RunOrder.Turn turn, List<RunResult> runs, Optional<RunOrder.Turn> next) {
+      RunResult run = runs.get(0);
       // a short run may be over before anything of it notices
-      if (interrupted(run) || (next.isPresent() && Thread.interrupted())) {
-        end = new End(result(startedAt, Status.INTERRUPTED), null);
+      if (runs.stream().anyMatch(Benchmark::interrupted)
+          || (next.isPresent() && Thread.interrupted())) {
+        InterruptedException reason = new InterruptedException();
+        sharing.closeAfter(reason);
+        end = new End(result(startedAt, Status.INTERRUPTED), leftBehind(reason));
         return;
       }
       Optional<String> lost = session.crew().flatMap(Crew::lost);
@@ -213,12 +251,12 @@ public final class Benchmark {
       }
       Optional<String> suffered = RunGuards.harmToOtherClients(run, plan.stopRules());
       if (suffered.isPresent() && next.isPresent()) {
-        String stopped = "stopped after run " + position + " of " + order.size();
+        String stopped = "stopped after run " + position + " of " + totalRuns;
         end = new End(result(startedAt, Status.FAILED), stopped + suffered.get());
         return;
       }
-      if (next.filter(then -> then.run() == entry.run()).isEmpty()) {
-        listener.repetitionEnded(entry.run(), result(startedAt, Status.PARTIAL));
+      if (next.filter(then -> then.run() == turn.run()).isEmpty()) {
+        listener.repetitionEnded(turn.run(), result(startedAt, Status.PARTIAL));
       }
       if (next.isEmpty()) {
         end = new End(result(startedAt, Status.COMPLETE), null);
@@ -257,7 +295,7 @@ public final class Benchmark {
       // members answer in other ways, and the code that met none yet is compiled once more
     }
     int smallest = plan.sizes().stream().min(Integer::compare).orElseThrow();
-    Cluster cluster = clusters.open(smallest, "warmup");
+    Cluster cluster = clusters.openUnlimited(smallest, "warmup");
     if (cluster.managed()) {
       try (HeldCluster held = new HeldCluster(cluster, listener)) {
         new GeneratorWarmup(time, held.cluster()).run(plan, smallest);
@@ -284,23 +322,17 @@ public final class Benchmark {
     }
   }
 
-  private RunResult carryOut(
-      RunOrder.Entry entry, Optional<RunOrder.Entry> next, int position, Instant startedAt)
+  /** Adds a run to the result, and keeps its cluster for the next run or closes it. */
+  private RunResult record(Attempt attempt, Instant startedAt)
       throws ClusterException, InterruptedException {
-    Scenario scenario = entry.scenario();
-    Sharing.Lent lent = sharing.take(entry);
-    boolean goesOn = Sharing.goesOn(lent, entry, next);
-    MeasuredRun run;
-    try {
-      run = carryOut(entry, position, lent, goesOn);
-      rows.add(scenario, run);
-      differing(run.run());
-      listener.runMeasured(scenario, run.run(), result(startedAt, Status.PARTIAL));
-    } catch (ClusterException | InterruptedException | RuntimeException e) {
-      lent.held().closeAfter(e);
-      throw e;
-    }
-    if (sharing.keep(lent, run.run(), goesOn)) {
+    Scenario scenario = attempt.entry().scenario();
+    MeasuredRun run = attempt.result();
+    rows.add(scenario, run);
+    differing(run.run());
+    listener.runMeasured(scenario, run.run(), result(startedAt, Status.PARTIAL));
+    boolean goesOn = attempt.goesOn();
+    Sharing.Lent lent = attempt.releaseCluster();
+    if (sharing.keep(attempt.entry(), lent, run.run(), goesOn)) {
       return run.run();
     }
     MeasuredRun tidied = tidied(run, lent.held());
@@ -344,18 +376,6 @@ public final class Benchmark {
       }
       return run;
     }
-  }
-
-  private MeasuredRun carryOut(
-      RunOrder.Entry entry, int position, Sharing.Lent lent, boolean goesOn)
-      throws ClusterException, InterruptedException {
-    Scenario scenario = entry.scenario();
-    Cluster cluster = lent.cluster();
-    ClusterEdges edges = new ClusterEdges(cluster, time, lent.left(), goesOn);
-    MeasuredRun run =
-        session.carryOut(plan, scenario, entry.run(), position, lent.held(), edges, LoadWatch.NONE);
-    SharedCluster place = lent.place();
-    return place == null ? run : run.on(place);
   }
 
   private BenchResult result(Instant startedAt, Status status) {

@@ -279,7 +279,8 @@ public final class CapacityBenchmark {
       runs.runStarted(row, run, position, position);
       Cluster cluster = held.cluster();
       ClusterEdges edges = new ClusterEdges(cluster, time, cluster.snapshot(false), true);
-      MeasuredRun measured = session.carryOut(plan, scenario, run, position, held, edges, watch);
+      MeasuredRun measured =
+          session.carryOut(plan, scenario, run, position, held, edges, watch, Lockstep.alone());
       place++;
       MeasuredRun result =
           cluster.managed() ? measured.on(new SharedCluster(number, place)) : measured;

@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.CpuDemand;
+import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
@@ -19,6 +22,9 @@ public final class Estimate {
 
   /** What of that remains between two runs on one cluster: connections, and looks at members. */
   private static final Duration BETWEEN = Duration.ofMillis(500);
+
+  /** How much longer throttled members take to connect, to drain and to report their state. */
+  private static final Duration THROTTLED = Duration.ofMillis(300);
 
   /** What a generator needs that is warmed up until it is steady. */
   private static final Duration UNTIL_STEADY = Duration.ofSeconds(4);
@@ -62,18 +68,30 @@ public final class Estimate {
     return CLUSTER.plus(ofLoad(scenario));
   }
 
-  /** One run of a plan's scenario, with its part of what a cluster takes that others share. */
+  /**
+   * One run of a plan's scenario, with its part of the time that it shares with other runs. It
+   * assumes that the machine has CPU quotas, without which sizes cannot be loaded at the same time.
+   */
   public static Duration ofRun(Plan plan, Scenario scenario) {
-    if (plan.freshMembers() == FreshMembers.TEST) {
-      return ofRun(scenario);
+    CpuDemand demand = plan.cpuDemand();
+    boolean split = demand.asked() == CpuShare.Rule.EQUAL && demand.saturates();
+    Duration own = ofRun(scenario);
+    if (plan.freshMembers() == FreshMembers.REPETITION) {
+      long sharing =
+          plan.scenarios().stream()
+              .filter(one -> one.members() == scenario.members())
+              .filter(one -> !split || one.saturates() == scenario.saturates())
+              .count();
+      own =
+          CLUSTER
+              .minus(BETWEEN)
+              .dividedBy(Math.max(1, sharing))
+              .plus(BETWEEN)
+              .plus(ofLoad(scenario));
     }
-    long sharing =
-        plan.scenarios().stream().filter(one -> one.members() == scenario.members()).count();
-    return CLUSTER
-        .minus(BETWEEN)
-        .dividedBy(Math.max(1, sharing))
-        .plus(BETWEEN)
-        .plus(ofLoad(scenario));
+    boolean simultaneous =
+        split && scenario.saturates() && demand.pairing() == Pairing.SIMULTANEOUS;
+    return simultaneous ? own.plus(THROTTLED).dividedBy(demand.sizes().size()) : own;
   }
 
   private static Duration ofLoad(Scenario scenario) {

@@ -28,7 +28,8 @@ record MeasuredRun(RunResult run, List<RunResult> parts) {
     return each(one -> one.on(shared));
   }
 
-  private MeasuredRun each(UnaryOperator<RunResult> change) {
+  /** The same with this change to the run and each of its parts. */
+  MeasuredRun each(UnaryOperator<RunResult> change) {
     return new MeasuredRun(change.apply(run), parts.stream().map(change).toList());
   }
 }

@@ -103,8 +103,25 @@ final class Observing implements AutoCloseable {
           .filter(throttling -> !meant(throttling))
           .map(throttling -> new Finding(Finding.Code.CPU_THROTTLED, throttling.sentence()))
           .forEach(findings::add);
+      throttledLatency(observed).ifPresent(findings::add);
     }
     return findings;
+  }
+
+  /** A quota counts as throttling unless the kernel shows that it was not reached. */
+  private Optional<Finding> throttledLatency(Observed seen) {
+    boolean waited =
+        cluster.processIds().isEmpty() || seen.throttled().stream().anyMatch(this::meant);
+    return cluster
+        .memberCpus()
+        .filter(cpus -> cpus.throttles() && waited)
+        .map(
+            cpus ->
+                new Finding(
+                    Finding.Code.THROTTLED_LATENCY,
+                    "each member had a quota of "
+                        + cpus.label()
+                        + " CPU, so latency includes waiting for the quota"));
   }
 
   /** Whether it is the limit that members were given, so that sizes can be compared. */

@@ -20,6 +20,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.IterationResult.Kind;
+import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.Steps.Step;
@@ -44,6 +45,9 @@ final class ScenarioRun {
 
   private static final Duration CONNECTION_WARMUP = Duration.ofMillis(300);
 
+  /** Two to three mean latencies of the slowest test under a quota. */
+  private static final Duration THROTTLED_LEAD_IN = Duration.ofMillis(500);
+
   private final Time time;
   private final RunListener listener;
   private final Duration iterationLimit;
@@ -63,6 +67,7 @@ final class ScenarioRun {
   private final List<List<IterationResult>> ofParts = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
   private int position;
+  private Lockstep lockstep = Lockstep.alone();
   private List<Endpoint> pinned = List.of();
 
   /**
@@ -110,10 +115,13 @@ final class ScenarioRun {
    * @param caveats what limits the use of its numbers, whatever it measures
    * @param edges looks at the cluster before and after
    * @param prefill knows which keys the cluster has
+   * @param lockstep keeps it in step with simultaneous runs
    */
-  MeasuredRun carryOut(int position, List<Finding> caveats, ClusterEdges edges, Prefill prefill)
+  MeasuredRun carryOut(
+      int position, List<Finding> caveats, ClusterEdges edges, Prefill prefill, Lockstep lockstep)
       throws ClusterException, InterruptedException {
     this.position = position;
+    this.lockstep = lockstep;
     Instant startedAt = time.now();
     findings.addAll(caveats);
     ClusterSnapshot before = edges.before(findings);
@@ -174,6 +182,9 @@ final class ScenarioRun {
   private void iterateAll(Leadership first, ActiveLoad load, GuardMonitor monitor) {
     Leadership leadership = first;
     Steps steps = new Steps(scenario);
+    if (underAutomaticQuota()) {
+      steps.skipWarmupOfAtMost(THROTTLED_LEAD_IN);
+    }
     try {
       warmConnections(load);
       load.startWatchers(cluster.control());
@@ -185,9 +196,15 @@ final class ScenarioRun {
           leadership = now;
           steps.leaderChanged();
         }
+        // waiting twice keeps the wait for a slower run out of what is observed
+        lockstep.await();
         if (step.get().kind() == Kind.MEASUREMENT) {
+          if (underAutomaticQuota()) {
+            load.expectThrottling(THROTTLED_LEAD_IN);
+          }
           observing.begin(sent(load, monitor));
         }
+        lockstep.await();
         LoopResult result = iterate(step.get(), load, now, monitor.watch());
         steps.done(step.get(), result);
         if (!goesOn(step.get(), result, monitor.watch()) || load.lostWatchers()) {
@@ -202,6 +219,7 @@ final class ScenarioRun {
     } catch (InterruptedException e) {
       findings.add(new Finding(Code.INTERRUPTED, "the run was interrupted between iterations"));
     } finally {
+      lockstep.end();
       findings.addAll(steps.findings());
       findings.addAll(load.findings());
       findings.addAll(team.findings());
@@ -223,6 +241,11 @@ final class ScenarioRun {
     if (scenario.warmup().count() > 0 && fewClients && network && cluster.managed()) {
       load.runAtFullSpeed(FEW_CLIENTS, CONNECTION_WARMUP);
     }
+  }
+
+  /** A requested quota keeps ordinary windows, so that its stored baselines stay comparable. */
+  private boolean underAutomaticQuota() {
+    return cluster.memberCpus().filter(MemberCpus::throughputTestsOnly).isPresent();
   }
 
   private void connect(ActiveLoad load, Leadership leadership, RunGuards guards)

@@ -60,6 +60,11 @@ public record Session(
     return new Session(id, clusters, toolVersion, time, listener, ownDrivers, workers);
   }
 
+  /** The same with another listener. */
+  Session reportingTo(RunListener other) {
+    return new Session(id, clusters, toolVersion, time, other, ownDrivers, crew);
+  }
+
   /**
    * Carries out one run on a cluster that is ready.
    *
@@ -67,6 +72,7 @@ public record Session(
    * @param position place in the order in which all runs are carried out, from 1
    * @param edges looks at the cluster before and after
    * @param load sees the requests, and may end it; {@link LoadWatch#NONE} if nobody does
+   * @param lockstep keeps it in step with simultaneous runs
    */
   MeasuredRun carryOut(
       Plan plan,
@@ -75,7 +81,8 @@ public record Session(
       int position,
       HeldCluster held,
       ClusterEdges edges,
-      LoadWatch load)
+      LoadWatch load,
+      Lockstep lockstep)
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
     boolean goesOn = !cluster.managed() || plan.freshMembers() == FreshMembers.REPETITION;
@@ -98,7 +105,12 @@ public record Session(
                   plan.stopRules(),
                   load,
                   crew)
-              .carryOut(position, Caveats.of(clusters, cluster, scenario), edges, held.prefill());
+              .carryOut(
+                  position,
+                  Caveats.of(clusters, cluster, scenario),
+                  edges,
+                  held.prefill(),
+                  lockstep);
       if (result.run().findings().stream().anyMatch(Finding::invalidates)) {
         listener.runWentWrong(scenario, run, cluster);
       }

@@ -1,7 +1,10 @@
 package org.etcdbench.core.run;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -16,14 +19,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives each run a cluster: one of its own, or, where the tests of a repetition share one, that
  * which the test before it has left in order. Members that others use are never shared in this way:
- * they are not fresh for any test, and what a test wrote to them is removed at once.
+ * they are not fresh for any test, and what a test wrote to them is removed at once. Simultaneous
+ * runs may call {@link #take} from their own threads.
  */
 final class Sharing {
   private final ClusterProvider clusters;
   private final FreshMembers fresh;
   private final RunListener listener;
-  private @Nullable Lent kept;
-  private int shared;
+  private final Map<RunOrder.ClusterKey, Lent> kept = new ConcurrentHashMap<>();
+  private final AtomicInteger shared = new AtomicInteger();
 
   Sharing(ClusterProvider clusters, FreshMembers fresh, RunListener listener) {
     this.clusters = clusters;
@@ -54,7 +58,7 @@ final class Sharing {
     Lent lent = open(first);
     List<String> members = lent.cluster().endpoints().stream().map(Endpoint::member).toList();
     if (lent.cluster().managed()) {
-      kept = lent;
+      kept.put(first.cluster(), lent);
     } else {
       lent.cluster().close();
     }
@@ -63,13 +67,12 @@ final class Sharing {
 
   /** Whether members of ours are there for the next run. */
   boolean waits() {
-    return kept != null;
+    return !kept.isEmpty();
   }
 
   /** The cluster that was kept for this run, or a new one. */
   Lent take(RunOrder.Entry entry) throws ClusterException, InterruptedException {
-    Lent waiting = kept;
-    kept = null;
+    Lent waiting = kept.remove(entry.cluster());
     if (waiting != null) {
       if (waiting.cluster().gone().isEmpty()) {
         return waiting;
@@ -82,13 +85,17 @@ final class Sharing {
 
   private Lent open(RunOrder.Entry entry) throws ClusterException, InterruptedException {
     String name = entry.scenario().id() + ".r" + entry.run();
-    Cluster cluster = clusters.open(entry.scenario().members(), name);
+    int members = entry.scenario().members();
+    Cluster cluster =
+        entry.unlimited() ? clusters.openUnlimited(members, name) : clusters.open(members, name);
     boolean sharable =
         fresh == FreshMembers.REPETITION
             && cluster.managed()
             && entry.scenario().driver() != DriverKind.LOOPBACK;
     return new Lent(
-        new HeldCluster(cluster, listener), sharable ? new SharedCluster(++shared, 1) : null, null);
+        new HeldCluster(cluster, listener),
+        sharable ? new SharedCluster(shared.incrementAndGet(), 1) : null,
+        null);
   }
 
   private void giveUp(Lent lent) {
@@ -109,24 +116,22 @@ final class Sharing {
    *
    * @return whether it does; otherwise the cluster is to be closed
    */
-  boolean keep(Lent lent, RunResult run, boolean goesOn) {
+  boolean keep(RunOrder.Entry entry, Lent lent, RunResult run, boolean goesOn) {
     SharedCluster place = lent.place();
     if (!goesOn
         || place == null
         || !Reusable.after(run.after(), run.findings(), run.iterations())) {
       return false;
     }
-    kept =
-        new Lent(lent.held(), new SharedCluster(place.cluster(), place.place() + 1), run.after());
+    kept.put(
+        entry.cluster(),
+        new Lent(lent.held(), new SharedCluster(place.cluster(), place.place() + 1), run.after()));
     return true;
   }
 
   /** Closes what was kept, as no run will come any more. */
   void closeAfter(Exception failure) {
-    Lent waiting = kept;
-    kept = null;
-    if (waiting != null) {
-      waiting.held().closeAfter(failure);
-    }
+    kept.values().forEach(waiting -> waiting.held().closeAfter(failure));
+    kept.clear();
   }
 }

@@ -44,6 +44,15 @@ final class Steps {
         : Optional.empty();
   }
 
+  /** Leaves out a warm-up that the lead-in of a timed measurement already covers. */
+  void skipWarmupOfAtMost(Duration leadIn) {
+    if (scenario.measurement().length() instanceof IterationLength.Time
+        && scenario.warmup().length() instanceof IterationLength.Time time
+        && time.duration().multipliedBy(scenario.warmup().count()).compareTo(leadIn) <= 0) {
+      kind = Kind.MEASUREMENT;
+    }
+  }
+
   /** The next one; empty after the last. */
   Optional<Step> next() {
     if (kind == Kind.WARMUP && !hasMoreWarmups()) {

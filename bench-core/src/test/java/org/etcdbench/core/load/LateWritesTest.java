@@ -49,7 +49,7 @@ class LateWritesTest {
         RequestNumbers.inBlocks(),
         connections,
         1,
-        new IterationLength.Time(LENGTH),
+        new Window(1, new IterationLength.Time(LENGTH)),
         limits);
   }
 

@@ -154,4 +154,23 @@ class WindowTest {
     assertThat(counted).isEqualTo(count * windows.size());
     assertThat(windows).allMatch(Window::closed);
   }
+
+  @Test
+  void obeysLittlesLawWhenAllClientsCompleteInBursts() {
+    int clients = 10;
+    long periodNs = 40_000_000;
+    Window window =
+        new Window(
+            clients, new IterationLength.Time(Duration.ofMillis(100)), Duration.ofMillis(50));
+    long counted = 0;
+    for (long burst = 1; !window.closed(); burst++) {
+      for (int client = 0; client < clients; client++) {
+        counted += window.counts(burst * periodNs + client) ? 1 : 0;
+      }
+    }
+
+    // each request takes one period
+    assertThat(counted).isEqualTo(3L * clients);
+    assertThat(counted * periodNs).isEqualTo(clients * window.lengthNs());
+  }
 }

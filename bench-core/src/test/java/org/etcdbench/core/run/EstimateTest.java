@@ -7,9 +7,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.MemberMachine;
+import org.etcdbench.core.scenario.Pairing;
+import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
@@ -51,6 +55,23 @@ class EstimateTest {
             Stream.of(scenarios)
                 .map(scenario -> Estimate.ofRun(sharing, scenario).multipliedBy(2))
                 .reduce(Duration.ZERO, Duration::plus));
+  }
+
+  @Test
+  void countsSimultaneousSizesOnce() {
+    IterationLength minute = new IterationLength.Time(Duration.ofMinutes(1));
+    Scenario[] sizes = {put(3, 100, 0, minute), put(7, 100, 0, minute)};
+
+    assertThat(
+            Estimate.of(Plans.on(new MemberMachine(CpuShare.Rule.EQUAL, PeerDelay.NONE), 1, sizes)))
+        .isBetween(Duration.ofSeconds(180), Duration.ofSeconds(190));
+    assertThat(
+            Estimate.of(
+                Plans.on(
+                    new MemberMachine(CpuShare.Rule.EQUAL, PeerDelay.NONE, Pairing.ALTERNATING),
+                    1,
+                    sizes)))
+        .isBetween(Duration.ofSeconds(360), Duration.ofSeconds(370));
   }
 
   @ParameterizedTest

@@ -17,6 +17,23 @@ final class Plans {
     return plan(runs, 0, Duration.ZERO, LIMIT, scenarios);
   }
 
+  /** With this machine for each member. */
+  static Plan on(MemberMachine machine, int runs, Scenario... scenarios) {
+    return new Plan(
+        SOURCE,
+        List.of(scenarios),
+        runs,
+        "",
+        List.of(),
+        0,
+        Duration.ZERO,
+        LIMIT,
+        EtcdSecurity.NONE,
+        ObserveSettings.DEFAULT,
+        StopRules.NEVER,
+        machine);
+  }
+
   /** In which all tests of a size share a cluster in each repetition. */
   static Plan sharing(int runs, Scenario... scenarios) {
     return new Plan(

@@ -41,6 +41,11 @@ final class ScenarioRuns {
             StopRules.NEVER,
             LoadWatch.NONE,
             Optional.empty())
-        .carryOut(position, caveats, new ClusterEdges(cluster, time), new Prefill(cluster));
+        .carryOut(
+            position,
+            caveats,
+            new ClusterEdges(cluster, time),
+            new Prefill(cluster),
+            Lockstep.alone());
   }
 }

@@ -77,7 +77,8 @@ class SharingTest {
             put.warmup(),
             put.measurement(),
             put.timeout()),
-        run);
+        run,
+        false);
   }
 
   private static RunResult run(ClusterSnapshot after, int failed, Finding... findings) {
@@ -125,7 +126,7 @@ class SharingTest {
       Sharing.Lent lent = sharing.take(entries[i]);
       places.add(Optional.ofNullable(lent.place()));
       boolean goesOn = Sharing.goesOn(lent, entries[i], next);
-      if (!sharing.keep(lent, run(lent.cluster().snapshot(false), 0), goesOn)) {
+      if (!sharing.keep(entries[i], lent, run(lent.cluster().snapshot(false), 0), goesOn)) {
         lent.held().close();
       }
     }
@@ -174,7 +175,7 @@ class SharingTest {
     RunResult run = run(first.cluster().snapshot(false), 0);
 
     assertThat(first.left()).isNull();
-    assertThat(sharing.keep(first, run, true)).isTrue();
+    assertThat(sharing.keep(entry(3, 1, 1), first, run, true)).isTrue();
     assertThat(sharing.take(entry(3, 9, 1)).left()).isSameAs(run.after());
   }
 
@@ -191,14 +192,21 @@ class SharingTest {
     cluster.silence("m2", true);
     ClusterSnapshot silent = cluster.snapshot(false);
 
-    assertThat(sharing.keep(lent, run(good, 0, new Finding(Code.LEADER_CHANGED, "m1 to m2")), true))
+    assertThat(
+            sharing.keep(
+                entry(3, 1, 1),
+                lent,
+                run(good, 0, new Finding(Code.LEADER_CHANGED, "m1 to m2")),
+                true))
         .isFalse();
-    assertThat(sharing.keep(lent, run(good, 1), true)).isFalse();
-    assertThat(sharing.keep(lent, run(alarmed, 0), true)).isFalse();
-    assertThat(sharing.keep(lent, run(full, 0), true)).isFalse();
-    assertThat(sharing.keep(lent, run(silent, 0), true)).isFalse();
-    assertThat(sharing.keep(lent, run(ClusterSnapshot.NONE, 0), true)).isFalse();
-    assertThat(sharing.keep(lent, run(good, 0, new Finding(Code.SILENT_ASIDE, "m2")), true))
+    assertThat(sharing.keep(entry(3, 1, 1), lent, run(good, 1), true)).isFalse();
+    assertThat(sharing.keep(entry(3, 1, 1), lent, run(alarmed, 0), true)).isFalse();
+    assertThat(sharing.keep(entry(3, 1, 1), lent, run(full, 0), true)).isFalse();
+    assertThat(sharing.keep(entry(3, 1, 1), lent, run(silent, 0), true)).isFalse();
+    assertThat(sharing.keep(entry(3, 1, 1), lent, run(ClusterSnapshot.NONE, 0), true)).isFalse();
+    assertThat(
+            sharing.keep(
+                entry(3, 1, 1), lent, run(good, 0, new Finding(Code.SILENT_ASIDE, "m2")), true))
         .isTrue();
   }
 
@@ -206,7 +214,7 @@ class SharingTest {
   void givesFreshMembersIfOneDiedBetweenTwoTests() throws Exception {
     Sharing sharing = sharing(FreshMembers.REPETITION);
     Sharing.Lent first = sharing.take(entry(3, 1, 1));
-    sharing.keep(first, run(first.cluster().snapshot(false), 0), true);
+    sharing.keep(entry(3, 1, 1), first, run(first.cluster().snapshot(false), 0), true);
     opened.get(0).kill("m3", "its process ended with 137");
 
     Sharing.Lent second = sharing.take(entry(3, 9, 1));

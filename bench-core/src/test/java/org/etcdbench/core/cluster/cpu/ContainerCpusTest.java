@@ -16,7 +16,11 @@ class ContainerCpusTest {
 
     assertThat(cpus.quota()).contains(new ContainerCpus.Quota(4000, 40_000, 1));
     assertThat(cpus.memberCpus())
-        .isEqualTo(new MemberCpus(0.1, "limited to 4 ms per 40 ms by the container engine"));
+        .isEqualTo(
+            new MemberCpus(
+                0.1,
+                "limited to 4 ms per 40 ms by the container engine",
+                MemberCpus.Method.REQUESTED_QUOTA));
   }
 
   @Test

@@ -1,0 +1,78 @@
+package org.etcdbench.core.run;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Measures the runs of a turn at the same time, so that noise on the machine affects all of them
+ * equally (Bulej et al., "Duet benchmarking", ICPE 2020). The first run uses the calling thread.
+ */
+final class Duet {
+
+  private final List<Attempt> attempts;
+  private final RunListener listener;
+  private final List<DeferredListener> deferred;
+
+  Duet(List<Attempt> attempts, RunListener listener) {
+    this.attempts = List.copyOf(attempts);
+    this.listener = listener;
+    this.deferred = attempts.stream().map(attempt -> new DeferredListener(listener)).toList();
+  }
+
+  /**
+   * Returns when all runs have ended. Interrupting the calling thread interrupts all of them.
+   *
+   * @param firstPosition of the first run among all runs, from 1
+   * @param total number of all runs
+   */
+  void measure(int firstPosition, int total) {
+    Lockstep lockstep = attempts.size() == 1 ? Lockstep.alone() : new Lockstep(attempts.size());
+    List<Thread> threads = new ArrayList<>();
+    for (int i = 1; i < attempts.size(); i++) {
+      int index = i;
+      Thread thread =
+          new Thread(
+              () ->
+                  attempts
+                      .get(index)
+                      .measure(firstPosition + index, total, deferred.get(index), lockstep),
+              "simultaneous-run-" + index);
+      thread.setDaemon(true);
+      thread.start();
+      threads.add(thread);
+    }
+    attempts.get(0).measure(firstPosition, total, listener, lockstep);
+    if (attempts.get(0).endedEarly()) {
+      threads.forEach(Thread::interrupt);
+    }
+    join(threads);
+    List<MeasuredRun> runs = attempts.stream().flatMap(one -> one.measured().stream()).toList();
+    if (runs.size() > 1 && runs.size() == attempts.size()) {
+      SharedMachine machine = new SharedMachine(runs);
+      attempts.forEach(one -> one.measured().map(machine::apportioned).ifPresent(one::correct));
+    }
+  }
+
+  /** A thread that was left running would also leave its members running. */
+  private static void join(List<Thread> threads) {
+    boolean interrupted = false;
+    for (Thread thread : threads) {
+      while (thread.isAlive()) {
+        try {
+          thread.join();
+        } catch (InterruptedException e) {
+          interrupted = true;
+          threads.forEach(Thread::interrupt);
+        }
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Tells the listener the events of this run that it has not seen yet. */
+  void report(Attempt attempt) {
+    deferred.get(attempts.indexOf(attempt)).replay();
+  }
+}
