@@ -70,7 +70,8 @@ class ArchitectureTest {
   }
 
   private static Stream<ArchRule> leaves() {
-    return Stream.of("time..", "text..", "scenario..", "steady..").map(part -> knows(part));
+    return Stream.of("affinity..", "time..", "text..", "scenario..", "steady..")
+        .map(part -> knows(part));
   }
 
   private static Stream<ArchRule> requestArrows() {
@@ -80,6 +81,7 @@ class ArchitectureTest {
             "driver.coordination",
             "driver.http2",
             "access..",
+            "affinity..",
             "workload..",
             "scenario.."),
         knows("driver.coordination"),
@@ -105,6 +107,7 @@ class ArchitectureTest {
             "observe.metrics..",
             "observe.logs..",
             "access..",
+            "affinity..",
             "cluster",
             "cluster.cpu..",
             "driver..",
@@ -230,7 +233,7 @@ class ArchitectureTest {
             "result",
             "time..",
             "scenario.."),
-        knows("cluster.cpu..", "result", "time..", "scenario.."),
+        knows("cluster.cpu..", "affinity..", "result", "time..", "scenario.."),
         knows(
             "cluster.connected..", "cluster", "cluster.operate..", "access..", "driver", "result"),
         knows(
@@ -368,6 +371,7 @@ class ArchitectureTest {
             ".driver.coordination",
             ".driver.http2",
             ".cluster",
+            ".affinity",
             ".cluster.binary",
             ".cluster.connected",
             ".cluster.cpu",
@@ -405,7 +409,7 @@ class ArchitectureTest {
             "schedule.. knows nothing else of core than [scenario..]",
             "workload.. knows nothing else of core than [scenario..]",
             "driver knows nothing else of core than [driver.coordination, driver.http2, access..,"
-                + " workload.., scenario..]",
+                + " affinity.., workload.., scenario..]",
             "cluster.binary.. knows nothing else of core than [time..]",
             "record.. knows nothing else of core than [result, scenario..]",
             "result knows nothing else of core than [result.member.., scenario..]",

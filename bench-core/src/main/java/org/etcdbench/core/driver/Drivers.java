@@ -26,9 +26,7 @@ public final class Drivers {
   public static Driver open(Scenario scenario, DriverSettings settings, boolean besideMembers) {
     return scenario.driver() == DriverKind.LEAN
         ? new LeanDriver(
-            settings,
-            Peer.ALL_STREAMS,
-            EventLoops.of(scenario, Runtime.getRuntime().availableProcessors(), besideMembers))
+            settings, Peer.ALL_STREAMS, EventLoops.of(scenario, EventLoops.most(besideMembers)))
         : open(scenario.driver(), settings);
   }
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.driver;
 
+import java.util.OptionalInt;
+import org.etcdbench.core.affinity.GeneratorCpus;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -21,15 +23,21 @@ final class EventLoops {
 
   private EventLoops() {}
 
-  /** At most half the CPUs, or a quarter beside members. */
-  static int of(Scenario scenario, int cpus, boolean besideMembers) {
+  /** As many as the load needs, up to a limit. */
+  static int of(Scenario scenario, int most) {
     double bytes = scenario.kinds().stream().mapToDouble(EventLoops::bytes).max().orElse(0);
     double needed = perSec(scenario) * (1 + scenario.watchers()) * (1 + bytes / BYTES) / PER_SEC;
-    return (int) Math.max(1, Math.min(most(cpus, besideMembers), Math.ceil(needed)));
+    return (int) Math.max(1, Math.min(most, Math.ceil(needed)));
   }
 
-  static int most(int cpus, boolean besideMembers) {
-    return Math.max(1, Math.min(MOST, cpus / (besideMembers ? 4 : 2)));
+  /** The limit for this process. */
+  static int most(boolean besideMembers) {
+    return most(GeneratorCpus.ofMachine(), GeneratorCpus.ownCores(), besideMembers);
+  }
+
+  /** One for each of the generator's own cores; else half the CPUs, or a quarter beside members. */
+  static int most(int cpus, OptionalInt ownCores, boolean besideMembers) {
+    return Math.max(1, Math.min(MOST, ownCores.orElse(cpus / (besideMembers ? 4 : 2))));
   }
 
   private static double bytes(Scenario kind) {

@@ -48,7 +48,7 @@ final class LeanDriver implements Driver {
    * @param maxStreams after how many requests a connection is replaced
    */
   LeanDriver(DriverSettings settings, int maxStreams) {
-    this(settings, maxStreams, EventLoops.most(Runtime.getRuntime().availableProcessors(), true));
+    this(settings, maxStreams, EventLoops.most(true));
   }
 
   /** The same with so many event loops. */
@@ -69,7 +69,7 @@ final class LeanDriver implements Driver {
 
   /** How it reaches the network here, for people. */
   static String transport() {
-    int loops = EventLoops.most(Runtime.getRuntime().availableProcessors(), false);
+    int loops = EventLoops.most(false);
     return (Epoll.isAvailable() ? "epoll, " : "NIO, ")
         + loops
         + (loops == 1 ? " event loop" : " event loops at most");

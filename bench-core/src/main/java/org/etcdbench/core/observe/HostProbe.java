@@ -9,9 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import org.etcdbench.core.affinity.GeneratorCpus;
+import org.etcdbench.core.cluster.cpu.CpuList;
 import org.etcdbench.core.cluster.cpu.CpuQuota;
 import org.etcdbench.core.cluster.cpu.CpuQuotas;
+import org.etcdbench.core.result.CpuTopology;
 
 /** What machine and Java runtime the generator runs on. */
 public final class HostProbe {
@@ -28,9 +32,14 @@ public final class HostProbe {
     }
   }
 
-  /** Processors that this process may use. */
+  /** Logical CPUs that this process may use, including those that it has given to members. */
   public static int cpus() {
-    return Runtime.getRuntime().availableProcessors();
+    return GeneratorCpus.ofMachine();
+  }
+
+  /** The cores and threads that this process may use; empty if the system does not report them. */
+  public static Optional<CpuTopology> cpuTopology() {
+    return CpuList.topologyHere();
   }
 
   /**

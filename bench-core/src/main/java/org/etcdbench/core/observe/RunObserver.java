@@ -66,8 +66,7 @@ public final class RunObserver implements AutoCloseable {
       Time time) {
     this.time = time;
     this.scraper = new Scraper(time, targets, tls);
-    this.scrapePeriodNs =
-        SamplingPeriod.of(targets, Runtime.getRuntime().availableProcessors()).toNanos();
+    this.scrapePeriodNs = SamplingPeriod.of(targets, HostProbe.cpus()).toNanos();
     this.wholeAtStart = scraper.scrape();
     this.logs = LogWatch.start(logs);
     this.gc = GcWatch.start();

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *     and where nobody wrote it down
  * @param peerDelay how far members of ours were kept from each other; null where nobody did that
  * @param clusterKind null in results that predate this field, see {@link #kindOfCluster()}
+ * @param cpuTopology null where the system does not report it, and in results that predate this
+ *     field
  */
 public record Environment(
     String toolVersion,
@@ -51,7 +53,52 @@ public record Environment(
     @Nullable Double cpuLimit,
     @Nullable MemberCpus memberCpus,
     @Nullable PeerDelayResult peerDelay,
-    @Nullable ClusterKind clusterKind) {
+    @Nullable ClusterKind clusterKind,
+    @Nullable CpuTopology cpuTopology) {
+
+  /** Without a known CPU topology. */
+  public Environment(
+      String toolVersion,
+      String driver,
+      String driverDetail,
+      String cluster,
+      String etcdVersion,
+      String etcdOrigin,
+      String osName,
+      String osVersion,
+      String arch,
+      String cpuModel,
+      int cpus,
+      long memoryBytes,
+      String jvm,
+      List<String> jvmArgs,
+      String dataFileSystem,
+      @Nullable Double cpuLimit,
+      @Nullable MemberCpus memberCpus,
+      @Nullable PeerDelayResult peerDelay,
+      @Nullable ClusterKind clusterKind) {
+    this(
+        toolVersion,
+        driver,
+        driverDetail,
+        cluster,
+        etcdVersion,
+        etcdOrigin,
+        osName,
+        osVersion,
+        arch,
+        cpuModel,
+        cpus,
+        memoryBytes,
+        jvm,
+        jvmArgs,
+        dataFileSystem,
+        cpuLimit,
+        memberCpus,
+        peerDelay,
+        clusterKind,
+        null);
+  }
 
   /** With a cluster that is known only by its description. */
   public Environment(

@@ -59,7 +59,8 @@ final class Environments {
         HostProbe.cpuLimit().stream().boxed().findFirst().orElse(null),
         clusters.memberCpus().orElse(null),
         clusters.peerDelay().orElse(null),
-        clusters.kind().orElse(null));
+        clusters.kind().orElse(null),
+        HostProbe.cpuTopology().orElse(null));
   }
 
   private static boolean shared(Collection<? extends List<RunResult>> runs) {

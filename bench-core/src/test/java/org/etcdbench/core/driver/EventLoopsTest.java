@@ -3,6 +3,7 @@ package org.etcdbench.core.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.OptionalInt;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
@@ -33,6 +34,13 @@ class EventLoopsTest {
             .scenarios()
             .get(0);
 
-    assertThat(EventLoops.of(scenario, cpus, besideMembers)).isEqualTo(loops);
+    assertThat(EventLoops.of(scenario, EventLoops.most(cpus, OptionalInt.empty(), besideMembers)))
+        .isEqualTo(loops);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 1, 1", "9, 2, 2", "16, 9, 9", "64, 36, 16"})
+  void useEveryCoreThatThePinnedGeneratorHasToItself(int cpus, int ownCores, int loops) {
+    assertThat(EventLoops.most(cpus, OptionalInt.of(ownCores), true)).isEqualTo(loops);
   }
 }

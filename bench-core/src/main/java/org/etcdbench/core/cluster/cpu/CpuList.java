@@ -5,22 +5,51 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.etcdbench.core.result.CpuTopology;
 
-/**
- * The CPUs that processes may run on, and which of them are threads of one core.
- *
- * @param root of the machine whose {@code /proc} and {@code /sys} are read
- */
-record CpuList(Path root) {
+/** The CPUs that processes may run on, and which of them are threads of one core. */
+public final class CpuList {
   /** This machine's. */
   static final CpuList HERE = new CpuList(Path.of("/"));
 
   private static final String ALLOWED = "Cpus_allowed_list:";
+
+  /** Read when this class loads, which is before {@link OwnCpus} can narrow the affinity. */
+  private static final Optional<CpuTopology> AT_START = HERE.topology();
+
+  private final Path root;
+
+  /** Of the machine whose {@code /proc} and {@code /sys} are in this directory. */
+  CpuList(Path root) {
+    this.root = root;
+  }
+
+  /** What this process could run on before any pinning; empty if the system does not report it. */
+  public static Optional<CpuTopology> topologyHere() {
+    return AT_START;
+  }
+
+  /** The threads that this process may run on now, and the cores that they belong to. */
+  Optional<CpuTopology> topology() {
+    try {
+      List<Integer> allowed = allowed("self");
+      Set<List<Integer>> cores = new HashSet<>();
+      for (int cpu : allowed) {
+        cores.add(threadsOfCore(cpu));
+      }
+      return Optional.of(new CpuTopology(cores.size(), allowed.size()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
 
   /** CPUs that a process may run on; {@code self} is this one. */
   List<Integer> allowed(String process) throws IOException {
@@ -48,6 +77,7 @@ record CpuList(Path root) {
       }
     }
     if (capacities.values().stream().distinct().count() > 1
+        || capacities.keySet().stream().map(List::size).distinct().count() > 1
         || Files.exists(root.resolve("sys/devices/cpu_atom"))) {
       throw new IOException("this machine has more than one type of CPU");
     }

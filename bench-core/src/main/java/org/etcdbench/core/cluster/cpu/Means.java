@@ -44,7 +44,9 @@ record Means(CpuQuotas machine, Time time) {
       }
     }
     if (quota.isEmpty()) {
-      return shares.withoutQuota(demand);
+      return reasons.isEmpty() || demand.saturates()
+          ? shares.withoutQuota(demand)
+          : new Unlimited(reasons.get(0) + ", and a quota would add to the latency");
     }
     String why = "CPU limits are not available on this machine: " + String.join("; ", reasons);
     if (demand.asked() instanceof CpuShare.Cpus cpus) {

@@ -3,21 +3,28 @@ package org.etcdbench.core.cluster.cpu;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.etcdbench.core.affinity.GeneratorCpus;
 import org.etcdbench.core.result.MemberCpus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Each member has CPUs that no other member and not the generator runs on. Needs no rights, and as
- * many CPUs as all have together; nobody is held back.
+ * Pins each member to cores that neither the generator nor another member of its cluster uses. This
+ * needs no privileges and throttles nobody. All clusters get the same cores, so only one may be
+ * under load at a time.
  */
 final class OwnCpus implements CpuLimits {
   private static final Logger log = LoggerFactory.getLogger(OwnCpus.class);
   private static final String MEANS = "taskset";
 
+  /** taskset fails if a thread ends while it goes through them. */
+  private static final int MOST_TRIES = 3;
+
   private final Share share;
   private final List<List<Integer>> members;
   private final List<Integer> before;
+  private final AtomicBoolean closed = new AtomicBoolean();
 
   private OwnCpus(Share share, List<List<Integer>> members, List<Integer> before) {
     this.share = share;
@@ -36,15 +43,31 @@ final class OwnCpus implements CpuLimits {
       throw new IOException("CPU affinity cannot assign a fraction of a CPU");
     }
     List<Integer> allowed = cpus.allowed("self");
-    List<List<Integer>> members = split(cpus.cores(), each, share.largest());
+    List<List<Integer>> cores = cpus.cores();
+    List<List<Integer>> members = split(cores, each, share.largest());
+    // the unused thread of a member's core stays idle
+    List<List<Integer>> taken =
+        cores.stream()
+            .filter(core -> members.stream().anyMatch(member -> member.contains(core.get(0))))
+            .toList();
     List<Integer> rest = new ArrayList<>(allowed);
-    members.forEach(rest::removeAll);
+    taken.forEach(rest::removeAll);
     OwnCpus own = new OwnCpus(share, members, allowed);
     Trial.require(
         own, process -> allowed(cpus, process).equals(members.get(0)), "CPU affinity by " + MEANS);
-    // the runtime has counted its CPUs by now, and keeps its pools as they are
-    moveUsTo(rest);
-    return own;
+    if (!GeneratorCpus.pin(cores.size() - taken.size())) {
+      throw new IOException("another benchmark in this process has dedicated CPUs");
+    }
+    boolean moved = false;
+    try {
+      moveUsTo(rest);
+      moved = true;
+      return own;
+    } finally {
+      if (!moved) {
+        own.close();
+      }
+    }
   }
 
   private static List<Integer> allowed(CpuList cpus, long process) {
@@ -55,12 +78,14 @@ final class OwnCpus implements CpuLimits {
     }
   }
 
-  /** Whole cores for each member, with as many threads as it has CPUs; one core is kept. */
+  /**
+   * The CPUs of each member, on cores that nobody else uses. One core is kept for the generator.
+   */
   static List<List<Integer>> split(List<List<Integer>> cores, int each, int members)
       throws IOException {
     int threads = cores.isEmpty() ? 1 : cores.get(0).size();
-    int coresEach = each / threads;
-    if (each % threads != 0 || cores.size() < coresEach * members + 1) {
+    int coresEach = (each + threads - 1) / threads;
+    if (cores.size() < coresEach * members + 1) {
       throw new IOException(
           "too few cores for " + members + " members with " + each + " dedicated CPUs each");
     }
@@ -68,21 +93,27 @@ final class OwnCpus implements CpuLimits {
     int next = cores.size() - coresEach * members;
     for (int member = 0; member < members; member++) {
       split.add(
-          cores.subList(next, next + coresEach).stream().flatMap(List::stream).sorted().toList());
+          cores.subList(next, next + coresEach).stream()
+              .flatMap(List::stream)
+              .limit(each)
+              .sorted()
+              .toList());
       next += coresEach;
     }
     return split;
   }
 
-  private static void moveUsTo(List<Integer> cpus) throws IOException, InterruptedException {
+  private static void moveUsTo(List<Integer> cpus) throws IOException {
     String us = Long.toString(ProcessHandle.current().pid());
-    Process taskset =
-        new ProcessBuilder(MEANS, "-a", "-p", "-c", CpuList.format(cpus), us)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    if (taskset.waitFor() != 0) {
-      throw new IOException(MEANS + " failed to move the generator off the members' CPUs");
+    for (int tries = 1; ; tries++) {
+      try {
+        Commands.run(List.of(MEANS, "-a", "-p", "-c", CpuList.format(cpus), us));
+        return;
+      } catch (IOException e) {
+        if (tries == MOST_TRIES) {
+          throw new IOException("cannot change the generator's CPU affinity: " + e.getMessage(), e);
+        }
+      }
     }
   }
 
@@ -113,12 +144,14 @@ final class OwnCpus implements CpuLimits {
 
   @Override
   public void close() {
+    if (closed.getAndSet(true)) {
+      return;
+    }
     try {
       moveUsTo(before);
+      GeneratorCpus.unpin();
     } catch (IOException e) {
-      log.warn("cannot restore the generator's CPU affinity: {}", e.getMessage());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      log.warn("the generator remains pinned: {}", e.getMessage());
     }
   }
 }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.etcdbench.core.result.CpuTopology;
 import org.etcdbench.core.result.MemberCpus.Method;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
@@ -13,20 +14,42 @@ import org.etcdbench.core.scenario.Pairing;
  * Shares out the CPUs of this machine.
  *
  * @param usable CPUs that this process and what it starts can keep busy
+ * @param topology the cores and threads that they may run on
  */
-record ShareOfMachine(double usable) {
-  /** What the generator needs of few CPUs, and no more than one of many. */
+record ShareOfMachine(double usable, CpuTopology topology) {
+  /** The part of the machine that quotas leave to the generator. */
   private static final double GENERATOR_SHARE = 0.25;
 
   private static final double STEPS_PER_CPU = 20;
 
-  /** Above which only whole CPUs are given, so that members can have them for themselves. */
+  /** Above which only whole CPUs are given, because Go runs a whole number of threads. */
   private static final double WHOLE = 1;
+
+  /**
+   * The generator needs one core for every four that members have: a serializable read costs a
+   * member about 135 us of CPU time, and the generator about 33 us.
+   */
+  private static final int MEMBER_CORES_PER_GENERATOR_CORE = 4;
+
+  /**
+   * The largest equal share, which is a medium machine in etcd's hardware recommendations. With
+   * more, the shared disk or the number of clients limits throughput at every size.
+   */
+  private static final int MOST_EQUAL_CPUS = 4;
+
+  /** Of a machine with one thread in each core. */
+  ShareOfMachine(double usable) {
+    this(usable, new CpuTopology((int) Math.ceil(usable), (int) Math.ceil(usable)));
+  }
 
   /** Of all CPUs that this process may use. */
   static ShareOfMachine here() {
     double quota = CpuQuotas.here().ofSelf().map(CpuQuota::cpus).orElse(Double.POSITIVE_INFINITY);
-    return new ShareOfMachine(Math.min(quota, Runtime.getRuntime().availableProcessors()));
+    double usable = Math.min(quota, Runtime.getRuntime().availableProcessors());
+    return CpuList.HERE
+        .topology()
+        .map(topology -> new ShareOfMachine(usable, topology))
+        .orElseGet(() -> new ShareOfMachine(usable));
   }
 
   /** Where an equal share would be too small to live on. */
@@ -50,8 +73,10 @@ record ShareOfMachine(double usable) {
       }
       return OptionalDouble.of(cpus.count());
     }
-    double generator = Math.min(1, GENERATOR_SHARE * usable);
-    double exact = (usable - generator) / largest;
+    // the threads of a core slow each other down, so a core counts as one CPU
+    double cores = Math.min(usable, topology.cores());
+    double generator = GENERATOR_SHARE * cores;
+    double exact = Math.min(MOST_EQUAL_CPUS, (cores - generator) / largest);
     double steps = exact >= WHOLE ? 1 : STEPS_PER_CPU;
     // 0.15 x 20 is a little less than 3
     double rounded = Math.floor(exact * steps + 1e-9) / steps;
@@ -60,7 +85,18 @@ record ShareOfMachine(double usable) {
 
   /** The share if every member gets dedicated CPUs; empty if there are too many members. */
   Optional<Share> dedicated(CpuDemand demand) {
-    return share(demand, demand.largest(), Method.DEDICATED);
+    if (demand.asked() instanceof CpuShare.Cpus) {
+      return share(demand, demand.largest(), Method.DEDICATED);
+    }
+    int threadsPerCore = topology.threads() / topology.cores();
+    int cores = (int) Math.min(topology.cores(), usable / threadsPerCore);
+    int forMembers =
+        cores * MEMBER_CORES_PER_GENERATOR_CORE / (MEMBER_CORES_PER_GENERATOR_CORE + 1);
+    int coresEach =
+        Math.min(forMembers / demand.largest(), Math.max(1, MOST_EQUAL_CPUS / threadsPerCore));
+    return coresEach == 0
+        ? Optional.empty()
+        : Optional.of(new Share(coresEach * threadsPerCore, demand.largest(), Method.DEDICATED));
   }
 
   /** The share if members get quotas; empty if they must not, see {@link #withoutQuota}. */

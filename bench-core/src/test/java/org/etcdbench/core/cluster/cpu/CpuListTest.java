@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.etcdbench.core.result.CpuTopology;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class CpuListTest {
     assertThat(new CpuList(root).cores())
         .as("3 is not allowed, so 7 has a neighbour")
         .containsExactly(List.of(0, 4), List.of(1, 5), List.of(2, 6));
+    assertThat(new CpuList(root).topology()).contains(new CpuTopology(4, 7));
   }
 
   @Test
@@ -56,8 +58,13 @@ class CpuListTest {
         .containsExactly(List.of(1, 5), List.of(2, 6), List.of(3, 7));
     assertThatThrownBy(() -> OwnCpus.split(cores, 2, 4))
         .hasMessage("too few cores for 4 members with 2 dedicated CPUs each");
-    assertThatThrownBy(() -> OwnCpus.split(cores, 1, 2))
-        .as("half a core has a neighbour")
-        .hasMessageContaining("too few cores");
+  }
+
+  @Test
+  void givesAnOddShareWholeCoresAndLeavesTheSpareThreadIdle() throws IOException {
+    List<List<Integer>> cores = IntStream.range(0, 5).mapToObj(i -> List.of(i, i + 5)).toList();
+
+    assertThat(OwnCpus.split(cores, 1, 2)).containsExactly(List.of(3), List.of(4));
+    assertThat(OwnCpus.split(cores, 3, 2)).containsExactly(List.of(1, 2, 6), List.of(3, 4, 8));
   }
 }

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.result.CpuTopology;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,14 +23,46 @@ class ShareOfMachineTest {
     "1, 7, 0.1",
     "1.5, 7, 0.15",
     "4, 7, 0.4",
-    "8, 7, 1",
-    "16, 7, 2", // whole CPUs from 1 on
-    "64, 7, 9",
-    "64, 3, 21"
+    "8, 7, 0.85",
+    "16, 7, 1", // whole CPUs from 1 on
+    "64, 7, 4",
+    "64, 3, 4"
   })
   void sharesWhatTheGeneratorLeavesAmongTheMembersOfTheLargestSize(
       double usable, int largest, double expected) {
     assertThat(new ShareOfMachine(usable).of(CpuShare.Rule.EQUAL, largest)).hasValue(expected);
+  }
+
+  @Test
+  void countsTheThreadsOfACoreAsOneCpuInAnEqualQuota() {
+    assertThat(new ShareOfMachine(8, new CpuTopology(4, 8)).of(CpuShare.Rule.EQUAL, 7))
+        .isEqualTo(new ShareOfMachine(4).of(CpuShare.Rule.EQUAL, 7));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // usable CPUs, cores, threads, members, CPUs of each
+    "4, 4, 4, 3, 1",
+    "8, 4, 8, 3, 2",
+    "8, 4, 8, 7,",
+    "8, 8, 8, 5, 1",
+    "8, 8, 8, 7,", // one core cannot saturate seven
+    "16, 8, 16, 7,",
+    "9, 9, 9, 7, 1",
+    "16, 16, 16, 7, 1",
+    "32, 16, 32, 7, 2",
+    "32, 32, 32, 7, 3",
+    "64, 32, 64, 7, 4",
+    "64, 64, 64, 7, 4",
+    "128, 64, 128, 3, 4",
+    "8, 32, 64, 7," // a container with a quota of 8 CPUs
+  })
+  void dedicatesWholeCoresAndLeavesTheGeneratorEnough(
+      double usable, int cores, int threads, int members, @Nullable Double expected) {
+    ShareOfMachine machine = new ShareOfMachine(usable, new CpuTopology(cores, threads));
+
+    assertThat(machine.dedicated(CpuDemand.of(CpuShare.Rule.EQUAL, members)).map(Share::cpus))
+        .isEqualTo(Optional.ofNullable(expected));
   }
 
   @Test
