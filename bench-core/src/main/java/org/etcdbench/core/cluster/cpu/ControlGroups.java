@@ -1,13 +1,14 @@
 package org.etcdbench.core.cluster.cpu;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.etcdbench.core.cluster.cpu.CpuQuotas.Place;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.time.Time;
@@ -34,6 +35,7 @@ final class ControlGroups implements CpuLimits {
   private final Share share;
   private final Time time;
   private final GroupGuard guard;
+  private final Set<String> held = ConcurrentHashMap.newKeySet();
 
   private ControlGroups(Path parent, boolean unified, Share share, Time time, GroupGuard guard) {
     this.parent = parent;
@@ -54,13 +56,18 @@ final class ControlGroups implements CpuLimits {
         machine
             .placeOfSelf()
             .orElseThrow(() -> new IOException("this system has no CPU control groups"));
-    Path above = writable(place);
+    Path above = CpuController.home(place);
     GroupGuard.removeAbandoned(above);
-    Path parent = above.resolve(GroupGuard.nameOfUs());
+    Path parent = above.resolve(GroupGuard.newName());
     GroupGuard guard = GroupGuard.start(parent);
     ControlGroups groups = new ControlGroups(parent, place.unified(), share, time, guard);
     boolean works = false;
     try {
+      Files.createDirectories(parent);
+      if (place.unified()) {
+        CpuController.enableInHome(above);
+        CpuController.enable(parent);
+      }
       Trial.require(
           groups,
           process -> machine.of(process).filter(quota -> quota.isOf(share.cpus())).isPresent(),
@@ -74,44 +81,6 @@ final class ControlGroups implements CpuLimits {
     }
   }
 
-  /**
-   * The nearest group that can have groups with quotas below it. In version 2 one that has
-   * processes of its own cannot, but for the machine's topmost.
-   */
-  private static Path writable(Place place) throws IOException {
-    for (Path group : place.upwards().toList()) {
-      if (Files.isWritable(group) && (!place.unified() || passesOn(group))) {
-        return group;
-      }
-    }
-    throw new IOException(
-        "cannot write to the control groups under " + place.top() + " (not running as root?)");
-  }
-
-  private static boolean passesOn(Path group) {
-    try {
-      if (!words(group.resolve("cgroup.controllers")).contains("cpu")) {
-        return false;
-      }
-      allowBelow(group);
-      return true;
-    } catch (IOException e) {
-      log.debug("cannot create groups with CPU limits under {}", group, e);
-      return false;
-    }
-  }
-
-  private static List<String> words(Path file) throws IOException {
-    return List.of(Files.readString(file, StandardCharsets.US_ASCII).strip().split(" ", -1));
-  }
-
-  private static void allowBelow(Path group) throws IOException {
-    Path control = group.resolve("cgroup.subtree_control");
-    if (!words(control).contains("cpu")) {
-      Files.writeString(control, "+cpu");
-    }
-  }
-
   @Override
   public MemberCpus memberCpus() {
     return share.by("limited to " + share.text() + " by a control group");
@@ -120,11 +89,10 @@ final class ControlGroups implements CpuLimits {
   @Override
   public List<String> within(String cluster, int member, List<String> command) throws IOException {
     Path group = parent.resolve(prefix(cluster) + (member + 1));
-    Files.createDirectories(parent);
-    if (unified) {
-      allowBelow(parent);
-    }
     Files.createDirectories(group);
+    if (held.contains(cluster)) {
+      limit(group);
+    }
     // Go looks for its group once, when it starts, so the process moves there before
     List<String> whole =
         new ArrayList<>(
@@ -139,15 +107,20 @@ final class ControlGroups implements CpuLimits {
 
   @Override
   public void hold(String cluster) throws IOException {
+    held.add(cluster);
     for (Path group : groupsOf(cluster)) {
-      if (unified) {
-        write(group, "cpu.max", share.quotaUs() + " " + share.periodUs());
-        writeIfThere(group, "cpu.max.burst", share.quotaUs());
-      } else {
-        write(group, "cpu.cfs_period_us", Long.toString(share.periodUs()));
-        write(group, "cpu.cfs_quota_us", Long.toString(share.quotaUs()));
-        writeIfThere(group, "cpu.cfs_burst_us", share.quotaUs());
-      }
+      limit(group);
+    }
+  }
+
+  private void limit(Path group) throws IOException {
+    if (unified) {
+      write(group, "cpu.max", share.quotaUs() + " " + share.periodUs());
+      writeIfThere(group, "cpu.max.burst", share.quotaUs());
+    } else {
+      write(group, "cpu.cfs_period_us", Long.toString(share.periodUs()));
+      write(group, "cpu.cfs_quota_us", Long.toString(share.quotaUs()));
+      writeIfThere(group, "cpu.cfs_burst_us", share.quotaUs());
     }
   }
 
@@ -169,7 +142,7 @@ final class ControlGroups implements CpuLimits {
   }
 
   /** What was not used in one period may be used later: since Linux 5.14. */
-  private static void writeIfThere(Path group, String file, long value) throws IOException {
+  static void writeIfThere(Path group, String file, long value) throws IOException {
     if (Files.exists(group.resolve(file))) {
       write(group, file, Long.toString(value));
     }
@@ -177,6 +150,7 @@ final class ControlGroups implements CpuLimits {
 
   @Override
   public void release(String cluster) throws InterruptedException {
+    held.remove(cluster);
     try {
       for (Path group : groupsOf(cluster)) {
         remove(group);

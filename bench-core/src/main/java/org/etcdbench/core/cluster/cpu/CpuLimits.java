@@ -20,7 +20,7 @@ public interface CpuLimits extends AutoCloseable {
    * The command that starts a member within its share.
    *
    * @param cluster tells its cluster from all others that are open; a file name
-   * @param member its place among the cluster's members, from 0
+   * @param member its slot, from 0, which no other running member of the cluster has
    * @param command starts it without a limit
    * @throws IOException if the limit cannot be set
    */
@@ -28,7 +28,8 @@ public interface CpuLimits extends AutoCloseable {
 
   /**
    * Holds the members of this cluster to their shares from now on, as all are ready: before that
-   * they may take more, where that can be changed, since starting would take long.
+   * they may take more, where that can be changed, since starting would take long. A member that
+   * joins or restarts afterwards is limited from its start.
    *
    * @throws IOException if the limits cannot be set
    */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -19,7 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 final class GroupGuard implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(GroupGuard.class);
-  private static final Pattern NAME = Pattern.compile("etcd-bench-(\\d{1,10})-(\\d{1,18})");
+  private static final Pattern NAME =
+      Pattern.compile("etcd-bench-(\\d{1,10})-(\\d{1,18})(?:-\\d+)?");
+  private static final AtomicInteger NAMES = new AtomicInteger();
   private static final long END_SECONDS = 10;
 
   /**
@@ -35,6 +38,16 @@ final class GroupGuard implements AutoCloseable {
           + " rmdir \"$group\" 2>/dev/null; done;"
           + " rmdir \"$0\" 2>/dev/null || sleep 0.05; n=$((n+1)); done";
 
+  /** The last guard in a group undoes {@link CpuController#enableInHome}. */
+  private static final String RESTORE =
+      "; [ -d \"$1\" ] || exit; home=${1%/*};"
+          + " for other in \"$home\"/etcd-bench-[0-9]*; do [ ! -d \"$other\" ] || exit; done;"
+          + " printf %s -cpu >\"$home/cgroup.subtree_control\"; n=0;"
+          + " while [ -d \"$1\" ] && [ $n -lt 100 ]; do"
+          + " for process in $(cat \"$1/cgroup.procs\"); do"
+          + " echo $process >\"$home/cgroup.procs\"; done;"
+          + " rmdir \"$1\" || sleep 0.05; n=$((n+1)); done";
+
   private final Process shell;
 
   private GroupGuard(Process shell) {
@@ -43,17 +56,18 @@ final class GroupGuard implements AutoCloseable {
 
   /** Begins to guard a directory, which need not be there yet. */
   static GroupGuard start(Path directory) throws IOException {
+    Path moved = directory.resolveSibling(CpuController.MOVED);
     return new GroupGuard(
-        new ProcessBuilder("sh", "-c", SCRIPT, directory.toString())
+        new ProcessBuilder("sh", "-c", SCRIPT + RESTORE, directory.toString(), moved.toString())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start());
   }
 
-  /** A directory's name that no other process makes. */
-  static String nameOfUs() {
+  /** A directory name that no other benchmark uses, in this process or another. */
+  static String newName() {
     ProcessHandle us = ProcessHandle.current();
-    return "etcd-bench-" + us.pid() + "-" + mark(us).orElse(0L);
+    return "etcd-bench-" + us.pid() + "-" + mark(us).orElse(0L) + "-" + NAMES.incrementAndGet();
   }
 
   /** When a process started; ids are used again. */

@@ -1,12 +1,16 @@
 package org.etcdbench.core.cluster.cpu;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.core.result.MemberCpus;
 
 /**
@@ -15,8 +19,30 @@ import org.etcdbench.core.result.MemberCpus;
  *
  * <p>See systemd-run(1), systemd.resource-control(5) and user@.service(5).
  */
-record UserSystemd(Share share, Path runtimeDirectory, long id) implements CpuLimits {
+final class UserSystemd implements CpuLimits {
   private static final Path GROUPS = Path.of("/sys/fs/cgroup/user.slice");
+  private static final String SLICE = "app.slice";
+
+  /** systemd has no property for the burst, but the files of a scope belong to the user. */
+  private static final String BURST = "cpu.max.burst";
+
+  /** Names are not reused, because a scope outlives its member for a moment. */
+  private static final AtomicInteger SCOPES = new AtomicInteger();
+
+  private final Share share;
+  private final Path runtimeDirectory;
+  private final Path slice;
+
+  /** The scopes that have no quota yet, by cluster. */
+  private final Map<String, List<String>> starting = new ConcurrentHashMap<>();
+
+  private final Set<String> held = ConcurrentHashMap.newKeySet();
+
+  UserSystemd(Share share, Path runtimeDirectory, Path manager) {
+    this.share = share;
+    this.runtimeDirectory = runtimeDirectory;
+    this.slice = manager.resolve(SLICE);
+  }
 
   /**
    * Looks for the user's manager, and tries it.
@@ -31,24 +57,17 @@ record UserSystemd(Share share, Path runtimeDirectory, long id) implements CpuLi
         && !Files.exists(runtime.resolve("bus"))) {
       throw new IOException("no systemd user instance is running");
     }
-    if (!controllers(manager).contains("cpu")) {
+    if (!Files.exists(manager) || !CpuController.isOffered(manager)) {
       throw new IOException(
           "the systemd user instance is not allowed to limit CPUs (systemd 252 and later allow"
               + " it)");
     }
-    UserSystemd systemd = new UserSystemd(share, runtime, ProcessHandle.current().pid());
+    UserSystemd systemd = new UserSystemd(share, runtime, manager);
     Trial.require(
         systemd,
         process -> machine.of(process).filter(quota -> quota.isOf(share.cpus())).isPresent(),
         "the systemd user instance");
     return systemd;
-  }
-
-  private static List<String> controllers(Path manager) throws IOException {
-    Path file = manager.resolve("cgroup.controllers");
-    return Files.exists(file)
-        ? List.of(Files.readString(file, StandardCharsets.US_ASCII).strip().split(" ", -1))
-        : List.of();
   }
 
   @Override
@@ -58,38 +77,60 @@ record UserSystemd(Share share, Path runtimeDirectory, long id) implements CpuLi
 
   @Override
   public List<String> within(String cluster, int member, List<String> command) {
-    List<String> whole =
-        new ArrayList<>(
-            List.of(
-                "env",
-                "XDG_RUNTIME_DIR=" + runtimeDirectory,
-                "systemd-run",
-                "--user",
-                "--scope",
-                "--quiet",
-                "--collect",
-                "--unit=etcd-bench-" + id + "-" + cluster + "-m" + (member + 1),
-                "-p",
-                String.format(Locale.ROOT, "CPUQuota=%.2f%%", 100 * share.cpus()),
-                "-p",
-                "CPUQuotaPeriodSec=" + share.periodUs() + "us",
-                "--"));
+    String scope =
+        "etcd-bench-" + ProcessHandle.current().pid() + "-" + SCOPES.incrementAndGet() + ".scope";
+    List<String> whole = asUser("systemd-run");
+    whole.addAll(List.of("--scope", "--quiet", "--collect", "--slice=" + SLICE, "--unit=" + scope));
+    if (held.contains(cluster)) {
+      quota().forEach(property -> whole.add("--property=" + property));
+      // kernels before 5.14 have no burst
+      String script = "echo " + share.quotaUs() + " 2>/dev/null >\"$0\"; exec \"$@\"";
+      whole.addAll(
+          List.of("--", "sh", "-c", script, slice.resolve(scope).resolve(BURST).toString()));
+    } else {
+      starting.computeIfAbsent(cluster, name -> new CopyOnWriteArrayList<>()).add(scope);
+      whole.add("--");
+    }
     whole.addAll(share.withThreads(command));
     return whole;
   }
 
   @Override
-  public void hold(String cluster) {
-    // each scope has its limit from the beginning
+  public void hold(String cluster) throws IOException {
+    held.add(cluster);
+    for (String scope : starting.getOrDefault(cluster, List.of())) {
+      List<String> command = asUser("systemctl");
+      command.addAll(List.of("set-property", "--runtime", scope));
+      command.addAll(quota());
+      try {
+        Commands.run(command);
+      } catch (IOException e) {
+        throw new IOException("cannot set the CPU quota of " + scope + ": " + e.getMessage(), e);
+      }
+      ControlGroups.writeIfThere(slice.resolve(scope), BURST, share.quotaUs());
+    }
+    starting.remove(cluster);
+  }
+
+  private List<String> asUser(String program) {
+    return new ArrayList<>(
+        List.of("env", "XDG_RUNTIME_DIR=" + runtimeDirectory, program, "--user"));
+  }
+
+  private List<String> quota() {
+    return List.of(
+        String.format(Locale.ROOT, "CPUQuota=%.2f%%", 100 * share.cpus()),
+        "CPUQuotaPeriodSec=" + share.periodUs() + "us");
   }
 
   @Override
   public void release(String cluster) {
-    // a scope goes with its last process
+    held.remove(cluster);
+    starting.remove(cluster);
   }
 
   @Override
   public void close() {
-    // see release
+    // a scope ends with its last process
   }
 }

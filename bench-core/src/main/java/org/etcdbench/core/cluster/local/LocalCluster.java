@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterChanges;
@@ -66,9 +67,14 @@ final class LocalCluster extends OwnCluster<MemberProcess> {
     return Optional.of(limits.memberCpus());
   }
 
-  /** Names the cluster among all that are open. */
+  /**
+   * Names the cluster among all that are open. Compared configurations share their CPU limits and
+   * give their clusters the same names, so this includes the work directory.
+   */
   static String nameOf(Path directory) {
-    return String.valueOf(directory.getFileName());
+    return Objects.requireNonNull(directory.getParent()).getFileName()
+        + "-"
+        + directory.getFileName();
   }
 
   static void copyLogs(List<MemberProcess> members, Path target) throws IOException {

@@ -8,10 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.JavaProcess;
+import org.etcdbench.core.affinity.GeneratorCpus;
+import org.etcdbench.core.observe.HostProbe;
+import org.etcdbench.core.result.CpuTopology;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Assumptions;
@@ -45,17 +49,10 @@ class CpuLimitsIT {
   void holdsAProcessToItsShareAndLeavesNothing() throws Exception {
     try (CpuLimits limits = limits()) {
       assertThat(limits.memberCpus().equalShare()).contains(0.2);
-      Process member =
-          new ProcessBuilder(limits.within("a", 0, SLEEPS))
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
+      Process member = Sleeper.start(limits, "a", 0);
       try {
         limits.hold("a");
-        // what starts it becomes it, so its id is known before its limit holds
-        Await.until(
-            "the quota",
-            () -> CpuQuotas.here().of(member.pid()).filter(q -> q.isOf(0.2)).isPresent());
+        assertThat(quotaOf(member)).contains(0.2);
       } finally {
         member.destroyForcibly().waitFor();
         limits.release("a");
@@ -63,6 +60,56 @@ class CpuLimitsIT {
     }
 
     assertThat(groupsOf(ProcessHandle.current().pid())).isEmpty();
+  }
+
+  private static Optional<Double> quotaOf(Process member) {
+    return CpuQuotas.here().of(member.pid()).map(CpuQuota::cpus);
+  }
+
+  @Test
+  void limitsAMemberThatJoinsAHeldClusterButNotOneOfAnotherCluster() throws Exception {
+    try (CpuLimits limits = limits()) {
+      limits.hold("a");
+      Process joined = Sleeper.start(limits, "a", 3);
+      Process starting = Sleeper.start(limits, "b", 3);
+      try {
+        assertThat(quotaOf(joined)).contains(0.2);
+        assertThat(quotaOf(starting)).isEqualTo(CpuQuotas.here().ofSelf().map(CpuQuota::cpus));
+      } finally {
+        joined.destroyForcibly().waitFor();
+        starting.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  @Test
+  void keepsItsMembersWhenAnotherBenchmarkInThisProcessEnds() throws Exception {
+    try (CpuLimits limits = limits()) {
+      Process member = Sleeper.start(limits, "a", 0);
+      try {
+        limits.hold("a");
+        limits().close();
+
+        assertThat(quotaOf(member)).contains(0.2);
+      } finally {
+        member.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  @Test
+  void stillCountsTheMachinesCpusWhileTheGeneratorIsPinned() throws Exception {
+    int cpus = Runtime.getRuntime().availableProcessors();
+    List<Integer> allowed = CpuList.HERE.allowed("self");
+    try (CpuLimits limits = CpuLimits.prepare(new CpuShare.Cpus(1), 1, Time.SYSTEM)) {
+      Assumptions.assumeTrue(limits instanceof OwnCpus, "too few cores to dedicate one");
+
+      assertThat(CpuList.HERE.allowed("self")).hasSizeLessThan(allowed.size());
+      assertThat(HostProbe.cpus()).isEqualTo(cpus);
+      assertThat(HostProbe.cpuTopology().map(CpuTopology::threads)).contains(allowed.size());
+    }
+    assertThat(CpuList.HERE.allowed("self")).isEqualTo(allowed);
+    assertThat(GeneratorCpus.ownCores()).isEmpty();
   }
 
   @Test

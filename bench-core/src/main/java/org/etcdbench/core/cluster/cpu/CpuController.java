@@ -1,0 +1,100 @@
+package org.etcdbench.core.cluster.cpu;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.etcdbench.core.cluster.cpu.CpuQuotas.Place;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the CPU controller available to new control groups. In version 2, a group that contains
+ * processes cannot pass it on, unless it is the machine's root. The kernel accepts {@code +cpu}
+ * there all the same, but makes every new child an invalid domain ({@code
+ * cgroup_vet_subtree_control_enable} in kernel/cgroup/cgroup.c).
+ */
+final class CpuController {
+  /**
+   * Holds the processes of the group in which we enabled the controller. Even when it is empty, it
+   * tells the last {@link GroupGuard} there to disable the controller again.
+   */
+  static final String MOVED = "etcd-bench-moved";
+
+  private static final String PROCESSES = "cgroup.procs";
+  private static final String PASSED_ON = "cgroup.subtree_control";
+
+  /** Processes may fork while they are being moved. */
+  private static final int MOST_ROUNDS = 10;
+
+  private static final Logger log = LoggerFactory.getLogger(CpuController.class);
+
+  private CpuController() {}
+
+  /**
+   * The group to create ours in. In version 2 that is the topmost writable one: the root of the
+   * machine, of a container or of a delegated subtree. The groups below it belong to its manager.
+   */
+  static Path home(Place place) throws IOException {
+    List<Path> writable = place.upwards().filter(Files::isWritable).toList();
+    if (writable.isEmpty()) {
+      throw new IOException(
+          "cannot write to the control groups under " + place.top() + " (not running as root?)");
+    }
+    if (!place.unified()) {
+      return writable.get(0);
+    }
+    Path top = writable.get(writable.size() - 1);
+    if (!isOffered(top)) {
+      throw new IOException("the control group " + top + " has no cpu controller");
+    }
+    if (!isRoot(top) && !words(top, "cgroup.type").equals(List.of("domain"))) {
+      throw new IOException("the control group " + top + " is threaded");
+    }
+    return top;
+  }
+
+  /** Whether the quota of this version 2 group, or of groups below it, can be set. */
+  static boolean isOffered(Path group) throws IOException {
+    return words(group, "cgroup.controllers").contains("cpu");
+  }
+
+  /**
+   * Enables the controller below our {@link #home} in version 2; a {@link GroupGuard} undoes it.
+   */
+  static void enableInHome(Path home) throws IOException {
+    if (words(home, PASSED_ON).contains("cpu")) {
+      return;
+    }
+    Path moved = Files.createDirectories(home.resolve(MOVED));
+    for (int round = 0; !isRoot(home) && !words(home, PROCESSES).isEmpty(); round++) {
+      if (round == MOST_ROUNDS) {
+        throw new IOException("cannot move all processes out of the control group " + home);
+      }
+      for (String process : words(home, PROCESSES)) {
+        try {
+          Files.writeString(moved.resolve(PROCESSES), process);
+        } catch (IOException e) {
+          log.debug("cannot move process {}, which may have ended", process, e);
+        }
+      }
+    }
+    enable(home);
+  }
+
+  /** Enables the controller below a version 2 group that contains no processes. */
+  static void enable(Path group) throws IOException {
+    Files.writeString(group.resolve(PASSED_ON), "+cpu");
+  }
+
+  /** The root of a container has a type, and the root of the machine does not. */
+  private static boolean isRoot(Path group) {
+    return !Files.exists(group.resolve("cgroup.type"));
+  }
+
+  private static List<String> words(Path group, String file) throws IOException {
+    String text = Files.readString(group.resolve(file), StandardCharsets.US_ASCII).strip();
+    return text.isEmpty() ? List.of() : List.of(text.split("\\s+", -1));
+  }
+}

@@ -1,0 +1,22 @@
+package org.etcdbench.core.cluster.cpu;
+
+import java.io.IOException;
+import java.util.List;
+
+/** A process that stands in for a member. */
+final class Sleeper {
+  private Sleeper() {}
+
+  /** Returns once the commands that apply the limits have run. */
+  static Process start(CpuLimits limits, String cluster, int slot) throws IOException {
+    List<String> sleeps = List.of("sh", "-c", "echo; exec sleep 120");
+    Process process =
+        new ProcessBuilder(limits.within(cluster, slot, sleeps))
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    if (process.getInputStream().read() < 0) {
+      throw new IOException("the process did not start");
+    }
+    return process;
+  }
+}

@@ -1,0 +1,37 @@
+package org.etcdbench.core.cluster.cpu;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.etcdbench.core.result.MemberCpus;
+import org.junit.jupiter.api.Test;
+
+/** Checks the commands. {@code .ci/kernels} runs them. */
+class UserSystemdTest {
+  private static final List<String> ETCD = List.of("etcd");
+
+  private final UserSystemd systemd =
+      new UserSystemd(
+          new Share(0.1, 3, MemberCpus.Method.REQUESTED_QUOTA), Path.of("/run"), Path.of("/user"));
+
+  @Test
+  void startsTheFirstMembersWithoutAQuota() {
+    assertThat(systemd.within("a", 0, ETCD)).noneMatch(word -> word.contains("CPUQuota"));
+  }
+
+  @Test
+  void startsALaterMemberWithItsQuotaAndBurst() throws IOException {
+    systemd.hold("a");
+
+    assertThat(systemd.within("a", 3, ETCD))
+        .contains("--property=CPUQuota=10.00%", "--property=CPUQuotaPeriodSec=40000us")
+        .anyMatch(word -> word.endsWith(".scope/cpu.max.burst"));
+  }
+
+  @Test
+  void givesARestartedMemberANewScope() {
+    assertThat(systemd.within("a", 0, ETCD)).isNotEqualTo(systemd.within("a", 0, ETCD));
+  }
+}
