@@ -103,7 +103,7 @@ final class ClusterFactory {
       return new BorrowedLimits(limits);
     }
     try {
-      CpuLimits prepared = CpuLimits.prepare(plan.cpuDemand(), options.time());
+      CpuLimits prepared = CpuLimits.prepare(DisturbPlanner.cpuDemand(plan), options.time());
       if (plan.machine().cpus() != CpuShare.Rule.SHARED) {
         listener.progress(prepared.memberCpus().sentence());
       }

@@ -15,6 +15,7 @@ import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.EtcdArgs;
 
 /** Checks a script of events against the etcd versions that will run it, before anything starts. */
@@ -47,6 +48,31 @@ record DisturbPlanner(
       throw new RunRefusedException("specify at least one event, such as --event kill-leader@30s");
     }
     return RunRefusedException.checked(() -> Script.parse(plan.source().script()));
+  }
+
+  /** What a plan needs of the CPUs, including the members that its events add. */
+  static CpuDemand cpuDemand(Plan plan) {
+    CpuDemand demand = plan.cpuDemand();
+    if (plan.source().script().isEmpty()) {
+      return demand;
+    }
+    int peak = peakSize(script(plan), demand.largest());
+    return new CpuDemand(demand.asked(), List.of(peak), demand.saturates(), demand.pairing());
+  }
+
+  /** The most members at any time. A replacement starts after the old member has ended. */
+  static int peakSize(Script script, int members) {
+    int size = members;
+    int peak = members;
+    for (DisturbEvent event : script.events()) {
+      if (event.action() == Action.ADD) {
+        size++;
+      } else if (event.action() == Action.REMOVE) {
+        size--;
+      }
+      peak = Math.max(peak, size);
+    }
+    return peak;
   }
 
   DisturbPlan plan(Plan plan, boolean allowQuorumLoss)

@@ -56,4 +56,17 @@ class DisturbPlannerTest {
                 new EtcdArgs(List.of("--max-learners=3", "--strict-reconfig-check=false")), false))
         .isEqualTo(new Script.JoinRules(3, true));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill-leader@1s, 3",
+    "add-member@1s promote@caught-up add-member@+1s, 5",
+    "replace-m1@1s, 3",
+    "remove-m1@1s add-member@2s, 3",
+    "add-member@1s promote@caught-up remove-m1@+1s, 4"
+  })
+  void plansCpusForTheMostMembersAtAnyTime(String events, int peak) {
+    assertThat(DisturbPlanner.peakSize(Script.parse(List.of(events.split(" ", -1))), 3))
+        .isEqualTo(peak);
+  }
 }

@@ -5,6 +5,7 @@ import io.etcd.jetcd.api.MemberAddResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
       List<Integer> ports = launcher.common().ports().pick(relay == null ? 2 : 3);
       MemberLauncher.Place place =
           new MemberLauncher.Place(
-              joined, ports.get(0), ports.get(1), ports.get(relay == null ? 1 : 2));
+              joined, freeCpuSlot(), ports.get(0), ports.get(1), ports.get(relay == null ? 1 : 2));
       if (relay != null) {
         passages.add(relay.open(List.of(new Relay.Way(place.reachedAt(), place.peerPort()))));
       }
@@ -83,6 +84,13 @@ final class LocalChanges implements ClusterChanges, AutoCloseable {
       throw new ClusterException(
           "cannot find a free port for another member: " + e.getMessage(), e);
     }
+  }
+
+  /** A member that is down keeps its slot, because it may be restarted. */
+  private int freeCpuSlot() {
+    BitSet taken = new BitSet();
+    places.forEach(place -> taken.set(place.cpuSlot()));
+    return taken.nextClearBit(0);
   }
 
   private MemberProcess launch(MemberLauncher.Place place, Map<String, String> peerUrls)

@@ -48,6 +48,7 @@ final class LocalStart {
                 i ->
                     new MemberLauncher.Place(
                         i,
+                        i,
                         ports.get(2 * i),
                         ports.get(2 * i + 1),
                         ports.get(relay == null ? 2 * i + 1 : 2 * members + i)))

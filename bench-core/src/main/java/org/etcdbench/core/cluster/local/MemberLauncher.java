@@ -20,11 +20,12 @@ record MemberLauncher(Starter common, Path directory) {
    * Where a member is.
    *
    * @param index among all members that the cluster ever had, from 0
+   * @param cpuSlot which CPU share it uses, from 0; a new member reuses that of a removed one
    * @param clientPort for clients
    * @param peerPort where it listens for other members
    * @param reachedAt where these reach it
    */
-  record Place(int index, int clientPort, int peerPort, int reachedAt) {
+  record Place(int index, int cpuSlot, int clientPort, int peerPort, int reachedAt) {
     String name() {
       return "m" + (index + 1);
     }
@@ -72,7 +73,7 @@ record MemberLauncher(Starter common, Path directory) {
     command.addAll(joins ? arguments.joining() : arguments.list());
     command.addAll(common.access().memberArgs());
     command.addAll(common.settings().args());
-    List<String> limited = common.limits().within(clusterName(), place.index(), command);
+    List<String> limited = common.limits().within(clusterName(), place.cpuSlot(), command);
     return MemberProcess.start(
         endpoint(place), common.tie().wrap(limited), directory.resolve(place.name() + ".log"));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.etcdbench.core.Await;
@@ -12,7 +13,9 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterChanges;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.tier.SystemTest;
@@ -96,5 +99,49 @@ class LocalChangesIT {
               statuses.stream().filter(MemberStatus::leader).count() == 1
                   && statuses.stream().map(MemberStatus::raftTerm).distinct().count() == 1);
     }
+  }
+
+  @Test
+  void givesANewMemberTheCpuSlotOfARemovedOne() throws Exception {
+    Slots slots = new Slots(new ArrayList<>());
+    try (LocalClusters clusters =
+            LocalClusters.prepare(
+                EtcdForTests.settings(
+                    EtcdForTests.any(), workRoot, "--strict-reconfig-check=false"),
+                slots,
+                Time.SYSTEM);
+        Cluster cluster = clusters.open(1, "slots")) {
+      ClusterChanges changes = cluster.changes().orElseThrow();
+
+      changes.add();
+      changes.remove("m2");
+      changes.add();
+
+      assertThat(changes.members()).extracting(Endpoint::member).containsExactly("m1", "m3");
+      assertThat(slots.used()).containsExactly(0, 1, 1);
+    }
+  }
+
+  /** Records the slots, which only a machine with many cores could show. */
+  private record Slots(List<Integer> used) implements CpuLimits {
+    @Override
+    public MemberCpus memberCpus() {
+      return NONE.memberCpus();
+    }
+
+    @Override
+    public List<String> within(String cluster, int member, List<String> command) {
+      used.add(member);
+      return command;
+    }
+
+    @Override
+    public void hold(String cluster) {}
+
+    @Override
+    public void release(String cluster) {}
+
+    @Override
+    public void close() {}
   }
 }
