@@ -1,0 +1,84 @@
+package org.etcdbench.report.stats;
+
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.distribution.TDistribution;
+
+/**
+ * A positive value, or a ratio of two, with a Student t interval on the logarithms of its runs.
+ *
+ * @param meanLog mean of the natural logarithms; for a ratio, the difference of two such means
+ * @param standardError of {@code meanLog}
+ * @param degreesOfFreedom of the standard error, at least 1
+ */
+public record LogEstimate(double meanLog, double standardError, double degreesOfFreedom) {
+  /** A single run does not show how runs vary. */
+  public static final int MIN_RUNS = 2;
+
+  /** Estimates one value; empty with fewer than {@link #MIN_RUNS} scores. */
+  public static Optional<LogEstimate> of(double... scores) {
+    return ofLogs(RatioEstimate.logarithms(scores));
+  }
+
+  /** Estimates other / base from the same number of runs on each side, paired by index. */
+  public static Optional<LogEstimate> paired(double[] base, double[] other) {
+    return of(IntStream.range(0, base.length).mapToDouble(i -> other[i] / base[i]).toArray());
+  }
+
+  /** Estimates other / base from independent runs, whose variances may differ (Welch 1947). */
+  public static Optional<LogEstimate> unpaired(double[] base, double[] other) {
+    return of(base).flatMap(a -> of(other).map(b -> b.dividedBy(a)));
+  }
+
+  private static Optional<LogEstimate> ofLogs(double[] logs) {
+    if (logs.length < MIN_RUNS) {
+      return Optional.empty();
+    }
+    Sample sample = Sample.of(logs);
+    double error = sample.standardDeviation() / Math.sqrt(logs.length);
+    return Optional.of(new LogEstimate(sample.mean(), error, logs.length - 1));
+  }
+
+  private LogEstimate dividedBy(LogEstimate base) {
+    double error = Math.hypot(standardError, base.standardError);
+    double freedom =
+        error == 0
+            ? degreesOfFreedom + base.degreesOfFreedom
+            : 1
+                / (Math.pow(standardError / error, 4) / degreesOfFreedom
+                    + Math.pow(base.standardError / error, 4) / base.degreesOfFreedom);
+    return new LogEstimate(meanLog - base.meanLog, error, freedom);
+  }
+
+  /**
+   * The 95% interval, extended if necessary to contain the reported value. A percentile of all runs
+   * together can lie outside the interval of the runs' own percentiles.
+   */
+  public Interval interval95(double reported) {
+    double halfWidth =
+        distribution().inverseCumulativeProbability((1 + Sample.CONFIDENCE) / 2) * standardError;
+    return new Interval(
+        Math.min(reported, Math.exp(meanLog - halfWidth)),
+        Math.max(reported, Math.exp(meanLog + halfWidth)));
+  }
+
+  /**
+   * The two-sided p-value of the hypothesis that a ratio is within a factor of 1.
+   *
+   * @param factor at least 1; 1 tests for any difference
+   */
+  public double pBeyond(double factor) {
+    double excess = Math.abs(meanLog) - Math.log(factor);
+    if (excess <= 0) {
+      return 1;
+    }
+    return standardError == 0
+        ? 0
+        : 2 * distribution().cumulativeProbability(-excess / standardError);
+  }
+
+  private TDistribution distribution() {
+    // no generator is needed for probabilities, and creating the default one is slow
+    return new TDistribution(null, degreesOfFreedom);
+  }
+}

@@ -1,0 +1,214 @@
+package org.etcdbench.report.summary;
+
+import java.util.function.BinaryOperator;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.result.BenchResult;
+import java.util.stream.Stream;
+import org.etcdbench.report.compare.RowWords;
+import java.util.Set;
+import java.util.List;
+import org.etcdbench.report.compare.RunPairs;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Watcher;
+import org.etcdbench.core.scenario.Scenario;
+import java.util.Optional;
+import org.etcdbench.core.scenario.Watching;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.metric.Measured;
+import org.etcdbench.core.scenario.OpenLoad;
+/** Chooses the test that represents each operation in the headline, and computes its figures. */
+final class KeyFigures {
+  private final Comparison comparison;
+  private final MachineEffects effects;
+  private final RowWords words;
+  private final boolean ratios;
+  private final Metric latency;
+
+  KeyFigures(List<BenchResult> results, Comparison comparison) {
+    this.comparison = comparison;
+    this.effects = new MachineEffects(results, comparison);
+    Optional<ScenarioKey> key = comparison.key().ofScenario();
+    this.words = RowWords.of(rows().toList(), key.map(Set::of).orElse(Set.of()));
+    this.ratios =
+        key.filter(ScenarioKey.RATE::equals).isEmpty()
+            && comparison.groups().stream().anyMatch(group -> group.rows().size() > 1);
+    this.latency = prefersP99() ? Metrics.LATENCY_P99 : Metrics.LATENCY_MEAN;
+  }
+
+  /** The latency that the summary shows. */
+  Metric latency() {
+    return latency;
+  }
+
+  /** A comparison shows the mean, unless every test is about latency and every run has a p99. */
+  private boolean prefersP99() {
+    if (!ratios) {
+      return rows().anyMatch(row -> known(Metrics.LATENCY_P99, row))
+          || rows().noneMatch(row -> known(Metrics.LATENCY_MEAN, row));
+    }
+    return rows()
+        .filter(row -> inHeadline(row.scenario()) && row.measuredAnything())
+        .allMatch(row -> timed(row.scenario()) && scores(Metrics.LATENCY_P99, row).isPresent());
+  }
+
+  private static boolean known(Metric metric, ScenarioResult row) {
+    return row.measuredAnything() && Double.isFinite(metric.ifSupported(Measured.of(row)));
+  }
+
+  private Stream<ScenarioResult> rows() {
+    return comparison.groups().stream()
+        .flatMap(group -> group.rows().stream())
+        .map(Comparison.Row::result);
+  }
+
+  /** Of the parts of a test, only the delivery of an event to the last watcher qualifies. */
+  static boolean inHeadline(Scenario test) {
+    return !test.partOfMix()
+        || test.watched().map(Watching::watcher).filter(Watcher.LAST::equals).isPresent();
+  }
+
+  /** Whether the test measures latency rather than throughput. */
+  static boolean timed(Scenario test) {
+    return test.load() instanceof OpenLoad || !RowWords.times(test).isEmpty();
+  }
+
+  /** By operation in the order of the profile, then by compared value. */
+  List<KeyFigure> all() {
+    List<KeyFigure> candidates =
+        comparison.groups().stream()
+            .filter(group -> inHeadline(group.rows().get(0).result().scenario()))
+            .flatMap(this::candidates)
+            .toList();
+    boolean throughputTests = candidates.stream().anyMatch(one -> test(one).saturates());
+    Comparator<KeyFigure> preference =
+        Comparator.comparing((KeyFigure one) -> !distorted(one))
+            .thenComparing(one -> test(one).saturates())
+            .thenComparing(one -> test(one).saturates() && test(one).target().equals(Target.ALL))
+            .thenComparingInt(one -> test(one).clients().orElse(0))
+            .thenComparingDouble(KeyFigures::offeredPerSec)
+            .thenComparing(one -> test(one).target().equals(Target.ALL));
+    Map<String, KeyFigure> chosen = new LinkedHashMap<>();
+    candidates.stream()
+        .filter(one -> !(throughputTests && distorted(one)))
+        .forEach(one -> chosen.merge(one.name(), one, BinaryOperator.maxBy(preference)));
+    return List.copyOf(chosen.values());
+  }
+
+  private static Scenario test(KeyFigure figure) {
+    return figure.source().row().result().scenario();
+  }
+
+  private static double offeredPerSec(KeyFigure figure) {
+    return test(figure).load() instanceof OpenLoad
+        ? Metrics.OFFERED.of(Measured.of(figure.source().row().result()))
+        : 0;
+  }
+
+  /** A quota does not distort a throughput test, and {@link CpuBoundRate} corrects for sharing. */
+  private boolean distorted(KeyFigure figure) {
+    return !test(figure).saturates() && !effects.marks(figure.source().group()).isEmpty();
+  }
+
+  private Stream<KeyFigure> candidates(Comparison.Group group) {
+    Comparison.Row base = group.rows().get(0);
+    Stream<Comparison.Row> usable = group.rows().stream().filter(KeyFigures::usable);
+    if (!ratios) {
+      return usable.flatMap(row -> alone(group, row).stream());
+    }
+    if (!usable(base) || comparison.base().filter(base.value()::equals).isEmpty()) {
+      return Stream.empty();
+    }
+    return usable.skip(1).flatMap(row -> ratio(group, base, row).stream());
+  }
+
+  private static boolean usable(Comparison.Row row) {
+    return row.result().measuredAnything() && row.result().verdict().valid();
+  }
+
+  /** The metric that represents the test, then the one to use if that is not available. */
+  private Stream<Metric> metrics(Comparison.Row row) {
+    return Stream.of(timed(row.result().scenario()) ? latency : Metrics.QPS, Metrics.LATENCY_MEAN);
+  }
+
+  private Optional<KeyFigure> alone(Comparison.Group group, Comparison.Row row) {
+    ScenarioResult result = row.result();
+    return metrics(row)
+        .flatMap(
+            metric ->
+                scores(metric, result).stream()
+                    .map(
+                        scores ->
+                            new KeyFigure(
+                                new KeyFigure.Source(name(row), group, row, null, metric, false),
+                                result.runCount(),
+                                metric.of(Measured.of(result)),
+                                LogEstimate.of(scores).orElse(null))))
+        .findFirst();
+  }
+
+  private Optional<KeyFigure> ratio(
+      Comparison.Group group, Comparison.Row base, Comparison.Row row) {
+    Optional<KeyFigure> modeled =
+        effects.comparesSizes() && effects.limitsUnavailable(row)
+            ? modeled(group, base, row)
+            : Optional.empty();
+    return modeled.or(
+        () -> metrics(row).flatMap(of -> measured(group, base, row, of).stream()).findFirst());
+  }
+
+  private Optional<KeyFigure> measured(
+      Comparison.Group group, Comparison.Row base, Comparison.Row row, Metric metric) {
+    double[] before = scores(metric, base.result()).orElse(null);
+    double[] after = scores(metric, row.result()).orElse(null);
+    if (before == null || after == null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new KeyFigure(
+            new KeyFigure.Source(name(row), group, row, base, metric, false),
+            Math.min(base.result().runCount(), row.result().runCount()),
+            metric.of(Measured.of(row.result())) / metric.of(Measured.of(base.result())),
+            RunPairs.ratio(base, before, row, after).orElse(null)));
+  }
+
+  /** The ratio of throughputs that CPU time per request predicts for separate machines. */
+  Optional<KeyFigure> modeled(Comparison.Group group, Comparison.Row base, Comparison.Row row) {
+    double[] before = CpuBoundRate.overRuns(base.result()).orElse(null);
+    double[] after = CpuBoundRate.overRuns(row.result()).orElse(null);
+    if (before == null || after == null || timed(row.result().scenario())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new KeyFigure(
+            new KeyFigure.Source(name(row), group, row, base, Metrics.QPS, true),
+            Math.min(before.length, after.length),
+            Math.exp(meanLog(after) - meanLog(before)),
+            RunPairs.ratio(base, before, row, after).orElse(null)));
+  }
+
+  private static double meanLog(double[] scores) {
+    return Arrays.stream(scores).map(Math::log).average().orElseThrow();
+  }
+
+  private String name(Comparison.Row row) {
+    String details = words.details(row.result());
+    return RowWords.capitalized(words.request(row.result()))
+        + (details.isEmpty() ? "" : ", " + details);
+  }
+
+  /** One score for each run; empty unless all of them are positive. */
+  private static Optional<double[]> scores(Metric metric, ScenarioResult row) {
+    double[] scores = metric.supportedOverRuns(row).stream().mapToDouble(one -> one).toArray();
+    return Optional.of(scores)
+        .filter(all -> all.length > 0)
+        .filter(all -> Arrays.stream(all).allMatch(one -> one > 0 && Double.isFinite(one)));
+  }
+}

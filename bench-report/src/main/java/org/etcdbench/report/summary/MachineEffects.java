@@ -1,0 +1,84 @@
+package org.etcdbench.report.summary;
+
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Scenario;
+import java.util.EnumSet;
+import java.util.Set;
+import org.etcdbench.core.result.BenchResult;
+import java.util.Objects;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Target;
+import java.util.List;
+import org.etcdbench.core.result.Environment;
+/** Finds the rows of a comparison that a CPU quota or shared CPUs affected. */
+final class MachineEffects {
+  /** What a result records for {@code member-cpus: shared}. */
+  private static final MemberCpus SHARED_ON_REQUEST = new MemberCpus(null, "as requested");
+
+  private final List<BenchResult> results;
+  private final Comparison comparison;
+
+  MachineEffects(List<BenchResult> results, Comparison comparison) {
+    this.results = List.copyOf(results);
+    this.comparison = comparison;
+  }
+
+  boolean comparesSizes() {
+    return comparison.values().size() > 1
+        && comparison.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent();
+  }
+
+  Set<Mark> marks(Comparison.Group group) {
+    Set<Mark> marks = EnumSet.noneOf(Mark.class);
+    if (group.rows().stream().anyMatch(row -> row.result().throttled())) {
+      marks.add(Mark.THROTTLED);
+    }
+    if (comparesSizes()
+        && group.rows().size() > 1
+        && group.rows().stream().anyMatch(this::queuesForCpus)) {
+      marks.add(Mark.SHARED_CPUS);
+    }
+    return marks;
+  }
+
+  /** Whether the row's members had a CPU share that does not depend on the cluster size. */
+  boolean hadShare(Comparison.Row row) {
+    return environment(row)
+        .sharesOfMembers()
+        .filter(cpus -> cpus.appliesTo(row.result().scenario()))
+        .isPresent();
+  }
+
+  /** Whether members were meant to get equal shares, but the machine could not limit them. */
+  boolean limitsUnavailable(Comparison.Row row) {
+    return environment(row)
+        .sharesOfMembers()
+        .filter(cpus -> cpus.share() == null && !cpus.equals(SHARED_ON_REQUEST))
+        .isPresent();
+  }
+
+  private boolean queuesForCpus(Comparison.Row row) {
+    Environment environment = environment(row);
+    Scenario test = row.result().scenario();
+    double cpus = Objects.requireNonNullElse(environment.cpuLimit(), (double) environment.cpus());
+    return !environment.existingCluster()
+        && !results.get(row.source()).imported()
+        && !hadShare(row)
+        && involvesSeveralMembers(test)
+        && cpus < test.members();
+  }
+
+  /** A member answers a serializable read alone, but a throughput test may keep all of them busy. */
+  private static boolean involvesSeveralMembers(Scenario test) {
+    boolean local =
+        test.kinds().stream().allMatch(kind -> kind.consistency() == Consistency.SERIALIZABLE);
+    boolean spread = test.target().equals(Target.ALL) || test.target().equals(Target.FOLLOWERS);
+    return !local || (spread && test.saturates());
+  }
+
+  private Environment environment(Comparison.Row row) {
+    return results.get(row.source()).environment();
+  }
+}
