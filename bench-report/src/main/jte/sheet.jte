@@ -5,7 +5,18 @@
 <p class="dim">${String.join(" \u00b7 ", sheet.circumstances())}</p>
 <p class="badge ${sheet.badge().tone().cssClass()}"><strong>${sheet.badge().word()}</strong> ${sheet.badge().reason()}@if(!sheet.badge().command().isEmpty()) <code>${sheet.badge().command()}</code>@endif</p>
 @if(!sheet.answer().isEmpty())
-<p class="answer">${sheet.answer()}</p>
+<p class="answer${sheet.headline().isEmpty() ? "" : " heading"}">${sheet.answer()}</p>
+@endif
+@if(!sheet.headline().isEmpty())
+<div class="headline">
+@for(Sheet.KeyLine line : sheet.headline())
+@if(line.label().isEmpty())
+<p>${line.text()}</p>
+@else
+<span>${line.label()}</span> <b class="${line.tone().cssClass()}">${line.text()}</b>
+@endif
+@endfor
+</div>
 @endif
 @if(!sheet.goals().isEmpty())
 <ul class="notes">

@@ -3,7 +3,7 @@ package org.etcdbench.api;
 import java.util.Locale;
 
 /**
- * The typical ratio between the runs of two rows, with its 95% confidence interval.
+ * The quotient of two rows' figures, with its 95% confidence interval.
  *
  * @param what a description of the ratio, used in messages
  */

@@ -5,11 +5,12 @@ import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
+import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RatioEstimate;
 
 /**
- * The ratios of one row to another, calculated run by run. Each method throws the same exceptions
- * as {@link Row}, and an {@link InconclusiveException} if there are fewer than 4 runs.
+ * The ratios of one row to another, with intervals from their runs. Each method throws the same
+ * exceptions as {@link Row}, and an {@link InconclusiveException} if there are fewer than 2 runs.
  */
 public final class Ratios {
   private final Row row;
@@ -37,8 +38,8 @@ public final class Ratios {
 
   private Ratio of(Metric metric) {
     String what = metric.name() + " of " + row.name() + " / " + base.name();
-    ScenarioResult other = row.usable();
-    Difference difference = Difference.of(metric, base.usable(), other, true);
+    ScenarioResult other = row.usableFor(metric);
+    Difference difference = Difference.of(metric, base.usableFor(metric), other, true);
     RatioEstimate estimate =
         difference
             .estimate()
@@ -51,7 +52,7 @@ public final class Ratios {
                     new InconclusiveException(
                         what
                             + " requires "
-                            + RatioEstimate.LEAST_UNPAIRED
+                            + LogEstimate.MIN_RUNS
                             + " runs, got: "
                             + estimate.size()));
     return new Ratio(what, estimate.ratio(), interval.low(), interval.high());

@@ -17,6 +17,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.DefaultQuota;
 
 /**
  * The measurements of one test across all its runs. Latencies are the response times of successful
@@ -24,7 +25,8 @@ import org.etcdbench.report.metric.Metrics;
  *
  * <p>Invalid measurements cannot be read. Their accessors throw a {@link BenchException} if
  * requests failed or etcd violated a correctness guarantee, and an {@link InconclusiveException} if
- * the validity checks of the measurement itself failed.
+ * the validity checks of the measurement itself failed. Latencies also throw an {@link
+ * InconclusiveException} if they include the pauses of a CPU quota that was not requested.
  */
 public final class Row {
   /** Findings that a busy machine cannot explain. */
@@ -119,7 +121,7 @@ public final class Row {
   }
 
   private double figure(Metric metric) {
-    double value = metric.ifSupported(Measured.of(usable()));
+    double value = metric.ifSupported(Measured.of(usableFor(metric)));
     if (Double.isNaN(value)) {
       throw new InconclusiveException(
           metric.name()
@@ -152,6 +154,19 @@ public final class Row {
     throw reasons.stream().map(Finding::code).anyMatch(FAULTS::contains)
         ? new BenchException(message, null)
         : new InconclusiveException(message);
+  }
+
+  /** Returns the details if the metric describes etcd rather than the test setup. */
+  ScenarioResult usableFor(Metric metric) {
+    ScenarioResult usable = usable();
+    if (metric.unit() == Metric.Unit.NS && DefaultQuota.throttled(result, usable)) {
+      throw new InconclusiveException(
+          metric.name()
+              + " of "
+              + name()
+              + " includes pauses imposed by the CPU quota; set member-cpus to shared or to a number");
+    }
+    return usable;
   }
 
   @Override

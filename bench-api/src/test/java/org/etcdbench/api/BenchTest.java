@@ -23,9 +23,22 @@ class BenchTest {
   @Test
   void hasTheFiguresThatTheCommandLinePrints() {
     assertThat(puts(3).perSec()).isCloseTo(218, within(0.5));
-    assertThat(puts(7).p99().toNanos() / 1e6).isCloseTo(34.5, within(0.05));
-    assertThat(puts(7).against(puts(3)).throughput().value()).isCloseTo(0.58, within(0.005));
+
+    assertThat(puts(7).against(puts(3)).throughput().value())
+        .isEqualTo(puts(7).perSec() / puts(3).perSec());
     assertThat(REFERENCE.toString()).contains("7 members compared with 3");
+  }
+
+  @Test
+  void aLatencyUnderTheDefaultQuotaIsInconclusive() {
+    Row throttled = REFERENCE.row("put", Map.of("members", 7, "clients", 100, "target", "all"));
+
+    assertThat(throttled.perSec()).isPositive();
+    assertThatThrownBy(throttled::p99)
+        .isInstanceOf(InconclusiveException.class)
+        .hasMessageContainingAll("CPU quota", "member-cpus");
+    assertThatThrownBy(() -> throttled.against(throttled).p50())
+        .isInstanceOf(InconclusiveException.class);
   }
 
   @Test

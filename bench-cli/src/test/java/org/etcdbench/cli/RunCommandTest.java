@@ -106,12 +106,12 @@ class RunCommandTest {
     assertThat(run.out().lines())
         .hasSizeLessThanOrEqualTo(25)
         .startsWith("etcd: 3 members compared with 1", "")
-        .contains(
-            "              2 runs per test; a reliable result needs at least 5.",
-            "Report:  " + result().resolve("report.html"));
+        .contains("Report:  " + result().resolve("report.html"));
     assertThat(run.out())
         .contains(
-            "PRELIMINARY   With 3 members, write throughput is ", "report --full " + result());
+            "PRELIMINARY   3 members compared with 1",
+            "2 runs per test; a reliable result needs at least 5.",
+            "report --full " + result());
     assertThat(run.err().lines())
         .filteredOn(
             line ->

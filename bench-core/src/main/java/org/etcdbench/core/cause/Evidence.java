@@ -77,6 +77,8 @@ final class Evidence {
   private static final String FULL = "database space exceeded";
   private static final String TOO_MANY = "too many requests";
 
+  private static final String ON_PURPOSE = "limited on purpose by the CPU quota: ";
+
   private final ScenarioResult result;
   private final Map<Indicator, Double> indicators;
 
@@ -171,7 +173,8 @@ final class Evidence {
       return Optional.empty();
     }
     return Optional.of(
-        "the leader reached its CPU limit"
+        (ownQuota() ? ON_PURPOSE : "")
+            + "the leader reached its CPU limit"
             + (used == null || most == null
                 ? ""
                 : " (used " + Figures.pct(used) + ", limit " + Figures.pct(most) + ")")
@@ -179,6 +182,11 @@ final class Evidence {
             + Figures.pct(indicators.getOrDefault(LEADER_THROTTLED_PCT, 0.0))
             + " of scheduler periods"
             + logged(LogEvents.Kind.LATE_HEARTBEAT));
+  }
+
+  /** Whether the CPU limit is the one that etcd-bench set, and so is no discovery. */
+  private boolean ownQuota() {
+    return finding(Set.of(Code.THROTTLED_LATENCY)).isPresent();
   }
 
   Optional<String> apply() {
@@ -282,7 +290,8 @@ final class Evidence {
     }
     Optional<String> follower = heldBackMember();
     if (follower.isPresent()) {
-      return follower.map(name -> "CPU-bound: " + name + " reached its CPU limit");
+      return follower.map(
+          name -> (ownQuota() ? ON_PURPOSE : "CPU-bound: ") + name + " reached its CPU limit");
     }
     Double machine = indicators.get(MACHINE_BUSY_PCT);
     Double stolen = indicators.get(MACHINE_STOLEN_PCT);

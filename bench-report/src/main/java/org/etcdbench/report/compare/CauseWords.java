@@ -34,6 +34,9 @@ final class CauseWords {
     if (cause.kind() == Cause.Kind.NONE) {
       return Optional.of("no bottleneck found");
     }
+    if (Bottlenecks.byQuota(row)) {
+      return Optional.of("limited by the CPU quota of the test setup");
+    }
     String shared = sharesHost() ? " on a shared host" : "";
     List<String> figures = figures(cause);
     String evidence = figures.isEmpty() ? "" : " (" + String.join(", ", figures) + ")";

@@ -1,16 +1,15 @@
 package org.etcdbench.report.compare;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.etcdbench.core.result.RunResult;
+import java.util.function.Supplier;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.BatchMeans;
 import org.etcdbench.report.stats.Interval;
+import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.jspecify.annotations.Nullable;
 
@@ -65,24 +64,30 @@ public record Difference(
   }
 
   /**
-   * Compares runs. Those that took turns in one result are compared in pairs once there are enough
-   * of them; single runs by their iterations, if there are enough of these.
+   * The quotient of the two figures, with a t interval. Runs of one result are compared in pairs,
+   * and single runs by their iterations, if there are enough of these.
    *
-   * @param sameResult whether both are rows of one result, so that their runs took turns
+   * @param sameResult whether both are rows of one result, so that their runs are paired in time
    */
   public static Difference of(
       Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {
+    return estimated(metric, base, other, () -> quotient(metric, base, other, sameResult));
+  }
+
+  /** The same with the Hodges-Lehmann ratio and a rank test, which {@code gate} builds on. */
+  public static Difference byRanks(
+      Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {
+    return estimated(metric, base, other, () -> ranks(metric, base, other, sameResult));
+  }
+
+  private static Difference estimated(
+      Metric metric, ScenarioResult base, ScenarioResult other, Supplier<RatioEstimate> ratio) {
     double baseValue = metric.ifSupported(Measured.of(base));
     double otherValue = metric.ifSupported(Measured.of(other));
-    Optional<String> missing =
-        Stream.of(missing(metric, base), missing(metric, other))
-            .flatMap(Optional::stream)
-            .findFirst();
-    if (missing.isPresent()) {
-      return new Difference(metric, baseValue, otherValue, null, missing.get());
-    }
-    RatioEstimate ratio = estimate(metric, base, other, sameResult);
-    return new Difference(metric, baseValue, otherValue, ratio, "");
+    return missing(metric, base)
+        .or(() -> missing(metric, other))
+        .map(whyNot -> new Difference(metric, baseValue, otherValue, null, whyNot))
+        .orElseGet(() -> new Difference(metric, baseValue, otherValue, ratio.get(), ""));
   }
 
   /** How they differ by their runs; empty where that cannot be said. */
@@ -143,27 +148,45 @@ public record Difference(
     return metric.supportedOverRuns(row).stream().mapToDouble(score -> score).toArray();
   }
 
-  private static RatioEstimate estimate(
+  private static RatioEstimate quotient(
       Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {
+    double ratio = metric.of(Measured.of(other)) / metric.of(Measured.of(base));
+    if (hasBatches(metric, base) && hasBatches(metric, other)) {
+      return RatioEstimate.ofFigures(
+          RatioEstimate.Design.WITHIN_RUN,
+          ratio,
+          BatchMeans.of(parts(metric, base)),
+          BatchMeans.of(parts(metric, other)));
+    }
+    double[] baseScores = scores(metric, base);
+    boolean pairs =
+        sameResult
+            && baseScores.length >= LogEstimate.MIN_RUNS
+            && RunPairs.sameRepetitions(base, other);
+    return RatioEstimate.ofFigures(
+        pairs ? RatioEstimate.Design.PAIRED : RatioEstimate.Design.UNPAIRED,
+        ratio,
+        baseScores,
+        scores(metric, other));
+  }
+
+  private static RatioEstimate ranks(
+      Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {
+    if (hasBatches(metric, base) && hasBatches(metric, other)) {
+      return RatioEstimate.withinRun(parts(metric, base), parts(metric, other));
+    }
     double[] a = scores(metric, base);
     double[] b = scores(metric, other);
-    if (a.length == 1 && b.length == 1) {
-      double[] baseParts = parts(metric, base);
-      double[] otherParts = parts(metric, other);
-      if (enough(baseParts) && enough(otherParts)) {
-        return RatioEstimate.withinRun(baseParts, otherParts);
-      }
-    }
-    boolean pairs = sameResult && a.length >= RatioEstimate.LEAST_PAIRS && tookTurns(base, other);
+    boolean pairs =
+        sameResult
+            && a.length >= RatioEstimate.LEAST_PAIRS
+            && RunPairs.sameRepetitions(base, other);
     return pairs ? RatioEstimate.paired(a, b) : RatioEstimate.unpaired(a, b);
   }
 
-  private static boolean tookTurns(ScenarioResult base, ScenarioResult other) {
-    return numbers(base).equals(numbers(other));
-  }
-
-  private static List<Integer> numbers(ScenarioResult row) {
-    return row.measuredRuns().stream().map(RunResult::run).toList();
+  /** Whether the row is a single run with enough iterations to estimate from. */
+  private static boolean hasBatches(Metric metric, ScenarioResult row) {
+    return row.measuredRuns().size() == 1 && enough(parts(metric, row));
   }
 
   private static double[] parts(Metric metric, ScenarioResult row) {

@@ -1,10 +1,11 @@
 package org.etcdbench.report.compare;
 
+import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.stats.LogEstimate;
-import java.util.List;
-import org.etcdbench.core.result.RunResult;
+
 /** Decides whether the runs of two rows are compared in pairs. */
 public final class RunPairs {
   private RunPairs() {}

@@ -84,6 +84,9 @@ public final class SizeSentences {
   private SizeSentence sentence(Comparison.Row base, Comparison.Row other) {
     List<String> parts = new ArrayList<>();
     parts.add(figures(base, other));
+    if (base.result().throttled() || other.result().throttled()) {
+      parts.add("latency is throttled");
+    }
     new CauseWords(other.result()).text().ifPresent(parts::add);
     Growth.of(base.result(), other.result()).ifPresent(parts::add);
     Stream.of(base, other).flatMap(row -> doubt(row).stream()).forEach(parts::add);

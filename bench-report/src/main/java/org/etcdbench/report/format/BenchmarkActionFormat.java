@@ -85,7 +85,11 @@ final class BenchmarkActionFormat implements ReportFormat {
         unit(metric),
         rounded(metric, metric.ifSupported(measured)),
         Double.isFinite(halfWidth) ? "\u00b1 " + Decimals.format(halfWidth, digits(metric)) : null,
-        "runs: " + row.runCount() + ", etcd: " + result.etcdVersion(row));
+        "runs: "
+            + row.runCount()
+            + ", etcd: "
+            + result.etcdVersion(row)
+            + (row.throttled() ? ", latency throttled by a CPU quota" : ""));
   }
 
   private static int digits(Metric metric) {

@@ -42,6 +42,9 @@ public final class CapacityJUnit {
     Map<String, String> figures = new LinkedHashMap<>();
     answer.holds().ifPresent(rate -> figures.put("holds/s", Amounts.number(rate)));
     answer.fails().ifPresent(rate -> figures.put("fails/s", Amounts.number(rate)));
+    if (answer.throttled()) {
+      figures.put(RowFigures.THROTTLED, "true");
+    }
     return new JUnitXml.Case(
         className,
         answer.test() + ", members=" + answer.members(),

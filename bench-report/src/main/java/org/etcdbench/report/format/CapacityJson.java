@@ -47,6 +47,7 @@ public final class CapacityJson {
     node.put("asked_verdict", first.asked().map(rate -> lower(first.askedVerdict())).orElse(null));
     node.put("held_seconds", answer.heldSeconds());
     node.put("bottleneck", answer.bottleneck().isEmpty() ? null : answer.bottleneck());
+    node.put(RowFigures.THROTTLED, answer.throttled());
     node.put("answer", answer.sentence());
     ArrayNode searches = node.putArray("searches");
     answer.searches().forEach(search -> put(searches.addObject(), search));

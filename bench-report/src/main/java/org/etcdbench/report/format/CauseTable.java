@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Cause;
+import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Growth;
 import org.etcdbench.report.format.terminal.Wrap;
@@ -72,16 +73,8 @@ final class CauseTable {
         comparison.key().label(),
         figures.stream().map(Column::of).toList(),
         "bottleneck",
-        row -> Wrap.at(kinds(row), REMARK_WIDTH),
+        row -> Wrap.at(String.join(", ", Bottlenecks.labels(row.result())), REMARK_WIDTH),
         pair -> "");
-  }
-
-  /** What held it back, the first first. */
-  private static String kinds(Row row) {
-    return row.result().foundCause().stream()
-        .flatMap(cause -> Stream.concat(Stream.of(cause.kind()), cause.also().stream()))
-        .map(Cause.Kind::label)
-        .collect(Collectors.joining(", "));
   }
 
   /** The table for a pull request or a wiki. */
@@ -127,7 +120,9 @@ final class CauseTable {
     Optional<Cause> cause = row.result().foundCause();
     String text =
         Stream.of(
-                cause.filter(CauseTable::blames).map(Cause::text).orElse(""),
+                Bottlenecks.byQuota(row.result())
+                    ? "Limited by the CPU quota of the test setup, not by a bottleneck in etcd"
+                    : cause.filter(CauseTable::blames).map(Cause::text).orElse(""),
                 cause.map(Cause::timeSplit).orElse(""),
                 Growth.of(base.result(), row.result())
                     .map(growth -> "Compared with " + base.value() + ": " + growth)

@@ -14,7 +14,9 @@ import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.table.FigureColumn;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
@@ -71,7 +73,9 @@ final class ComparisonTable {
         comparison.key().label(),
         columns(),
         "verdict",
-        row -> Wrap.at(row.verdict(), VERDICT_WIDTH),
+        row ->
+            Wrap.at(
+                row.verdict() + (row.result().throttled() ? " (throttled)" : ""), VERDICT_WIDTH),
         ComparisonTable::remark);
   }
 
@@ -106,9 +110,9 @@ final class ComparisonTable {
       return "";
     }
     boolean pairs = differences().anyMatch(of -> of.has(RatioEstimate.Design.PAIRED));
-    return "; 0.50x: ratio estimated from the individual runs"
-        + (pairs ? " (alternating runs are paired)" : "")
-        + " rather than from the two values above it, with its 95% confidence interval below; ~: no significant difference after correcting for multiple comparisons (Benjamini-Hochberg)";
+    return "; 0.50x: ratio of the two values above it, with its 95% confidence interval below"
+        + (pairs ? " (runs are paired)" : "")
+        + "; ~: no significant difference after correcting for multiple comparisons (Benjamini-Hochberg)";
   }
 
   private List<Column> columns() {
@@ -183,16 +187,19 @@ final class ComparisonTable {
   /** What must be known of its figures, in lines. */
   List<String> footnotes() {
     List<String> notes = new ArrayList<>();
+    if (any(row -> row.result().throttled())) {
+      notes.add("throttled: " + Mark.THROTTLED.explanation());
+    }
     if (differences().anyMatch(of -> of.shown() == Difference.Shown.TOO_FEW_RUNS)) {
       notes.add(
           "? too few runs: the difference may be noise. Use at least "
-              + RatioEstimate.LEAST_UNPAIRED
+              + LogEstimate.MIN_RUNS
               + " runs per side, more for precision.");
     }
     if (differences().anyMatch(of -> of.has(RatioEstimate.Design.WITHIN_RUN))) {
       notes.add(
           "within-run only: based on the iterations of one run per side. The interval does not");
-      notes.add("include run-to-run variation; measure at least 4 runs.");
+      notes.add("include run-to-run variation; measure several runs.");
     }
     if (any(ComparisonTable::hasOneRun)) {
       notes.add("\u00b1 needs at least 2 runs.");

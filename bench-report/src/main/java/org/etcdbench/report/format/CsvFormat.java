@@ -60,7 +60,8 @@ final class CsvFormat implements ReportFormat {
           key("mix", ScenarioKey.MIX),
           key("ttl", ScenarioKey.TTL),
           key("watchers", ScenarioKey.WATCHERS),
-          key("watcher", ScenarioKey.WATCHER));
+          key("watcher", ScenarioKey.WATCHER),
+          new Column(RowFigures.THROTTLED, CsvFormat::throttled));
 
   private static final ObjectWriter WRITER =
       CsvMapper.builder()
@@ -108,6 +109,12 @@ final class CsvFormat implements ReportFormat {
   private static Column figure(String name) {
     RowFigures.Figure figure = RowFigures.named(name);
     return new Column(name, line -> figure.text(line.figures()));
+  }
+
+  /** An imported row may have been throttled without saying so. */
+  private static String throttled(Line line) {
+    boolean throttled = line.row().throttled();
+    return throttled || line.row().importedRow().isEmpty() ? Boolean.toString(throttled) : "";
   }
 
   private static String maxInFlight(Line line) {

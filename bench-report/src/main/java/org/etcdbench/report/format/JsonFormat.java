@@ -81,6 +81,7 @@ final class JsonFormat implements ReportFormat {
         node.put("value", row.value());
         putKeys(node, row.result());
         putFigures(node, row.result());
+        node.put(RowFigures.THROTTLED, row.result().throttled());
         putVerdict(node, row.result());
         putCause(node, row.result());
         // the base itself is not compared with anything

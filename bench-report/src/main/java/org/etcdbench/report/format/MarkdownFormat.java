@@ -11,6 +11,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.SizeSentence;
 import org.etcdbench.report.compare.SizeSentences;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.Headline;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
@@ -45,8 +46,10 @@ final class MarkdownFormat implements ReportFormat {
     Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
     ComparisonTable table = new ComparisonTable(comparison);
     out.append("## etcd-bench: " + Markdown.escape(result.profile().name()) + "\n\n");
-    writeStanding(Summary.of(result), out);
-    writeAnswer(new Headline(comparison, table.groups()), comparison, out);
+    Summary summary = Summary.of(result, comparison, result.profile().objectives());
+    writeStanding(summary, out);
+    writeMarks(summary, out);
+    writeAnswer(comparison, out);
     if (!comparison.groups().isEmpty()) {
       out.append('\n');
       table.markdown().write(out);
@@ -59,18 +62,30 @@ final class MarkdownFormat implements ReportFormat {
     out.append('\n').append(Markdown.details("Environment", circumstances(result)));
     String more = more(result, comparison);
     if (!more.isEmpty()) {
-      String summary = "Details: load generator, phases, cluster state and member logs";
-      out.append('\n').append(Markdown.details(summary, Markdown.preformatted(more)));
+      String title = "Details: load generator, phases, cluster state and member logs";
+      out.append('\n').append(Markdown.details(title, Markdown.preformatted(more)));
     }
   }
 
   private static void writeStanding(Summary summary, Appendable out) throws IOException {
     Standing standing = summary.standing();
+    Headline headline = summary.headline();
     String text =
-        Stream.of(summary.answer(), standing.reason(), summary.certainty())
+        Stream.concat(
+                headline.isEmpty() ? Stream.of(summary.answer()) : headline.remarks().stream(),
+                Stream.of(standing.reason(), summary.certainty()))
             .filter(sentence -> !sentence.isEmpty())
             .collect(Collectors.joining(" "));
-    out.append("**" + standing.badge() + ".** " + Markdown.escape(text) + "\n");
+    out.append("**" + standing.badge() + ".** ");
+    if (!headline.isEmpty()) {
+      out.append(Markdown.escape(headline.heading()) + ":\n\n");
+      for (Headline.Line line : headline.lines()) {
+        out.append(
+            "- **" + Markdown.escape(line.label()) + "**: " + Markdown.escape(line.text()) + "\n");
+      }
+      out.append('\n');
+    }
+    out.append(Markdown.escape(text) + "\n");
     if (!standing.command().isEmpty()) {
       boolean preliminary = standing.badge() == Standing.Badge.PRELIMINARY;
       out.append(preliminary ? "\nFor a reliable result, run:\n\n" : "\nTo repeat it:\n\n")
@@ -86,10 +101,19 @@ final class MarkdownFormat implements ReportFormat {
         out.append("- **" + word + "** " + Markdown.escape(what) + "\n");
       }
     }
+    out.append(summary.skippedTests().map(why -> "\n" + Markdown.escape(why) + "\n").orElse(""));
   }
 
-  private static void writeAnswer(Headline headline, Comparison comparison, Appendable out)
-      throws IOException {
+  private static void writeMarks(Summary summary, Appendable out) throws IOException {
+    if (!summary.marks().isEmpty()) {
+      out.append("\n" + Markdown.escape(String.join(" ", summary.caveats())) + "\n");
+    }
+    for (String paragraph : MarkText.of(summary)) {
+      out.append("\n" + Markdown.escape(paragraph) + "\n");
+    }
+  }
+
+  private static void writeAnswer(Comparison comparison, Appendable out) throws IOException {
     List<SizeSentence> sentences = SizeSentences.of(comparison);
     String step = "";
     for (SizeSentence sentence : sentences) {
@@ -98,13 +122,6 @@ final class MarkdownFormat implements ReportFormat {
         out.append("\n" + step + ":\n\n");
       }
       out.append("- " + Markdown.escape(sentence.item()) + "\n");
-    }
-    List<String> ratios = sentences.isEmpty() ? headline.ratios() : List.of();
-    if (!ratios.isEmpty()) {
-      out.append("\nBy " + Markdown.escape(comparison.key().label()) + ":\n\n");
-      for (String ratio : ratios) {
-        out.append("- " + Markdown.escape(ratio) + "\n");
-      }
     }
   }
 

@@ -25,7 +25,8 @@ final class ObjectiveText {
         sizes
             ? outcome.value() + (outcome.value().equals("1") ? " member" : " members")
             : summary.key().label().replace('_', ' ') + " " + outcome.value();
-    String worst = "no test measured it";
+    String worst =
+        outcome.skipped() > 0 ? "no unthrottled test measured it" : "no test measured it";
     if (!Double.isNaN(outcome.worst())) {
       worst = amount(objective.slo().figure(), outcome.worst()) + " (" + outcome.test() + ")";
     }

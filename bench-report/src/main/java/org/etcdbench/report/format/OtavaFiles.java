@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metric.Better;
 import org.etcdbench.report.trend.TestBed;
 import org.etcdbench.report.trend.Trend;
@@ -26,6 +28,7 @@ public final class OtavaFiles {
 
   private final List<TrendSeries> columns;
   private final List<List<String>> lines = new ArrayList<>();
+  private final List<MemberCpus> quotas;
   private int leftOut;
 
   /** Of this trend. */
@@ -33,6 +36,15 @@ public final class OtavaFiles {
     List<TrendSeries> current = trend.series().stream().filter(TrendSeries::current).toList();
     Optional<TestBed> newest = newestBed(current);
     this.columns = current.stream().filter(s -> newest.equals(Optional.of(s.bed()))).toList();
+    this.quotas =
+        trend.results().stream()
+            .filter(
+                result ->
+                    columns.stream().anyMatch(series -> values(series).containsKey(result.id())))
+            .flatMap(result -> result.environment().sharesOfMembers().stream())
+            .filter(MemberCpus::throttles)
+            .distinct()
+            .toList();
     List<Map<String, Double>> values = columns.stream().map(OtavaFiles::values).toList();
     for (ResultSummary result : trend.results()) {
       addLine(result, values);
@@ -112,6 +124,10 @@ public final class OtavaFiles {
     out.append(String.join(", ", ATTRIBUTES)).append("]\n    metrics:\n");
     for (TrendSeries series : columns) {
       int direction = series.metric().better() == Better.HIGHER ? 1 : -1;
+      if (series.metric().unit() == Metric.Unit.NS
+          && quotas.stream().anyMatch(quota -> quota.appliesTo(series.scenario()))) {
+        out.append("      # measured under a CPU quota, whose pauses add to the latency\n");
+      }
       out.append("      " + name(series) + ":\n        direction: " + direction + "\n");
     }
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.etcdbench.core.result.BenchResult;
@@ -60,6 +61,15 @@ final class PerfdashFormat implements ReportFormat {
         item.set("labels", labels(row));
         item.put("unit", "ms");
       }
+    }
+    // a label of an item would change the name of its series
+    List<String> throttled =
+        result.scenarios().stream()
+            .filter(ScenarioResult::throttled)
+            .map(row -> row.scenario().id())
+            .toList();
+    if (!throttled.isEmpty()) {
+      object.putObject("labels").put(RowFigures.THROTTLED, String.join(",", throttled));
     }
     JsonText.write(object, out);
   }

@@ -19,6 +19,9 @@ import org.etcdbench.report.metric.Metrics;
  * @param measured all that was measured of it
  */
 record RowFigures(ScenarioResult row, Measured measured) {
+  /** The name of the flag for latencies that include the pauses of a CPU quota. */
+  static final String THROTTLED = "latency_throttled";
+
   private static final int COUNT_DIGITS = 0;
   private static final int RATE_DIGITS = 1;
   private static final int PCT_DIGITS = 2;
@@ -81,6 +84,9 @@ record RowFigures(ScenarioResult row, Measured measured) {
       if (!text.isEmpty()) {
         texts.put(figure.name(), text);
       }
+    }
+    if (row.throttled()) {
+      texts.put(THROTTLED, "true");
     }
     return texts;
   }

@@ -14,8 +14,10 @@ import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.format.terminal.Wrap;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.summary.Figures;
+import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 
@@ -32,8 +34,12 @@ final class SummaryTable {
   private static final String PART = "- ";
 
   private static final int MIN_NAME_WIDTH = 16;
+  private static final int WRAPPED_NAME_WIDTH = 12;
   private static final int MAX_PROBLEM_WIDTH = 10;
   private static final int MIN_ROWS = 3;
+
+  /** The seven tests of a size comparison are printed even if targets lengthen the summary. */
+  private static final int MIN_COMPARED_ROWS = 7;
 
   /** A table of this many rows may make the summary longer than usual. */
   private static final int USUAL_ROWS = 9;
@@ -57,9 +63,14 @@ final class SummaryTable {
     WIDE,
     /** A target or load that all rows share moves below the table. */
     SHARED_BELOW,
-    /** Latency columns share a heading, and phases and details join the name. */
+    /**
+     * Latency columns share a heading, and phases and details join the name. Values that stand side
+     * by side lose their change columns.
+     */
     COMPACT,
-    /** The margin of error is omitted. */
+    /**
+     * The margin of error is omitted. Next to values that stand side by side, names are wrapped.
+     */
     MINIMAL;
 
     boolean atLeast(Layout other) {
@@ -86,10 +97,11 @@ final class SummaryTable {
   List<String> lines(int otherLines) {
     if (summary.compares() && !byRate()) {
       List<Line> tests = summary.tests().stream().map(SummaryTable::mainLine).toList();
-      for (Layout layout : List.of(Layout.WIDE, Layout.SHARED_BELOW)) {
+      for (Layout layout : sideBySideLayouts()) {
         if (sideBySide(summary.tests(), layout).width() <= width) {
           return shortened(
               tests,
+              MIN_COMPARED_ROWS,
               otherLines,
               shown ->
                   withNotes(
@@ -100,7 +112,14 @@ final class SummaryTable {
       }
     }
     List<Line> all = allLines();
-    return shortened(all, otherLines, shown -> fitted(shown, all.size() - shown.size()));
+    return shortened(all, MIN_ROWS, otherLines, shown -> fitted(shown, all.size() - shown.size()));
+  }
+
+  /** Two values always have a change column; the headline has the changes of more. */
+  private List<Layout> sideBySideLayouts() {
+    return summary.values().size() > 2
+        ? List.of(Layout.values())
+        : List.of(Layout.WIDE, Layout.SHARED_BELOW);
   }
 
   /** The figures that decide how important a test is: invalid ones, if it has any. */
@@ -111,7 +130,7 @@ final class SummaryTable {
 
   /** Renders as many of the most important lines as fit, in their original order. */
   private static List<String> shortened(
-      List<Line> all, int otherLines, Function<List<Line>, List<String>> render) {
+      List<Line> all, int minRows, int otherLines, Function<List<Line>, List<String>> render) {
     List<Integer> ranked = ranked(all);
     long important = Math.max(USUAL_ROWS, all.stream().filter(line -> !line.test().part()).count());
     int rows = Math.min(all.size(), SummaryPage.MAX_LINES);
@@ -119,7 +138,7 @@ final class SummaryTable {
       List<String> lines =
           render.apply(ranked.stream().limit(rows).sorted().map(all::get).toList());
       int limit = rows <= important ? SummaryPage.MAX_LINES : SummaryPage.USUAL_LINES;
-      if (rows <= MIN_ROWS || otherLines + lines.size() <= limit) {
+      if (rows <= minRows || otherLines + lines.size() <= limit) {
         return lines;
       }
       rows--;
@@ -190,6 +209,7 @@ final class SummaryTable {
     if (!notes.isEmpty()) {
       page.paragraph(String.join(" ", notes));
     }
+    summary.marks().forEach(mark -> page.paragraph(mark.footnote()));
     return page.lines();
   }
 
@@ -203,53 +223,65 @@ final class SummaryTable {
   }
 
   private TextGrid sideBySide(List<TestRow> shown, Layout layout) {
-    boolean open = summary.tests().stream().allMatch(TestRow::open);
-    List<Column<TestRow>> names = names(test -> test, SummaryTable::name, layout);
+    boolean tails = summary.latency().equals(Metrics.LATENCY_P99) && !any(test -> !test.open());
+    boolean compact = layout.atLeast(Layout.COMPACT);
+    List<Column<TestRow>> names =
+        names(test -> test, test -> compact ? compactName(mainLine(test)) : name(test), layout);
     List<Column<TestRow>> first = new ArrayList<>();
     List<Column<TestRow>> second = new ArrayList<>();
-    boolean base = true;
     for (String value : summary.values()) {
       String head = Wrap.shorten(value, VALUE_WIDTH);
-      first.add(Column.figure(head, test -> first(test, value, open)));
+      boolean changes = !first.isEmpty() && !compact;
+      first.add(Column.figure(head, test -> first(test, value, tails)));
       second.add(Column.figure(head, test -> second(test, value)));
-      if (!base) {
-        // at a rate the latency is what changes
-        (open ? second : first)
-            .add(Column.figure("change", test -> open == test.open() ? change(test, value) : ""));
+      // at a rate, the latency is what changes
+      if (changes && any(test -> !test.open())) {
+        first.add(Column.figure("change", test -> test.open() ? "" : change(test, value)));
       }
-      base = false;
+      if (changes && any(TestRow::open)) {
+        second.add(Column.figure("change", test -> test.open() ? change(test, value) : ""));
+      }
     }
-    List<Column<TestRow>> all = Stream.of(names, first, second).flatMap(List::stream).toList();
+    List<Column<TestRow>> marks = marks(test -> test);
+    List<Column<TestRow>> all =
+        Stream.of(names, first, second, marks).flatMap(List::stream).toList();
     TextGrid grid = grid(all);
     String by = " by " + summary.key().label().replace('_', ' ');
-    grid.addHeads(
-        List.of(
-            new TextGrid.Head("", names.size()),
-            new TextGrid.Head((open ? "median (ms)" : "requests/s") + by, first.size()),
-            new TextGrid.Head(latencyName() + " (ms)", second.size())));
-    write(grid, all, shown, Integer.MAX_VALUE);
+    List<TextGrid.Head> heads = new ArrayList<>();
+    heads.add(new TextGrid.Head("", names.size()));
+    heads.add(new TextGrid.Head((tails ? "mean (ms)" : "requests/s") + by, first.size()));
+    heads.add(new TextGrid.Head(latencyName() + " (ms)", second.size()));
+    marks.forEach(column -> heads.add(new TextGrid.Head("", 1)));
+    grid.addHeads(heads);
+    write(grid, all, shown, layout == Layout.MINIMAL ? WRAPPED_NAME_WIDTH : Integer.MAX_VALUE);
     return grid;
+  }
+
+  /** The column of footnote symbols; none if no test is marked. */
+  private <T> List<Column<T>> marks(Function<T, TestRow> test) {
+    return summary.marks().isEmpty()
+        ? List.of()
+        : List.of(Column.text("", line -> Mark.symbols(test.apply(line).marks())));
   }
 
   private String latencyName() {
     return summary.latencyName().replace(" latency", "");
   }
 
-  private String first(TestRow test, String value, boolean open) {
+  private String first(TestRow test, String value, boolean tails) {
     return test.of(value)
         .map(
             figures ->
                 !figures.usable()
                     ? Tint.BAD.of(figures.runs() == 0 ? "no data" : "invalid", colours)
-                    : known(
-                        open ? Amounts.ms(figures.medianMs()) : Amounts.number(figures.perSec())))
+                    : known(tails ? Amounts.ms(figures.meanMs()) : test.rateText(figures)))
         .orElse("-");
   }
 
   private static String second(TestRow test, String value) {
     return test.of(value)
         .filter(Figures::usable)
-        .map(figures -> known(Amounts.ms(figures.latencyMs())))
+        .map(figures -> known(test.latencyText(figures)))
         .orElse("-");
   }
 
@@ -312,8 +344,7 @@ final class SummaryTable {
       String head = summary.compares() ? summary.key().label().replace('_', ' ') : "phase";
       columns.add(Column.figure(head, line -> value(line, compact)));
     }
-    columns.add(
-        Column.figure("requests/s", line -> known(Amounts.number(line.figures().perSec()))));
+    columns.add(Column.figure("requests/s", line -> known(line.test().rateText(line.figures()))));
     if (!layout.atLeast(Layout.MINIMAL)
         && lines.stream().anyMatch(line -> Double.isFinite(line.figures().perSecErrorPct()))) {
       columns.add(Column.figure("\u00b1", line -> Amounts.error(line.figures().perSecErrorPct())));
@@ -324,6 +355,7 @@ final class SummaryTable {
     if (summary.compares() && !byRate()) {
       columns.add(Column.figure("change", line -> text(line.test().telling(line.figures()))));
     }
+    columns.addAll(marks(Line::test));
     if (lines.stream().anyMatch(line -> !line.figures().usable())) {
       columns.add(Column.text("", line -> problem(line.figures(), compact)));
     }
@@ -348,7 +380,8 @@ final class SummaryTable {
           Column.figure("median" + unit, line -> known(Amounts.ms(line.figures().medianMs()))));
     }
     columns.add(
-        Column.figure(latencyName() + unit, line -> known(Amounts.ms(line.figures().latencyMs()))));
+        Column.figure(
+            latencyName() + unit, line -> known(line.test().latencyText(line.figures()))));
     if (lines.stream().anyMatch(Line::rare)) {
       columns.add(
           Column.figure("max" + unit, line -> known(Amounts.ms(line.figures().longestMs()))));

@@ -1,12 +1,15 @@
 package org.etcdbench.report.format;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.jmh.JmhTable;
+import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.Summary;
 
 /**
  * The full report for a terminal: all capacity trials or disturb events, the environment, JMH's
@@ -44,7 +47,12 @@ final class TextFormat implements ReportFormat {
     } else {
       JmhTable.write(result, out);
     }
-    ComparisonText.writeTables(Comparison.by(Comparison.mostTelling(result), result), out);
+    Comparison rows = Comparison.by(Comparison.mostTelling(result), result);
+    for (String paragraph : MarkText.of(Summary.of(result, rows, List.of()))) {
+      Wrap.writeProse(paragraph, out);
+      out.append('\n');
+    }
+    ComparisonText.writeTables(rows, out);
     out.append('\n');
     new PhaseTable(result).write(out);
     new ClusterText(result).write(out);

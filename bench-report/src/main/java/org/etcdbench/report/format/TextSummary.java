@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
+import org.etcdbench.report.summary.Headline;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
@@ -44,6 +46,7 @@ public final class TextSummary {
     page.blank();
     addStanding(page);
     summary.objectives().forEach(objective -> addObjective(objective, page));
+    summary.skippedTests().ifPresent(why -> page.paragraph("", BADGE_WIDTH, why));
     SummaryPage footer = new SummaryPage(width, colours);
     List<String> remarks = remarks();
     if (!remarks.isEmpty()) {
@@ -71,15 +74,40 @@ public final class TextSummary {
         Stream.of(standing.reason(), summary.certainty())
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(" "));
-    String answer = summary.answer();
+    String answer = summary.headline().isEmpty() ? summary.answer() : summary.headline().heading();
     page.paragraph(badge, BADGE_WIDTH, answer.isEmpty() ? sure : answer);
-    if (!answer.isEmpty()) {
+    addHeadline(page);
+    if (!summary.headline().isEmpty()
+        && BADGE_WIDTH + sure.length() > Math.min(width, USUAL_WIDTH)) {
+      Stream.of(standing.reason(), summary.certainty())
+          .filter(text -> !text.isEmpty())
+          .forEach(text -> page.paragraph("", BADGE_WIDTH, text));
+    } else if (!answer.isEmpty()) {
       page.paragraph("", BADGE_WIDTH, sure);
     }
     if (!standing.command().isEmpty()) {
       // never broken: it is there to be copied
       page.add(List.of(" ".repeat(BADGE_WIDTH) + Tint.plain(standing.command())));
     }
+  }
+
+  private void addHeadline(SummaryPage page) {
+    List<Headline.Line> lines = summary.headline().lines();
+    TextGrid grid = new TextGrid(2);
+    String previous = "";
+    for (Headline.Line line : lines) {
+      String operation = Tint.plain(line.operation());
+      String text =
+          Tint.plain(line.value().isEmpty() ? line.text() : line.value() + ": " + line.text());
+      grid.addCells(List.of(operation.equals(previous) ? "" : operation, text));
+      previous = operation;
+    }
+    if (BADGE_WIDTH + grid.width() <= width) {
+      page.add(grid.lines().stream().map(line -> " ".repeat(BADGE_WIDTH) + line).toList());
+    } else {
+      lines.forEach(line -> page.paragraph("", BADGE_WIDTH, line.label() + ": " + line.text()));
+    }
+    summary.headline().remarks().forEach(remark -> page.paragraph("", BADGE_WIDTH, remark));
   }
 
   private void addObjective(Objective objective, SummaryPage page) {
@@ -97,8 +125,8 @@ public final class TextSummary {
 
   private List<String> remarks() {
     List<String> remarks = new ArrayList<>();
-    if (!summary.faultTolerance().isEmpty()) {
-      remarks.add(summary.faultTolerance());
+    if (!summary.separateFaultTolerance().isEmpty()) {
+      remarks.add(summary.separateFaultTolerance());
     }
     List<String> machine = new ArrayList<>();
     if (!summary.bottleneck().isEmpty()) {

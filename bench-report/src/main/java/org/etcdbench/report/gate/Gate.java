@@ -154,7 +154,8 @@ public final class Gate {
 
   private Candidate candidate(
       GatedRow row, Comparison.Row base, Comparison.Row other, Metric metric) {
-    Difference difference = other.differenceTo(base, metric);
+    Difference difference =
+        Difference.byRanks(metric, base.result(), other.result(), base.source() == other.source());
     return new Candidate(
         row,
         difference,

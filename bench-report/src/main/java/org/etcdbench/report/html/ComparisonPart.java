@@ -5,15 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.report.chart.Call;
 import org.etcdbench.report.chart.Interval;
 import org.etcdbench.report.chart.IntervalChart;
+import org.etcdbench.report.compare.Bottlenecks;
+import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.digits.ComparedFigures;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.html.Table.Cell;
 import org.etcdbench.report.html.Table.Head;
+import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Change;
@@ -52,13 +54,15 @@ final class ComparisonPart {
         row -> FigureColumn.OFFERED.cell(row.measured()));
     table.compared(
         Head.figures(FigureColumn.QPS.heading()),
-        row -> FigureColumn.QPS.cell(row.measured()),
+        row -> checkable(reading, row, FigureColumn.QPS),
         // at a rate it is what was asked for
         pair -> pair.base().open() ? Cell.EMPTY : change(pair, Metrics.QPS));
     table.texts(
         Head.figures("\u00b1", "margin of error of requests/s, at 95% confidence"),
         row -> Decimals.percent(row.qpsErrorPct(), 1));
-    FigureColumn.ALL.stream().filter(FigureColumn::isLatency).forEach(c -> latency(table, c));
+    FigureColumn.ALL.stream()
+        .filter(FigureColumn::isLatency)
+        .forEach(c -> latency(reading, table, c));
     table.texts(
         Head.figures("errors"),
         row -> row.hasData() ? Decimals.format(row.measured().errors(), 0) : "");
@@ -68,11 +72,28 @@ final class ComparisonPart {
     return table.table("All tests", compared ? basis() : "");
   }
 
-  private static void latency(RowTable table, FigureColumn column) {
+  private static void latency(Reading reading, RowTable table, FigureColumn column) {
     table.compared(
         Head.figures(column.heading()),
-        row -> column.cell(row.measured()),
+        row -> checkable(reading, row, column),
         pair -> change(pair, column.metric()));
+  }
+
+  /** The figure, with the digits that it takes to check the changes of its group. */
+  private static String checkable(Reading reading, Row row, FigureColumn column) {
+    for (Reading.Group group : reading.groups()) {
+      List<Measured> rows = group.rows().stream().map(Row::measured).toList();
+      if (rows.contains(row.measured())
+          && Differences.COMPARED.contains(column.metric())
+          && group.pairs().stream()
+              .anyMatch(pair -> pair.change(column.metric()).printedAsNumber())) {
+        double[] values = rows.stream().mapToDouble(column::value).toArray();
+        List<String> texts =
+            column.isLatency() ? ComparedFigures.ms(values) : ComparedFigures.rates(values);
+        return texts.get(rows.indexOf(row.measured()));
+      }
+    }
+    return column.cell(row.measured());
   }
 
   private static Cell change(Pair pair, Metric metric) {
@@ -81,11 +102,9 @@ final class ComparisonPart {
   }
 
   private static String bottleneck(Row row) {
-    return row.result().foundCause().stream()
-        .flatMap(cause -> Stream.concat(Stream.of(cause.kind()), cause.also().stream()))
-        .filter(kind -> kind != Cause.Kind.UNKNOWN)
-        .map(Cause.Kind::label)
-        .collect(Collectors.joining(", "));
+    boolean known =
+        row.result().foundCause().filter(cause -> cause.kind() != Cause.Kind.UNKNOWN).isPresent();
+    return known ? String.join(", ", Bottlenecks.labels(row.result())) : "";
   }
 
   private static Cell problem(Row row) {
@@ -96,7 +115,7 @@ final class ComparisonPart {
   }
 
   private static String basis() {
-    return "Each change is estimated from the individual runs (Hodges\u2013Lehmann), so it can differ slightly from the ratio of the two values shown. Its 95% confidence interval is below it. A change marked unclear is not statistically significant, but could exceed "
+    return "Each change is the ratio of the two values above it, with its 95% confidence interval from the individual runs. A change marked unclear is not statistically significant, but could exceed "
         + TOLERANCE_PCT
         + "%.";
   }

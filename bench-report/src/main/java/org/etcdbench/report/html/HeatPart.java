@@ -29,7 +29,9 @@ final class HeatPart {
       if (!area.open()) {
         drawings.add(plot("Throughput", area, Pair::throughput, true, drawings.size()));
       }
-      drawings.add(plot("p99 latency", area, Pair::tail, false, drawings.size()));
+      boolean throttled = area.spots().stream().anyMatch(spot -> spot.row().result().throttled());
+      String latency = throttled ? "p99 latency (throttled)" : "p99 latency";
+      drawings.add(plot(latency, area, Pair::tail, false, drawings.size()));
     }
     String intro =
         "How performance changes with " + name(sweep.across()) + " and " + name(sweep.down()) + ".";

@@ -12,7 +12,9 @@ import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.TestRow;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
 import org.etcdbench.report.table.RowGroup;
@@ -68,12 +70,19 @@ record Reading(
     List<Group> groups = new ArrayList<>();
     for (RowGroup group : RowGroup.of(comparison)) {
       // the summary has a test for each group
-      String name = summary.tests().get(groups.size()).label();
+      String name = name(summary.tests().get(groups.size()));
       groups.add(new Group(group.label(), name, group.rows(), group.pairs()));
     }
     Map<String, List<SeriesEntry>> byScenario =
         series.stream().collect(Collectors.groupingBy(SeriesEntry::scenario));
     return new Reading(result, summary, key, groups, byScenario, remarks.apply(comparison), beside);
+  }
+
+  /** Every table and chart below the first screen uses this name, so it spells out the marks. */
+  private static String name(TestRow test) {
+    return test.label()
+        + (test.marks().contains(Mark.THROTTLED) ? " (latency throttled)" : "")
+        + (test.marks().contains(Mark.SHARED_CPUS) ? " (shared CPUs)" : "");
   }
 
   Stream<Row> rows() {

@@ -13,6 +13,7 @@ import java.util.List;
  * @param pictures the figures of tests that can be compared with one another, as bars
  * @param further what to say of the tests that have no room here; may be empty
  * @param facts what else must be known, a line each
+ * @param headline the key figures, which follow the answer; may be empty
  */
 record Sheet(
     String title,
@@ -22,13 +23,30 @@ record Sheet(
     List<Goal> goals,
     List<Picture> pictures,
     String further,
-    List<Fact> facts) {
+    List<Fact> facts,
+    List<KeyLine> headline) {
   Sheet {
     circumstances = List.copyOf(circumstances);
     goals = List.copyOf(goals);
     pictures = List.copyOf(pictures);
     facts = List.copyOf(facts);
+    headline = List.copyOf(headline);
   }
+
+  Sheet(
+      String title,
+      List<String> circumstances,
+      Badge badge,
+      String answer,
+      List<Goal> goals,
+      List<Picture> pictures,
+      String further,
+      List<Fact> facts) {
+    this(title, circumstances, badge, answer, goals, pictures, further, facts, List.of());
+  }
+
+  /** A line of the headline; one without a label is a remark. */
+  record KeyLine(String label, String text, Tone tone) {}
 
   /**
    * Whether figures can be decided by, in a word.

@@ -26,6 +26,7 @@ import org.etcdbench.report.html.Sheet.Line;
 import org.etcdbench.report.html.Sheet.Picture;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.summary.Figures;
+import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
@@ -66,11 +67,31 @@ final class SheetPart {
         title.isBlank() ? summary.title() : title,
         circumstances(result),
         badge(summary.standing()),
-        summary.answer(),
+        summary.headline().isEmpty() ? summary.answer() : summary.headline().heading(),
         summary.objectives().stream().flatMap(this::goals).toList(),
         pictures(shown),
-        left > 0 ? Decimals.count(left, "more test") + " in the Comparison section." : "",
-        facts());
+        further(left),
+        facts(),
+        headline());
+  }
+
+  private String further(int omittedTests) {
+    return Stream.concat(
+            omittedTests > 0
+                ? Stream.of(
+                    Decimals.count(omittedTests, "more test") + " in the Comparison section.")
+                : Stream.empty(),
+            summary.marks().stream().map(Mark::footnote))
+        .collect(Collectors.joining(" "));
+  }
+
+  private List<Sheet.KeyLine> headline() {
+    return Stream.concat(
+            summary.headline().lines().stream()
+                .map(line -> new Sheet.KeyLine(line.label(), line.text(), Tone.of(line.change()))),
+            summary.headline().remarks().stream()
+                .map(text -> new Sheet.KeyLine("", text, Tone.NEUTRAL)))
+        .toList();
   }
 
   private Badge badge(Standing standing) {
@@ -122,7 +143,15 @@ final class SheetPart {
               return switch (outcome.verdict()) {
                 case MET -> goal(Tone.GOOD, "pass", objective, value + worst);
                 case MISSED -> goal(Tone.BAD, "fail", objective, value + worst + test);
-                case UNKNOWN -> goal(Tone.WARN, "unknown", objective, value + "too few requests");
+                case UNKNOWN ->
+                    goal(
+                        Tone.WARN,
+                        "unknown",
+                        objective,
+                        value
+                            + (outcome.skipped() > 0
+                                ? "not measured without throttling"
+                                : "too few requests"));
               };
             });
   }
@@ -223,7 +252,8 @@ final class SheetPart {
       }
       List<Line> lines =
           test.figures().stream().map(one -> line(test, one, timed, greatest)).toList();
-      tests.add(new Sheet.Entry(label, lines));
+      String mark = test.marks().contains(Mark.SHARED_CPUS) ? " " + Mark.SHARED_CPUS.symbol() : "";
+      tests.add(new Sheet.Entry(label + mark, lines));
     }
     return new Picture(
         group.title(),
@@ -241,7 +271,13 @@ final class SheetPart {
 
   private Line line(TestRow test, Figures figures, boolean timed, double greatest) {
     double value = timed ? figures.latencyMs() : figures.perSec();
-    String latency = Amounts.time(figures.latencyMs());
+    String ms = test.latencyText(figures);
+    boolean throttled = !ms.isEmpty() && test.marks().contains(Mark.THROTTLED);
+    String latency =
+        (ms.equals(Amounts.ms(figures.latencyMs()))
+                ? Amounts.time(figures.latencyMs())
+                : ms + " ms")
+            + (throttled ? " " + Mark.THROTTLED.symbol() : "");
     boolean drawn = figures.usable() && value <= greatest && greatest > 0;
     return new Line(
         figures.value(),
@@ -250,7 +286,7 @@ final class SheetPart {
                 Math.max(0, summary.values().indexOf(figures.value())),
                 LONGEST_BAR * value / greatest)
             : "",
-        timed ? latency : Amounts.number(figures.perSec()),
+        timed ? latency : test.rateText(figures),
         change(test, figures, timed ? figures.latency() : figures.throughput()),
         timed ? rate(figures) : latency);
   }
@@ -278,7 +314,8 @@ final class SheetPart {
 
   private List<Sheet.Fact> facts() {
     List<Sheet.Fact> facts = new ArrayList<>();
-    facts.add(new Sheet.Fact("Fault tolerance", summary.faultTolerance(), ""));
+    facts.add(new Sheet.Fact("Fault tolerance", summary.separateFaultTolerance(), ""));
+    facts.add(new Sheet.Fact("Targets", summary.skippedTests().orElse(""), ""));
     // such as: CPU (10 of 14)
     String bottleneck = summary.bottleneck().replaceAll("\\d+ of \\d+", "$0 measurements");
     facts.add(new Sheet.Fact("Bottleneck", bottleneck, ""));

@@ -54,6 +54,8 @@ sealed interface Column {
     RUNS,
     /** Of an etcd-bench's own table. */
     VERDICT,
+    /** Whether a CPU quota added to the latencies, in a table that etcd-bench wrote. */
+    LATENCY_THROTTLED,
     /** Version of the members. */
     ETCD_VERSION,
     /** What is not kept. */

@@ -65,6 +65,7 @@ final class Headings {
     put(Column.Plain.ERRORS, "errors", "failed requests", "failures", "failed", "错误数", "失败数", "错误");
     put(Column.Plain.RUNS, "runs", "number of runs", "运行次数");
     put(Column.Plain.VERDICT, "verdict");
+    put(Column.Plain.LATENCY_THROTTLED, "latency throttled");
     put(Column.Plain.ETCD_VERSION, "etcd version", "version", "etcd", "etcd 版本", "etcd版本", "版本");
   }
 

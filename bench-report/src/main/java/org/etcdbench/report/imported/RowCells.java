@@ -107,6 +107,11 @@ final class RowCells {
       case RUNS -> runs(text, draft);
       case ETCD_VERSION -> version(text, draft);
       case VERDICT -> verdict(text, draft);
+      case LATENCY_THROTTLED -> {
+        if (Boolean.parseBoolean(text.strip())) {
+          draft.add(new Finding(Finding.Code.THROTTLED_LATENCY, "reported in the imported table"));
+        }
+      }
       case UNREAD -> {}
     }
   }

@@ -5,19 +5,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many times as large the scores of one group are as those of another: Hodges' and Lehmann's
- * estimate on logarithms (1963), with the exact interval that belongs to it (Moses; Bauer 1972) and
- * the exact p of the rank test; of more than 100 scores together both are by the normal
- * approximation. Nothing is assumed of the scores' distribution but that both have the same shape,
- * and a bad run in ten does no harm; see docs/reference/method.md.
+ * How many times as large the scores of one group are as those of another.
+ *
+ * <p>{@link #ofFigures} adds a Student t interval to the quotient of two printed figures. The other
+ * factories use ranks: the Hodges-Lehmann estimate on logarithms (1963) with its exact interval
+ * (Moses; Bauer 1972) and the exact p of the rank test, or the normal approximation above 100
+ * scores. See docs/design/statistics.md.
  *
  * @param design how the scores belong to each other
  * @param baseSize scores of the base, at least 1
  * @param size scores of the other group, at least 1
- * @param ratio other ÷ base, the median of the ratios of all pairs
+ * @param ratio other ÷ base
  * @param interval its 95 % interval; null where so few scores allow none
  * @param p how likely a difference at least as large is by chance alone, 0..1
  * @param superiority the share of pairs in which the other's score is the larger one, ties half:
@@ -32,10 +34,10 @@ public record RatioEstimate(
     double p,
     double superiority) {
 
-  /** With fewer scores a side, no interval of 95 % exists. */
+  /** With fewer scores per side, ranks give no 95% interval. */
   public static final int LEAST_UNPAIRED = 4;
 
-  /** With fewer pairs, no interval of 95 % exists. */
+  /** With fewer pairs, ranks give no 95% interval. */
   public static final int LEAST_PAIRS = 6;
 
   private static final double ALPHA = 1 - Sample.CONFIDENCE;
@@ -136,6 +138,32 @@ public record RatioEstimate(
         interval(walsh, w -> without.upTo(2 * w)),
         SignedRank.twoSided(differences),
         (larger + equal / 2.0) / n);
+  }
+
+  /**
+   * The quotient of two figures, with a t interval on the logarithms of the scores behind them.
+   * There is an interval from {@link LogEstimate#MIN_RUNS} scores per side.
+   *
+   * @param design {@code PAIRED} pairs the scores by index; any other uses Welch's test
+   * @throws IllegalArgumentException as {@link #unpaired}
+   */
+  public static RatioEstimate ofFigures(
+      Design design, double ratio, double[] base, double[] other) {
+    boolean paired = design == Design.PAIRED;
+    Optional<LogEstimate> spread =
+        paired ? LogEstimate.paired(base, other) : LogEstimate.unpaired(base, other);
+    DoubleStream signs =
+        paired
+            ? IntStream.range(0, base.length).mapToDouble(i -> Math.signum(other[i] - base[i]))
+            : Arrays.stream(other).flatMap(y -> Arrays.stream(base).map(x -> Math.signum(y - x)));
+    return new RatioEstimate(
+        design,
+        base.length,
+        other.length,
+        ratio,
+        spread.map(known -> known.interval95(ratio)).orElse(null),
+        spread.map(known -> known.pBeyond(1)).orElse(1.0),
+        (1 + signs.average().orElse(0)) / 2);
   }
 
   /** The means of all pairs of differences, each with itself too, ascending. */

@@ -33,9 +33,10 @@ import org.etcdbench.report.digits.Decimals;
  * @param members cluster size
  * @param searches in their order, at least one
  * @param bottleneck what limits the rates that fail, with its evidence; empty if nothing tells
+ * @param throttled whether the latencies include the pauses of a CPU quota
  */
 public record CapacityAnswer(
-    String test, int members, List<CapacityResult> searches, String bottleneck) {
+    String test, int members, List<CapacityResult> searches, String bottleneck, boolean throttled) {
   /** An answer that was held for less is no more than a first idea. */
   private static final double CONFIRMED_SECONDS = 180;
 
@@ -49,6 +50,12 @@ public record CapacityAnswer(
     Objects.requireNonNull(test, "test is null");
     Objects.requireNonNull(bottleneck, "bottleneck is null");
     searches = List.copyOf(searches);
+  }
+
+  /** For searches that no quota throttled. */
+  public CapacityAnswer(
+      String test, int members, List<CapacityResult> searches, String bottleneck) {
+    this(test, members, searches, bottleneck, false);
   }
 
   /** How far to rely on it. */
@@ -91,7 +98,9 @@ public record CapacityAnswer(
               words.subject(row) + (details.isEmpty() ? "" : ", " + details),
               row.scenario().members(),
               searches,
-              bottleneck(result, searches)));
+              bottleneck(result, searches),
+              result.scenarios().stream()
+                  .anyMatch(trial -> keys(trial).equals(keys(row)) && trial.throttled())));
     }
     return answers;
   }
@@ -265,6 +274,9 @@ public record CapacityAnswer(
     if (standing() == Standing.UNDECIDED && last.asked().isEmpty()) {
       remarks.add(
           "Too few stalls were observed to narrow the range. Some requests are late at any rate, and measuring how often takes a longer search.");
+    }
+    if (throttled) {
+      remarks.add(Mark.THROTTLED.explanation());
     }
     if (!bottleneck.isEmpty()) {
       remarks.add("Bottleneck: " + sentence(bottleneck));

@@ -9,12 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 
@@ -65,17 +64,27 @@ final class Caveats {
     return !result.environment().existingCluster();
   }
 
-  static List<String> of(List<BenchResult> results, Comparison comparison, List<TestRow> tests) {
-    return new Caveats(results).all(comparison, tests);
+  /**
+   * All caveats.
+   *
+   * @param estimate the sentence about separate machines, if there is one
+   */
+  static List<String> of(
+      List<BenchResult> results, Comparison comparison, Optional<String> estimate) {
+    return new Caveats(results).all(comparison, estimate);
   }
 
-  private List<String> all(Comparison comparison, List<TestRow> tests) {
+  private List<String> all(Comparison comparison, Optional<String> estimate) {
     List<String> caveats = new ArrayList<>();
     if (codes.contains(Finding.Code.NO_MEMBERS)) {
       caveats.add("No request reached a member: these results measure only the load generator.");
     }
     if (codes.contains(Finding.Code.SHARED_HOST)) {
-      caveats.add(machine(comparison, tests));
+      caveats.add(machine(comparison));
+    }
+    estimate.ifPresent(caveats::add);
+    if (codes.contains(Finding.Code.CLUSTERS_INTERFERED)) {
+      caveats.add("The machine was nearly saturated, so the clusters may have slowed each other.");
     }
     otherPrograms().ifPresent(caveats::add);
     caveats.addAll(workers());
@@ -129,64 +138,57 @@ final class Caveats {
   }
 
   /** What members had of their machine, and what that makes of the figures. */
-  private String machine(Comparison comparison, List<TestRow> tests) {
+  private String machine(Comparison comparison) {
     if (results.stream().noneMatch(Caveats::managed)) {
       return shared.replaceFirst("[.]$", "") + ", so " + NO_CAPACITY;
     }
-    Set<String> shares = new LinkedHashSet<>();
-    results.forEach(
-        result -> result.environment().sharesOfMembers().ifPresent(one -> shares.add(one.label())));
-    boolean equal = shares.size() == 1 && !shares.contains(MemberCpus.SHARED);
-    return equal
-        ? equalMachines(shares.iterator().next(), comparison, tests)
-        : oneMachine(comparison, tests);
+    List<MemberCpus> shares =
+        results.stream()
+            .flatMap(result -> result.environment().sharesOfMembers().stream())
+            .toList();
+    boolean equal =
+        shares.stream().map(MemberCpus::label).distinct().count() == 1
+            && tests().anyMatch(shares.get(0)::appliesTo);
+    return equal ? equalMachines(shares.get(0), comparison) : oneMachine();
   }
 
-  private String equalMachines(String cpus, Comparison comparison, List<TestRow> tests) {
-    String waited =
-        codes.contains(Finding.Code.MEMBERS_SHARED_CPU)
+  private Stream<Scenario> tests() {
+    return results.stream()
+        .flatMap(result -> result.scenarios().stream())
+        .map(ScenarioResult::scenario);
+  }
+
+  private String equalMachines(MemberCpus share, Comparison comparison) {
+    String cpus = share.label() + (share.equalShare().orElseThrow() > 1 ? " CPUs" : " CPU");
+    // otherwise, marks say where members competed, and sync times mix tests with and without a
+    // quota
+    boolean everyTest = tests().allMatch(share::appliesTo);
+    String limited = everyTest ? "Tests" : "Throughput tests";
+    return (share.throttles()
+            ? limited
+                + " were limited on purpose by a quota of "
+                + cpus
+                + " per member. All members"
+            : "Each member had " + cpus + ", and all")
+        + " shared one disk"
+        + DiskTimes.of(comparison)
+            .filter(times -> everyTest)
+            .map(times -> " (" + times + ")")
+            .orElse("")
+        + (everyTest && codes.contains(Finding.Code.MEMBERS_SHARED_CPU)
             ? "; in some tests they still competed for CPU"
-            : "";
-    boolean oneClient =
-        tests.stream()
-            .filter(test -> test.load().equals("1 client"))
-            .flatMap(test -> test.figures().stream())
-            .anyMatch(figures -> figures.bottlenecks().contains(Cause.Kind.LEADER_CPU));
-    return "Each member had "
-        + cpus
-        + (Double.parseDouble(cpus) > 1 ? " CPUs" : " CPU")
-        + ", and all shared one disk"
-        + DiskTimes.of(comparison).map(times -> " (" + times + ")").orElse("")
-        + waited
-        + ". "
-        + (oneClient ? "A full CPU would lower the latency for 1 client. " : "")
-        + "These results do not measure capacity.";
+            : "")
+        + ". These results do not measure capacity.";
   }
 
-  private String oneMachine(Comparison comparison, List<TestRow> tests) {
+  private String oneMachine() {
     List<String> cpus =
         results.stream().map(result -> result.environment().usableCpus()).distinct().toList();
-    String machine =
-        "All members shared "
-            + (cpus.size() == 1 && !cpus.get(0).isEmpty()
-                ? "one machine with " + cpus.get(0) + (cpus.get(0).equals("1") ? " CPU" : " CPUs")
-                : "one machine");
-    boolean cpu =
-        tests.stream()
-            .flatMap(test -> test.figures().stream())
-            .anyMatch(figures -> figures.bottlenecks().contains(Cause.Kind.CPU));
-    if (!sizes(comparison) || !cpu) {
-      return machine + ", so " + NO_CAPACITY;
-    }
-    return machine
+    return "All members shared "
+        + (cpus.size() == 1 && !cpus.get(0).isEmpty()
+            ? "one machine with " + cpus.get(0) + (cpus.get(0).equals("1") ? " CPU" : " CPUs")
+            : "one machine")
         + ", so "
-        + NO_CAPACITY
-        + " Expect a smaller drop on separate machines."
-        + OwnMachines.estimate(comparison).map(estimate -> " " + estimate).orElse("");
-  }
-
-  private static boolean sizes(Comparison comparison) {
-    return comparison.values().size() > 1
-        && comparison.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent();
+        + NO_CAPACITY;
   }
 }

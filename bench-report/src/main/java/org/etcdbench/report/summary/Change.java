@@ -11,7 +11,7 @@ import org.etcdbench.report.stats.RatioEstimate;
  * How a figure differs from that of the base.
  *
  * @param kind what it comes to
- * @param ratio figure ÷ base, typically over runs; NaN where there is none
+ * @param ratio figure ÷ base; NaN where there is none
  * @param low lower end of its 95% confidence interval; NaN where too few runs allow none
  * @param high upper end of it
  */
@@ -56,11 +56,16 @@ public record Change(Kind kind, double ratio, double low, double high) {
     if (interval == null) {
       return new Change(Kind.PRELIMINARY, estimate.ratio(), Double.NaN, Double.NaN);
     }
+    boolean significant = difference.shown() == Difference.Shown.DIFFERENT;
+    return of(difference.metric(), estimate.ratio(), interval, significant);
+  }
+
+  static Change of(Metric metric, double ratio, Interval interval, boolean significant) {
     Kind kind =
-        difference.shown() == Difference.Shown.DIFFERENT
-            ? good(difference.metric(), estimate.ratio()) ? Kind.BETTER : Kind.WORSE
+        significant
+            ? good(metric, ratio) ? Kind.BETTER : Kind.WORSE
             : interval.inside(1 / TOLERANCE, TOLERANCE) ? Kind.SAME : Kind.UNCLEAR;
-    return new Change(kind, estimate.ratio(), interval.low(), interval.high());
+    return new Change(kind, ratio, interval.low(), interval.high());
   }
 
   private static boolean good(Metric metric, double ratio) {
@@ -70,6 +75,11 @@ public record Change(Kind kind, double ratio, double low, double high) {
   /** Whether it is larger than chance explains. */
   public boolean significant() {
     return kind == Kind.BETTER || kind == Kind.WORSE;
+  }
+
+  /** Whether {@link #text} is a number, which a reader may want to check. */
+  public boolean printedAsNumber() {
+    return significant() || kind == Kind.PRELIMINARY;
   }
 
   /** Such as {@code -52%}, {@code no change}, {@code unclear}; empty where there is none. */

@@ -1,10 +1,11 @@
 package org.etcdbench.report.summary;
 
-import java.util.OptionalDouble;
 import java.util.Optional;
-import org.etcdbench.core.result.ScenarioResult;
+import java.util.OptionalDouble;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+
 /**
  * The requests that a cluster serves per CPU second of its busiest member. With a machine for each
  * member, that member limits the throughput, so the ratio of two such rates estimates the ratio of
@@ -24,7 +25,8 @@ final class CpuBoundRate {
   static Optional<double[]> overRuns(ScenarioResult row) {
     boolean cpuBound =
         row.foundCause()
-            .filter(cause -> cause.kind() == Cause.Kind.CPU || cause.also().contains(Cause.Kind.CPU))
+            .filter(
+                cause -> cause.kind() == Cause.Kind.CPU || cause.also().contains(Cause.Kind.CPU))
             .isPresent();
     double[] rates = row.measuredRuns().stream().flatMapToDouble(run -> of(run).stream()).toArray();
     boolean complete = rates.length > 0 && rates.length == row.measuredRuns().size();

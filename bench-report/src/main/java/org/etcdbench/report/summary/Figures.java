@@ -15,12 +15,13 @@ import org.etcdbench.core.result.Cause;
  * @param offeredPerSec what the schedule of a load at a rate asked for
  * @param medianMs median response time
  * @param longestMs greatest response time: all that is known of requests too rare for a median
- * @param latencyMs response time by the summary's latency metric, mostly p99
+ * @param latencyMs response time by the summary's latency metric
  * @param throughput how the throughput differs from that of the base
  * @param latency how the latency differs from that of the base
  * @param problem why these figures must not be used: {@code leader changed}; empty if they may
  * @param bottlenecks what limited the load, the first one first; empty where nobody looked
  * @param phases of a load that has them, each with figures of its own
+ * @param meanMs mean response time
  */
 public record Figures(
     String value,
@@ -35,7 +36,8 @@ public record Figures(
     Change latency,
     String problem,
     List<Cause.Kind> bottlenecks,
-    List<Figures> phases) {
+    List<Figures> phases,
+    double meanMs) {
 
   /** The problem of a load that was too much, which still answers the question how much is. */
   static final String OVERLOADED = "overloaded";
@@ -51,6 +53,38 @@ public record Figures(
     Objects.requireNonNull(problem, "problem is null");
     bottlenecks = List.copyOf(bottlenecks);
     phases = List.copyOf(phases);
+  }
+
+  /** Without a mean. */
+  public Figures(
+      String value,
+      int runs,
+      double perSec,
+      double perSecErrorPct,
+      double offeredPerSec,
+      double medianMs,
+      double longestMs,
+      double latencyMs,
+      Change throughput,
+      Change latency,
+      String problem,
+      List<Cause.Kind> bottlenecks,
+      List<Figures> phases) {
+    this(
+        value,
+        runs,
+        perSec,
+        perSecErrorPct,
+        offeredPerSec,
+        medianMs,
+        longestMs,
+        latencyMs,
+        throughput,
+        latency,
+        problem,
+        bottlenecks,
+        phases,
+        Double.NaN);
   }
 
   /** Whether they may be used. */

@@ -1,14 +1,15 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.report.stats.Interval;
-import java.util.OptionalDouble;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.stats.LogEstimate;
-import java.util.List;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.stats.Interval;
+import org.etcdbench.report.stats.LogEstimate;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A figure of the headline: for one operation, the ratio to the base of a comparison, or the
  * throughput or latency itself if nothing is compared.

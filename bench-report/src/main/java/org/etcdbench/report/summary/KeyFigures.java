@@ -1,29 +1,30 @@
 package org.etcdbench.report.summary;
 
-import java.util.function.BinaryOperator;
-import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.result.BenchResult;
-import java.util.stream.Stream;
-import org.etcdbench.report.compare.RowWords;
-import java.util.Set;
-import java.util.List;
-import org.etcdbench.report.compare.RunPairs;
-import org.etcdbench.report.metric.Metric;
-import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.scenario.Watcher;
-import org.etcdbench.core.scenario.Scenario;
-import java.util.Optional;
-import org.etcdbench.core.scenario.Watching;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Watcher;
+import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.compare.RunPairs;
+import org.etcdbench.report.metric.Measured;
+import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.LogEstimate;
-import org.etcdbench.report.metric.Measured;
-import org.etcdbench.core.scenario.OpenLoad;
+
 /** Chooses the test that represents each operation in the headline, and computes its figures. */
 final class KeyFigures {
   private final Comparison comparison;
@@ -50,9 +51,11 @@ final class KeyFigures {
 
   /** A comparison shows the mean, unless every test is about latency and every run has a p99. */
   private boolean prefersP99() {
+    if (rows().noneMatch(row -> known(Metrics.LATENCY_MEAN, row))) {
+      return true;
+    }
     if (!ratios) {
-      return rows().anyMatch(row -> known(Metrics.LATENCY_P99, row))
-          || rows().noneMatch(row -> known(Metrics.LATENCY_MEAN, row));
+      return rows().anyMatch(row -> known(Metrics.LATENCY_P99, row));
     }
     return rows()
         .filter(row -> inHeadline(row.scenario()) && row.measuredAnything())
@@ -95,11 +98,12 @@ final class KeyFigures {
             .thenComparingInt(one -> test(one).clients().orElse(0))
             .thenComparingDouble(KeyFigures::offeredPerSec)
             .thenComparing(one -> test(one).target().equals(Target.ALL));
-    Map<String, KeyFigure> chosen = new LinkedHashMap<>();
+    Map<String, KeyFigure> chosen = new HashMap<>();
     candidates.stream()
         .filter(one -> !(throughputTests && distorted(one)))
         .forEach(one -> chosen.merge(one.name(), one, BinaryOperator.maxBy(preference)));
-    return List.copyOf(chosen.values());
+    List<String> order = candidates.stream().map(KeyFigure::name).distinct().toList();
+    return order.stream().flatMap(name -> Stream.ofNullable(chosen.get(name))).toList();
   }
 
   private static Scenario test(KeyFigure figure) {
@@ -112,7 +116,9 @@ final class KeyFigures {
         : 0;
   }
 
-  /** A quota does not distort a throughput test, and {@link CpuBoundRate} corrects for sharing. */
+  /**
+   * A marked throughput test still counts: its quota is intended, or {@link CpuBoundRate} applies.
+   */
   private boolean distorted(KeyFigure figure) {
     return !test(figure).saturates() && !effects.marks(figure.source().group()).isEmpty();
   }
@@ -133,9 +139,12 @@ final class KeyFigures {
     return row.result().measuredAnything() && row.result().verdict().valid();
   }
 
-  /** The metric that represents the test, then the one to use if that is not available. */
+  /** The metric that represents the test, then those to use if it is not available. */
   private Stream<Metric> metrics(Comparison.Row row) {
-    return Stream.of(timed(row.result().scenario()) ? latency : Metrics.QPS, Metrics.LATENCY_MEAN);
+    return Stream.of(
+        timed(row.result().scenario()) ? latency : Metrics.QPS,
+        Metrics.LATENCY_MEAN,
+        Metrics.LATENCY_P99);
   }
 
   private Optional<KeyFigure> alone(Comparison.Group group, Comparison.Row row) {
@@ -179,8 +188,18 @@ final class KeyFigures {
             RunPairs.ratio(base, before, row, after).orElse(null)));
   }
 
+  /** The estimate for separate machines of a figure that was measured on shared CPUs. */
+  Optional<KeyFigure> modeled(KeyFigure measured) {
+    KeyFigure.Source source = measured.source();
+    Comparison.Row base = source.base();
+    return base != null && effects.comparesSizes() && !effects.hadShare(source.row())
+        ? modeled(source.group(), base, source.row())
+        : Optional.empty();
+  }
+
   /** The ratio of throughputs that CPU time per request predicts for separate machines. */
-  Optional<KeyFigure> modeled(Comparison.Group group, Comparison.Row base, Comparison.Row row) {
+  private Optional<KeyFigure> modeled(
+      Comparison.Group group, Comparison.Row base, Comparison.Row row) {
     double[] before = CpuBoundRate.overRuns(base.result()).orElse(null);
     double[] after = CpuBoundRate.overRuns(row.result()).orElse(null);
     if (before == null || after == null || timed(row.result().scenario())) {

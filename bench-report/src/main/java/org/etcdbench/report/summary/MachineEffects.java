@@ -1,17 +1,19 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.scenario.Scenario;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
-import java.util.Objects;
-import org.etcdbench.core.result.MemberCpus;
-import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Target;
-import java.util.List;
 import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Target;
+import org.etcdbench.report.compare.Bottlenecks;
+import org.etcdbench.report.compare.Comparison;
+
 /** Finds the rows of a comparison that a CPU quota or shared CPUs affected. */
 final class MachineEffects {
   /** What a result records for {@code member-cpus: shared}. */
@@ -51,6 +53,13 @@ final class MachineEffects {
         .isPresent();
   }
 
+  /** Whether a quota that etcd-bench set determined the throughput of any row. */
+  boolean limitedByOwnQuota() {
+    return comparison.groups().stream()
+        .flatMap(group -> group.rows().stream())
+        .anyMatch(row -> hadShare(row) && Bottlenecks.byQuota(row.result()));
+  }
+
   /** Whether members were meant to get equal shares, but the machine could not limit them. */
   boolean limitsUnavailable(Comparison.Row row) {
     return environment(row)
@@ -70,7 +79,9 @@ final class MachineEffects {
         && cpus < test.members();
   }
 
-  /** A member answers a serializable read alone, but a throughput test may keep all of them busy. */
+  /**
+   * A member answers a serializable read alone, but a throughput test may keep all of them busy.
+   */
   private static boolean involvesSeveralMembers(Scenario test) {
     boolean local =
         test.kinds().stream().allMatch(kind -> kind.consistency() == Consistency.SERIALIZABLE);

@@ -1,5 +1,8 @@
 package org.etcdbench.report.summary;
 
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /** An effect of the test machine that a reader must not mistake for a property of etcd. */
 public enum Mark {
   /** Members were paused by a CPU quota, which adds to the latency. */
@@ -9,11 +12,11 @@ public enum Mark {
   SHARED_CPUS("(2)", "Members queue for the same CPUs, which favors the smaller cluster.");
 
   private final String symbol;
-  private final String footnote;
+  private final String explanation;
 
-  Mark(String symbol, String footnote) {
+  Mark(String symbol, String explanation) {
     this.symbol = symbol;
-    this.footnote = footnote;
+    this.explanation = explanation;
   }
 
   /** What stands next to a marked figure. */
@@ -21,8 +24,18 @@ public enum Mark {
     return symbol;
   }
 
+  /** What the effect is, as a sentence. */
+  public String explanation() {
+    return explanation;
+  }
+
+  /** The symbols of these marks, in their order. */
+  public static String symbols(Set<Mark> marks) {
+    return marks.stream().sorted().map(Mark::symbol).collect(Collectors.joining(" "));
+  }
+
   /** The symbol and its explanation. */
   public String footnote() {
-    return symbol + " " + footnote;
+    return symbol + " " + explanation;
   }
 }

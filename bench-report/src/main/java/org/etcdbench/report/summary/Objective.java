@@ -46,13 +46,20 @@ public record Objective(Slo slo, List<Outcome> outcomes) {
    * @param verdict whether it was met
    * @param worst the worst figure, in the unit of the target's limit; NaN where there is none
    * @param test the label of the test that has it; empty where there is none
+   * @param skipped tests that do not count, because a CPU quota that nobody asked for throttled
+   *     them
    */
-  public record Outcome(String value, Verdict verdict, double worst, String test) {
+  public record Outcome(String value, Verdict verdict, double worst, String test, int skipped) {
     /** Checks that nothing is missing. */
     public Outcome {
       Objects.requireNonNull(value, "value is null");
       Objects.requireNonNull(verdict, "verdict is null");
       Objects.requireNonNull(test, "test is null");
+    }
+
+    /** With no test skipped. */
+    public Outcome(String value, Verdict verdict, double worst, String test) {
+      this(value, verdict, worst, test, 0);
     }
   }
 }

@@ -2,6 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
@@ -18,37 +19,77 @@ final class Objectives {
   private Objectives() {}
 
   /** What became of a target, for each value of the compared key. */
-  static Objective of(Slo slo, Comparison comparison, RowWords words) {
-    return new Objective(
-        slo,
-        comparison.values().stream().map(value -> outcome(slo, value, comparison, words)).toList());
+  static Objective of(Slo slo, List<BenchResult> results, Comparison comparison, RowWords words) {
+    List<Outcome> outcomes = new ArrayList<>();
+    for (String value : comparison.values()) {
+      List<Comparison.Row> rows =
+          comparison.groups().stream()
+              .flatMap(group -> group.rows().stream())
+              .filter(row -> row.value().equals(value))
+              .filter(
+                  row -> slo.only().stream().allMatch(row.result().scenario().operation()::equals))
+              .toList();
+      List<ScenarioResult> deciding =
+          rows.stream()
+              .filter(
+                  row ->
+                      !(isLatency(slo)
+                          && DefaultQuota.throttled(results.get(row.source()), row.result())))
+              .map(Comparison.Row::result)
+              .toList();
+      Outcome of = outcome(slo, value, deciding, words);
+      outcomes.add(
+          new Outcome(value, of.verdict(), of.worst(), of.test(), rows.size() - deciding.size()));
+    }
+    return new Objective(slo, outcomes);
   }
 
-  private static Outcome outcome(Slo slo, String value, Comparison comparison, RowWords words) {
-    List<ScenarioResult> rows = new ArrayList<>();
-    for (Comparison.Group group : comparison.groups()) {
-      group.rows().stream()
-          .filter(row -> row.value().equals(value))
-          .map(Comparison.Row::result)
-          .filter(row -> slo.only().stream().allMatch(row.scenario().operation()::equals))
-          .forEach(rows::add);
-    }
+  private static boolean isLatency(Slo slo) {
+    return slo.figure() != Slo.Figure.QPS && slo.figure() != Slo.Figure.ERRORS;
+  }
+
+  private static Outcome outcome(Slo slo, String value, List<ScenarioResult> rows, RowWords words) {
     Outcome worst = new Outcome(value, Verdict.UNKNOWN, Double.NaN, "");
     boolean allKnown = !rows.isEmpty();
     for (ScenarioResult row : rows) {
       double figure = figure(slo, row);
+      String test = RowWords.capitalized(words.of(row));
+      if (Double.isNaN(figure) && metBySlowest(slo, row)) {
+        figure = slowestMs(row);
+        test += ", slowest request";
+      }
+      if (isLatency(slo) && row.throttled()) {
+        test += ", throttled";
+      }
       // an invalid row can miss a target, but cannot show that it is met
       allKnown &= !Double.isNaN(figure) && row.verdict().valid();
       if (!Double.isNaN(figure)
           && (Double.isNaN(worst.worst())
               || (slo.figure().atMost() ? figure > worst.worst() : figure < worst.worst()))) {
-        Verdict verdict = slo.isMetBy(figure) ? Verdict.MET : Verdict.MISSED;
-        worst = new Outcome(value, verdict, figure, RowWords.capitalized(words.of(row)));
+        worst =
+            new Outcome(value, slo.isMetBy(figure) ? Verdict.MET : Verdict.MISSED, figure, test);
       }
     }
     return allKnown || worst.verdict() == Verdict.MISSED
         ? worst
         : new Outcome(value, Verdict.UNKNOWN, worst.worst(), worst.test());
+  }
+
+  /**
+   * Whether a percentile that has too few requests to be printed is below the limit anyway. If none
+   * of n requests exceeds the limit, fewer than 3/n of all do, with 95% confidence (rule of three).
+   */
+  private static boolean metBySlowest(Slo slo, ScenarioResult row) {
+    if (!isLatency(slo) || !row.measuredAnything()) {
+      return false;
+    }
+    double requestsPerOutlier =
+        (double) Metrics.byName(slo.figure().metric()).leastOk() / Metrics.LEAST_BEYOND_QUANTILE;
+    return Measured.of(row).okCount() >= 3 * requestsPerOutlier && slo.isMetBy(slowestMs(row));
+  }
+
+  private static double slowestMs(ScenarioResult row) {
+    return Metrics.LATENCY_MAX.ifSupported(Measured.of(row)) / Decimals.NS_PER_MS;
   }
 
   /** In the unit of the target's limit; NaN where too few requests say it. */

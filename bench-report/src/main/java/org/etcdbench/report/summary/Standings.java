@@ -11,8 +11,8 @@ final class Standings {
   private static final int MOST_REASONS = 2;
 
   /**
-   * Runs of each test that it takes to decide. With 4, the surest difference has a p of 0.029,
-   * which counts for nothing where most other tests show none.
+   * Runs of each test that it takes to decide. With fewer, intervals are wide, and a rare slow run
+   * is easily missed.
    */
   static final int LEAST_RUNS = 5;
 

@@ -4,23 +4,22 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Phase;
-import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.core.scenario.Watcher;
-import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
@@ -37,6 +36,8 @@ final class Summarizer {
   private final Differences differences;
   private final RowWords words;
   private final Metric latency;
+  private final MachineEffects effects;
+  private final KeyFigures keyFigures;
 
   /** Of a comparison of these results, at least one. */
   Summarizer(List<BenchResult> results, Comparison comparison, List<Slo> slos) {
@@ -46,11 +47,9 @@ final class Summarizer {
     this.differences = Differences.of(comparison);
     List<ScenarioResult> rows = rows().toList();
     this.words = RowWords.of(rows, comparedKeys());
-    this.latency =
-        rows.stream().anyMatch(row -> known(Metrics.LATENCY_P99, row))
-                || rows.stream().noneMatch(row -> known(Metrics.LATENCY_MEAN, row))
-            ? Metrics.LATENCY_P99
-            : Metrics.LATENCY_MEAN;
+    this.effects = new MachineEffects(results, comparison);
+    this.keyFigures = new KeyFigures(results, comparison);
+    this.latency = keyFigures.latency();
   }
 
   private Stream<ScenarioResult> rows() {
@@ -65,39 +64,58 @@ final class Summarizer {
     return keys;
   }
 
-  private static boolean known(Metric metric, ScenarioResult row) {
-    return row.measuredAnything() && Double.isFinite(metric.ifSupported(Measured.of(row)));
-  }
-
   Summary summary() {
-    List<TestRow> tests = comparison.groups().stream().map(this::test).toList();
-    List<TestRow> wholes = tests.stream().filter(test -> !test.part()).toList();
+    // groups are told apart by identity, because comparing them would compare all their runs
+    IdentityHashMap<Comparison.Group, TestRow> byGroup = new IdentityHashMap<>();
+    comparison.groups().forEach(group -> byGroup.put(group, test(group)));
+    Function<Comparison.Group, TestRow> test = group -> Objects.requireNonNull(byGroup.get(group));
+    List<TestRow> tests = comparison.groups().stream().map(test).toList();
+    List<TestRow> wholes = tests.stream().filter(one -> !one.part()).toList();
     List<TestRow> told =
-        IntStream.range(0, tests.size())
-            .filter(i -> isTold(comparison.groups().get(i).rows().get(0).result().scenario()))
-            .mapToObj(tests::get)
+        comparison.groups().stream()
+            .filter(group -> KeyFigures.inHeadline(group.rows().get(0).result().scenario()))
+            .map(test)
             .toList();
-    Answer answer = new Answer(comparison.key(), comparison.values(), members(), latency, told);
+    List<KeyFigure> figures = keyFigures.all();
+    Function<KeyFigure, TestRow> testOf = figure -> test.apply(figure.source().group());
+    Headlines headlines = new Headlines(comparison, effects, differences, figures, testOf);
+    String tolerance = effects.comparesSizes() ? Tolerance.change(comparison.values()) : "";
+    Headline headline = headlines.headline(List.of(uncompared(told), tolerance));
+    Answer answer =
+        new Answer(comparison.key(), members(), latency, told, throughputs(figures, testOf));
     return new Summary(
         Title.of(results, comparison),
         Standings.of(results, wholes),
-        answer.text(),
-        answer.certainty(),
+        headline.isEmpty() ? answer.text() : headline.text(),
+        headline.isEmpty() ? answer.certainty() : headlines.certainty(),
         comparison.key(),
         comparison.values(),
         latency,
         tests,
-        slos.stream().map(slo -> Objectives.of(slo, comparison, words)).toList(),
+        slos.stream().map(slo -> Objectives.of(slo, results, comparison, words)).toList(),
         Tolerance.of(rows().toList()),
-        bottleneck(wholes),
-        Caveats.of(results, comparison, wholes),
-        notes());
+        effects.limitedByOwnQuota() ? "" : bottleneck(wholes),
+        Caveats.of(results, comparison, OwnMachines.estimate(keyFigures, figures)),
+        notes(),
+        headline);
   }
 
-  /** Of a test's parts the answer speaks of one: when all watchers have an event. */
-  private static boolean isTold(Scenario scenario) {
-    return !scenario.partOfMix()
-        || scenario.watched().map(Watching::watcher).filter(Watcher.LAST::equals).isPresent();
+  /** Events have nothing to be compared with if the base has no watchers. */
+  private String uncompared(List<TestRow> tests) {
+    return Times.sentence(
+        tests.stream()
+            .filter(
+                test -> !test.times().isEmpty() && test.of(comparison.values().get(0)).isEmpty())
+            .toList());
+  }
+
+  private static Map<KeyFigure, Figures> throughputs(
+      List<KeyFigure> figures, Function<KeyFigure, TestRow> test) {
+    return figures.stream()
+        .filter(one -> one.source().base() == null && one.source().metric().equals(Metrics.QPS))
+        .collect(
+            Collectors.toMap(
+                one -> one, one -> test.apply(one).of(one.source().row().value()).orElseThrow()));
   }
 
   /** Such as {@code 3 members}, where all tests have them. */
@@ -115,10 +133,11 @@ final class Summarizer {
         first.key(ScenarioKey.TARGET).orElse(""),
         words.loadAlone(first),
         words.details(first),
-        first.scenario().load() instanceof OpenLoad || !RowWords.times(first.scenario()).isEmpty(),
+        KeyFigures.timed(first.scenario()),
         first.scenario().partOfMix(),
         RowWords.times(first.scenario()),
-        group.rows().stream().map(this::figures).toList());
+        group.rows().stream().map(this::figures).toList(),
+        effects.marks(group));
   }
 
   private Figures figures(Comparison.Row row) {
@@ -137,7 +156,8 @@ final class Summarizer {
         change(row, latency),
         problem(result),
         result.foundCause().map(Summarizer::bottlenecks).orElse(List.of()),
-        phases(result));
+        phases(result),
+        ms(Metrics.LATENCY_MEAN, measured));
   }
 
   private static double ms(Metric metric, Measured measured) {
@@ -205,7 +225,8 @@ final class Summarizer {
               Change.NONE,
               "",
               List.of(),
-              List.of()));
+              List.of(),
+              ms(Metrics.LATENCY_MEAN, measured)));
     }
     return figures;
   }

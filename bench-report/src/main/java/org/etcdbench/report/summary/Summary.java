@@ -2,7 +2,9 @@ package org.etcdbench.report.summary;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
@@ -11,17 +13,17 @@ import org.etcdbench.report.metric.Metric;
 /**
  * What a reader wants to know first. All texts are sentences, or parts of them, without any layout.
  *
- * <p>Every figure has one estimator, wherever it is printed: throughput and latency are those of
- * all runs of a test together, a change is the typical ratio of runs (Hodges and Lehmann), which
- * one slow run does not move. So a change may differ a little from the quotient of two figures.
+ * <p>Throughput and latency are those of all runs of a test together, and a change is the quotient
+ * of two such figures.
  *
  * @param title what was measured: {@code etcd 3.5.16: 7 members compared with 3}
  * @param standing whether the figures hold, why not, and the command that helps
- * @param answer what they come to, in a sentence or two; may be empty
+ * @param answer what they come to, as plain text; may be empty
  * @param certainty how sure that is, as a sentence; empty where nothing says it
  * @param key what the tests are compared by
  * @param values of that key, the base first; a single one where nothing is compared
- * @param latency what the latencies of all figures are: p99, or the mean where no test has a p99
+ * @param latency what the latencies of all figures are: the mean where throughput is compared, and
+ *     otherwise p99 if it is known
  * @param tests in the order of the profile
  * @param objectives the user's own targets, and what became of them
  * @param faultTolerance how many members may fail, as a sentence; empty where that is not known
@@ -29,6 +31,7 @@ import org.etcdbench.report.metric.Metric;
  *     empty where nobody looked
  * @param caveats what the figures are not good for, a sentence each, the most important one first
  * @param notes how many remarks the full report has
+ * @param headline the answer of a comparison, line by line; empty for other results
  */
 public record Summary(
     String title,
@@ -43,7 +46,8 @@ public record Summary(
     String faultTolerance,
     String bottleneck,
     List<String> caveats,
-    int notes) {
+    int notes,
+    Headline headline) {
 
   /** Copies the lists. */
   public Summary {
@@ -59,6 +63,39 @@ public record Summary(
     Objects.requireNonNull(faultTolerance, "faultTolerance is null");
     Objects.requireNonNull(bottleneck, "bottleneck is null");
     caveats = List.copyOf(caveats);
+    Objects.requireNonNull(headline, "headline is null");
+  }
+
+  /** Without a headline. */
+  public Summary(
+      String title,
+      Standing standing,
+      String answer,
+      String certainty,
+      ComparedKey key,
+      List<String> values,
+      Metric latency,
+      List<TestRow> tests,
+      List<Objective> objectives,
+      String faultTolerance,
+      String bottleneck,
+      List<String> caveats,
+      int notes) {
+    this(
+        title,
+        standing,
+        answer,
+        certainty,
+        key,
+        values,
+        latency,
+        tests,
+        objectives,
+        faultTolerance,
+        bottleneck,
+        caveats,
+        notes,
+        Headline.NONE);
   }
 
   /** Of a result, compared by what tells most, with the targets that it was measured for. */
@@ -103,12 +140,34 @@ public record Summary(
         now.faultTolerance,
         now.bottleneck,
         now.caveats,
-        now.notes);
+        now.notes,
+        now.headline);
   }
 
   /** Whether there is anything to compare. */
   public boolean compares() {
     return tests.stream().anyMatch(test -> test.figures().size() > 1);
+  }
+
+  /** The marks of all tests, each once. */
+  public List<Mark> marks() {
+    return tests.stream().flatMap(test -> test.marks().stream()).distinct().sorted().toList();
+  }
+
+  /** The {@link #faultTolerance}; empty if the headline already states it. */
+  public String separateFaultTolerance() {
+    boolean sizes = key.ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent();
+    return sizes && !headline.isEmpty() ? "" : faultTolerance;
+  }
+
+  /** Why latency targets skipped some tests, and what to do about it; empty if none did. */
+  public Optional<String> skippedTests() {
+    return objectives.stream()
+            .flatMap(one -> one.outcomes().stream())
+            .anyMatch(one -> one.skipped() > 0)
+        ? Optional.of(
+            "Latency targets skip tests that the CPU quota throttled. To include them, use -p member-cpus=shared or a number of CPUs.")
+        : Optional.empty();
   }
 
   /** Whether a target was missed. */

@@ -3,8 +3,12 @@ package org.etcdbench.report.summary;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.digits.ComparedFigures;
 
 /**
  * What was measured of one test, for each value of the compared key.
@@ -20,6 +24,7 @@ import java.util.stream.Stream;
  * @param times what its response times say of it, where they are what it measures: {@code took};
  *     empty where the rate says more
  * @param figures in the order of the summary's values; of some there may be none
+ * @param marks effects of the test machine on these figures
  */
 public record TestRow(
     String name,
@@ -30,7 +35,8 @@ public record TestRow(
     boolean open,
     boolean part,
     String times,
-    List<Figures> figures) {
+    List<Figures> figures,
+    Set<Mark> marks) {
 
   /** Copies the list. */
   public TestRow {
@@ -41,6 +47,21 @@ public record TestRow(
     Objects.requireNonNull(details, "details is null");
     Objects.requireNonNull(times, "times is null");
     figures = List.copyOf(figures);
+    marks = Set.copyOf(marks);
+  }
+
+  /** Without marks. */
+  public TestRow(
+      String name,
+      String operation,
+      String target,
+      String load,
+      String details,
+      boolean open,
+      boolean part,
+      String times,
+      List<Figures> figures) {
+    this(name, operation, target, load, details, open, part, times, figures, Set.of());
   }
 
   /** All that names it: {@code Writes to the leader, 100 clients}. */
@@ -53,6 +74,32 @@ public record TestRow(
   /** The figures for this value of the compared key. */
   public Optional<Figures> of(String value) {
     return figures.stream().filter(one -> one.value().equals(value)).findFirst();
+  }
+
+  /** Requests per second as text, with more digits if they are needed to check a change. */
+  public String rateText(Figures of) {
+    return !open && checkable(of)
+        ? ComparedFigures.rates(all(Figures::perSec)).get(figures.indexOf(of))
+        : Amounts.number(of.perSec());
+  }
+
+  /** The summary's latency in milliseconds, likewise. */
+  public String latencyText(Figures of) {
+    return open && checkable(of)
+        ? ComparedFigures.ms(all(Figures::latencyMs)).get(figures.indexOf(of))
+        : Amounts.ms(of.latencyMs());
+  }
+
+  private boolean checkable(Figures of) {
+    boolean sameLoad =
+        figures.stream().map(one -> Amounts.number(one.offeredPerSec())).distinct().count() == 1;
+    return sameLoad
+        && figures.contains(of)
+        && figures.stream().map(this::telling).anyMatch(Change::printedAsNumber);
+  }
+
+  private double[] all(ToDoubleFunction<Figures> figure) {
+    return figures.stream().mapToDouble(figure).toArray();
   }
 
   /** What tells most of it: the change of the latency at a rate, else of the throughput. */

@@ -17,23 +17,23 @@ final class Title {
   /** Such as {@code etcd 3.5.16: 7 members compared with 3}. */
   static String of(List<BenchResult> results, Comparison comparison) {
     String subject = subject(results, comparison);
-    List<String> values = comparison.values();
     boolean compares = comparison.groups().stream().anyMatch(group -> group.rows().size() > 1);
     Optional<ScenarioKey> key = comparison.key().ofScenario();
     if (compares && key.filter(ScenarioKey.RATE::equals).isPresent()) {
       return subject + " at fixed rates";
     }
-    if (compares) {
-      List<String> others = values.subList(1, values.size());
-      return subject
-          + ": "
-          + (counts(comparison.key())
-              ? listed(others) + " " + comparison.key().label()
-              : name(comparison.key()) + listed(others))
-          + " compared with "
-          + values.get(0);
-    }
-    return subject;
+    return compares ? subject + ": " + compared(comparison) : subject;
+  }
+
+  /** Such as {@code 7 members compared with 3}. */
+  static String compared(Comparison comparison) {
+    List<String> values = comparison.values();
+    String others = listed(values.subList(1, values.size()));
+    return (counts(comparison.key())
+            ? others + " " + comparison.key().label()
+            : name(comparison.key()) + others)
+        + " compared with "
+        + values.get(0);
   }
 
   /** Whether values of this key are said before it: {@code 7 members}. */

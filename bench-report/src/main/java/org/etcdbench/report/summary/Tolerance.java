@@ -2,6 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.digits.Decimals;
@@ -40,6 +41,24 @@ final class Tolerance {
                     + " it tolerates "
                     + (tolerated(size) == 0 ? "none" : tolerated(size)))
         .collect(Collectors.joining("", first, "."));
+  }
+
+  /** Such as {@code Tolerates 3 member failures instead of 1.}, for sizes with the base first. */
+  static String change(List<String> sizes) {
+    int base = tolerated(Integer.parseInt(sizes.get(0)));
+    List<Integer> others = sizes.stream().skip(1).map(Integer::valueOf).toList();
+    int first = others.get(0);
+    if (others.size() == 1) {
+      return "Tolerates "
+          + failures(first, "member failure")
+          + (tolerated(first) == base ? ", as before." : " instead of " + base + ".");
+    }
+    List<String> parts =
+        Stream.concat(
+                Stream.of(failures(first, "member failure") + " with " + first),
+                others.stream().skip(1).map(size -> tolerated(size) + " with " + size))
+            .toList();
+    return "Tolerates " + Title.listed(parts) + ", instead of " + base + ".";
   }
 
   private static String failures(int members, String noun) {

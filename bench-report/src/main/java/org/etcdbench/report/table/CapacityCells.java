@@ -7,6 +7,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.CapacityAnswer;
@@ -36,7 +37,13 @@ public final class CapacityCells {
    */
   public static String title(BenchResult result) {
     String version = result.environment().etcdVersion();
-    String what = "etcd" + (version.isEmpty() ? "" : " " + version) + ": capacity";
+    String what =
+        "etcd"
+            + (version.isEmpty() ? "" : " " + version)
+            + ": capacity"
+            + (result.scenarios().stream().anyMatch(ScenarioResult::throttled)
+                ? " (throttled)"
+                : "");
     return shared(result) ? what + " " + machine(result) + " (not valid for other machines)" : what;
   }
 
@@ -51,7 +58,7 @@ public final class CapacityCells {
     return result
         .environment()
         .sharesOfMembers()
-        .filter(cpus -> cpus.equalShare().isPresent())
+        .filter(cpus -> result.scenarios().stream().anyMatch(row -> cpus.appliesTo(row.scenario())))
         .map(MemberCpus::label)
         .map(
             cpus ->

@@ -27,13 +27,38 @@ class DifferenceTest {
   private final ResultSamples samples = new ResultSamples();
 
   @Test
-  void comparesRunsThatTookTurnsInPairsOnceThereAreSix() {
+  void theRatioIsTheQuotientOfTheTwoFiguresDespiteASlowRun() {
+    ScenarioResult uneven =
+        row(
+            List.of(
+                samples.run(PUT, 1, 2, 0), samples.run(PUT, 2, 2, 0), samples.run(PUT, 3, 9, 0)));
+    Difference difference = difference(row(1, 3, 1.6), uneven, true);
+
+    assertThat(difference.estimate().orElseThrow().ratio())
+        .isEqualTo(difference.other() / difference.base());
+    assertThat(difference.shown()).isEqualTo(Shown.NOTHING);
+  }
+
+  @Test
+  void ranksNeedSixPairs() {
+    assertThat(
+            Difference.byRanks(Metrics.QPS, row(1, 5, 1.6), row(1, 5, 2.4), true)
+                .has(Design.UNPAIRED))
+        .isTrue();
+    assertThat(
+            Difference.byRanks(Metrics.QPS, row(1, 6, 1.6), row(1, 6, 2.4), true)
+                .has(Design.PAIRED))
+        .isTrue();
+  }
+
+  @Test
+  void comparesRunsOfOneResultInPairsOnceThereAreTwo() {
     ScenarioResult base = row(1, 6, 1.6);
     ScenarioResult other = row(1, 6, 2.4);
 
     assertThat(design(base, other, true)).isEqualTo(Design.PAIRED);
     assertThat(design(base, other, false)).as("of two results").isEqualTo(Design.UNPAIRED);
-    assertThat(design(row(1, 5, 1.6), row(1, 5, 2.4), true)).isEqualTo(Design.UNPAIRED);
+    assertThat(design(row(1, 2, 1.6), row(1, 2, 2.4), true)).isEqualTo(Design.PAIRED);
     assertThat(design(base, row(2, 6, 2.4), true)).as("other runs").isEqualTo(Design.UNPAIRED);
     assertThat(design(base, row(1, 7, 2.4), true)).as("more runs").isEqualTo(Design.UNPAIRED);
   }

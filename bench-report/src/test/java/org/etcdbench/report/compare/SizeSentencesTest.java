@@ -58,15 +58,15 @@ class SizeSentencesTest {
   }
 
   @Test
-  void saysThatTwoRunsAreTooFew() {
+  void saysThatOneRunIsTooFew() {
     BenchResult result =
         new ResultSamples()
-            .row(ResultSamples.put(3), 2, 1.6)
-            .row(ResultSamples.put(7), 2, 3.2)
+            .row(ResultSamples.put(3), 1, 1.6)
+            .row(ResultSamples.put(7), 1, 3.2)
             .build();
 
     assertThat(texts(result).get(0))
-        .matches(".*: qps 0\\.49x, p99 \\d\\.\\d\\dx \\(preliminary\\)\\.");
+        .matches(".*: qps 0\\.(49|5[01])x, p99 \\d\\.\\d\\dx \\(preliminary\\)\\.");
   }
 
   @Test

@@ -44,7 +44,8 @@ class ComparisonTableTest {
 
     assertThat(table(ScenarioKey.MEMBERS, result))
         .startsWith("By members (baseline: 3)\n")
-        .containsSubsequence("put leader 1/1        3", "5", "7", "5 vs 3  0.5", "7 vs 3  0.2")
+        .containsSubsequence(
+            "put leader 1/1        3", "5", "7", "5 vs 3      0.5", "7 vs 3      0.2")
         .doesNotContain("needs at least 2 runs");
   }
 
@@ -87,7 +88,7 @@ class ComparisonTableTest {
 
     assertThat(table).containsPattern("(?m)^ +7 +\\d+\\.\\d .*  LEADER_CHANGED\\+$");
     assertThat(table).containsPattern("(?m)^ +ERRORS$");
-    assertThat(table).containsPattern("(?m)^ +7 vs 3 +0\\.\\d\\dx\\? .*x\\? +\\(invalid\\)$");
+    assertThat(table).containsPattern("(?m)^ +7 vs 3 +0\\.\\d\\dx .*x +\\(invalid\\)$");
   }
 
   @Test

@@ -27,18 +27,14 @@ class MarkdownFormatTest {
   @Test
   void theHeadlineComparesValidRowsOnly() throws IOException {
     assertThat(write(ReportFormatsTest.sample("drivers")))
-        .contains("\n- jetcd compared with lean (2 p");
-    assertThat(write(ReportFormatsTest.sample("troubled"))).doesNotContain(" against ");
+        .contains("jetcd compared with lean (1 client):\n\n- **Writes**: ");
+    assertThat(write(ReportFormatsTest.sample("troubled"))).doesNotContain("- **Writes**");
   }
 
   @Test
   void theHeadlineSaysWhatMayBeChance() throws IOException {
     assertThat(write(ReportFormatsTest.sample("drivers")))
-        .containsPattern(
-            "(?m)^- jetcd compared with lean .*qps \\S+ to \\S+ \\(too few runs\\), mean");
-    assertThat(write(ReportFormatsTest.sample("rates")))
-        .containsPattern(
-            "(?m)^- 500 compared with 62.5 .*mean latency \\S+ \\(not statistically significant\\), ");
+        .containsPattern("(?m)^- \\*\\*Writes\\*\\*: inconclusive \\(-\\d+% to -\\d+%\\)$");
   }
 
   @Test

@@ -36,8 +36,10 @@ class SummaryTest {
 
     assertThat(summary.title()).isEqualTo("etcd 3.6.4: 7 members compared with 3");
     assertThat(summary.standing()).isEqualTo(new Standing(Badge.RESULT, "5 runs per test.", ""));
-    assertThat(summary.answer()).matches("With 7 members, write throughput is \\d\\d% lower\\.");
-    assertThat(summary.certainty()).matches("95% confidence interval: -5\\d% to -4\\d%\\.");
+    assertThat(summary.answer())
+        .matches(
+            "7 members compared with 3 \\(1 client\\)\\. Writes: \\d\\d% lower throughput \\(4\\d% to 5\\d%\\)\\. Tolerates 3 member failures instead of 1\\.");
+    assertThat(summary.certainty()).isEqualTo("95% confidence intervals.");
     assertThat(summary.faultTolerance())
         .isEqualTo("With 3 members the cluster tolerates 1 failure; with 7 it tolerates 3.");
     assertThat(summary.caveats())
@@ -69,8 +71,7 @@ class SummaryTest {
                 Badge.PRELIMINARY,
                 "2 runs per test; a reliable result needs at least 5.",
                 "./etcd-bench run quick --runs 5"));
-    assertThat(summary.answer()).startsWith("With 7 members, write throughput is about ");
-    assertThat(summary.certainty()).isEmpty();
+    assertThat(summary.certainty()).isEqualTo("95% confidence intervals.");
   }
 
   @Test
@@ -103,8 +104,7 @@ class SummaryTest {
   void doesNotCallADifferenceWhatMayBeChance() {
     Summary summary = Summary.of(sizes(5, 1.6));
 
-    assertThat(summary.answer())
-        .isEqualTo("With 7 members, write throughput is not significantly different.");
+    assertThat(summary.answer()).contains("Writes: no significant change (");
     assertThat(summary.tests().get(0).of("7").orElseThrow().throughput().text())
         .isIn("no change", "unclear");
   }
@@ -120,9 +120,8 @@ class SummaryTest {
             .build();
 
     assertThat(Summary.of(result).answer())
-        .matches(
-            "With 7 members, linearizable read throughput is (49|50|51)% lower and serializable"
-                + " read throughput is (9\\d|10\\d)% higher\\.");
+        .containsPattern("Linearizable reads: (49|50|51)% lower throughput")
+        .containsPattern("Serializable reads: (9\\d% higher|2\\.0x the) throughput");
   }
 
   @Test
@@ -139,7 +138,7 @@ class SummaryTest {
     assertThat(summary.standing().badge()).isEqualTo(Badge.INVALID);
     assertThat(summary.standing().reason())
         .isEqualTo("1 of 4 measurements is invalid: leader changed.");
-    assertThat(summary.answer()).startsWith("With 7 members, read throughput is ");
+    assertThat(summary.answer()).contains("Linearizable reads: ").doesNotContain("Writes");
   }
 
   @Test
@@ -184,7 +183,7 @@ class SummaryTest {
   @Test
   void namesTheTargetsOfTestsWithTheSameOperation() {
     assertThat(Summary.of(gentle(Target.LEADER, Target.ALL)).answer())
-        .contains("500 writes/s to the leader (p99", "500 writes/s to all members (p99");
+        .contains("500 writes/s to the leader (p99", "500 writes/s over all members (p99");
   }
 
   private static BenchResult gentle(Target... targets) {

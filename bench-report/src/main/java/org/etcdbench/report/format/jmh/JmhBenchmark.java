@@ -74,6 +74,12 @@ record JmhBenchmark(
         secondary.put(metric.name(), score(metric, measured));
       }
     }
+    if (row.throttled()) {
+      // a parameter would change the name of the series
+      List<List<Double>> ones =
+          measured.stream().map(run -> Collections.nCopies(run.size(), 1.0)).toList();
+      secondary.put("latency.throttled", new JmhScore(unit(Metric.Unit.COUNT), ones));
+    }
     return new JmhBenchmark(
         "etcd." + scenario.operation().label(),
         threads(row),

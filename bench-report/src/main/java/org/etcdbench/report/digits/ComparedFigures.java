@@ -1,0 +1,61 @@
+package org.etcdbench.report.digits;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.DoubleFunction;
+import java.util.stream.IntStream;
+
+/** Prints figures with enough digits that a reader who divides them gets the printed change. */
+public final class ComparedFigures {
+  private static final int MAX_EXTRA_DECIMALS = 2;
+
+  private ComparedFigures() {}
+
+  /** Requests per second, the base first; an empty text for a value that is not finite. */
+  public static List<String> rates(double... perSec) {
+    return of(perSec, Amounts::number);
+  }
+
+  /** Milliseconds without their unit, the base first; an empty text for an unknown value. */
+  public static List<String> ms(double... ms) {
+    return of(ms, Amounts::ms);
+  }
+
+  private static List<String> of(double[] values, DoubleFunction<String> usual) {
+    List<String> texts = Arrays.stream(values).mapToObj(usual).toList();
+    int fewest =
+        Arrays.stream(values)
+            .filter(Double::isFinite)
+            .mapToInt(one -> decimals(usual.apply(one)))
+            .min()
+            .orElse(0);
+    int most = texts.stream().mapToInt(ComparedFigures::decimals).max().orElse(0);
+    for (int decimals = Math.max(most, fewest + 1);
+        decimals <= most + MAX_EXTRA_DECIMALS && !reproduces(texts, values);
+        decimals++) {
+      String format = "%,." + decimals + "f";
+      texts =
+          Arrays.stream(values)
+              .mapToObj(one -> Double.isFinite(one) ? String.format(Locale.ROOT, format, one) : "")
+              .toList();
+    }
+    return texts;
+  }
+
+  private static int decimals(String text) {
+    return text.contains(".") ? text.length() - text.indexOf('.') - 1 : 0;
+  }
+
+  private static boolean reproduces(List<String> texts, double[] values) {
+    return IntStream.range(1, values.length)
+        .allMatch(
+            i ->
+                Amounts.change(read(texts.get(i)) / read(texts.get(0)))
+                    .equals(Amounts.change(values[i] / values[0])));
+  }
+
+  private static double read(String text) {
+    return text.isEmpty() ? Double.NaN : Double.parseDouble(text.replace(",", ""));
+  }
+}

@@ -1,0 +1,62 @@
+package org.etcdbench.report.summary;
+
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.digits.Decimals;
+
+/** Words a change and its interval for the headline. */
+final class ChangeWords {
+  /** From here on, a factor is easier to read than a percentage. */
+  private static final double MANY_TIMES = 2;
+
+  private ChangeWords() {}
+
+  /**
+   * Such as {@code 15% lower throughput (11% to 19%)}.
+   *
+   * @param what {@code throughput}, or the name of a latency
+   */
+  static String of(Change change, String what) {
+    return switch (change.kind()) {
+      case BETTER, WORSE -> significant(change, what);
+      case SAME, UNCLEAR -> insignificant(change) + " (" + change.interval() + ")";
+      case PRELIMINARY, UNKNOWN ->
+          what + " " + Amounts.change(change.ratio()) + " (one run; may be noise)";
+    };
+  }
+
+  /** An interval can exclude 1 and still fail the adjustment for multiple comparisons. */
+  private static String insignificant(Change change) {
+    return change.low() <= 1 && change.high() >= 1 ? "no significant change" : "inconclusive";
+  }
+
+  private static String significant(Change change, String what) {
+    if (change.ratio() >= MANY_TIMES) {
+      return times(change.ratio())
+          + " the "
+          + what
+          + range(times(change.low()), times(change.high()));
+    }
+    return change.ratio() < 1
+        ? percent(change.ratio())
+            + " lower "
+            + what
+            + range(percent(change.high()), percent(change.low()))
+        : percent(change.ratio())
+            + " higher "
+            + what
+            + range(percent(change.low()), percent(change.high()));
+  }
+
+  private static String range(String from, String to) {
+    return " (" + from + " to " + to + ")";
+  }
+
+  private static String times(double ratio) {
+    return Decimals.format(ratio, ratio < 9.95 ? 1 : 0) + "x";
+  }
+
+  private static String percent(double ratio) {
+    double pct = 100 * Math.abs(ratio - 1);
+    return Decimals.percent(pct, pct < 0.95 || ratio < 0.01 ? 1 : 0);
+  }
+}

@@ -1,0 +1,34 @@
+package org.etcdbench.report.summary;
+
+import java.util.regex.Pattern;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.ScenarioResult;
+
+/** The CPU quota that etcd-bench chooses by itself, so that cluster sizes are comparable. */
+public final class DefaultQuota {
+  private static final Pattern NUMBER_OF_CPUS = Pattern.compile("member-cpus=[0-9.]+");
+
+  private DefaultQuota() {}
+
+  /**
+   * Whether the row's latencies include its pauses. This is false for a limit that the user asked
+   * for, and for one from outside etcd-bench.
+   */
+  public static boolean throttled(BenchResult result, ScenarioResult row) {
+    return row.throttled()
+        && result
+            .environment()
+            .sharesOfMembers()
+            .filter(cpus -> cpus.throttles() && cpus.appliesTo(row.scenario()))
+            .filter(cpus -> !requested(cpus, result))
+            .isPresent();
+  }
+
+  /** A result without a recorded method still has the overrides of its command line. */
+  private static boolean requested(MemberCpus cpus, BenchResult result) {
+    return cpus.method() == null
+        ? result.profile().overrides().stream().anyMatch(NUMBER_OF_CPUS.asMatchPredicate())
+        : cpus.method() == MemberCpus.Method.REQUESTED_QUOTA;
+  }
+}

@@ -1,0 +1,54 @@
+package org.etcdbench.report.summary;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The answer of a comparison: one line for each {@link KeyFigure}.
+ *
+ * @param heading such as {@code 7 members compared with 3 (100 clients, equal CPU per member)}
+ * @param lines empty if nothing is compared
+ * @param remarks sentences that follow the lines, such as the fault tolerance
+ */
+public record Headline(String heading, List<Line> lines, List<String> remarks) {
+  static final Headline NONE = new Headline("", List.of(), List.of());
+
+  /** Copies the lists. */
+  public Headline {
+    Objects.requireNonNull(heading, "heading is null");
+    lines = List.copyOf(lines);
+    remarks = List.copyOf(remarks);
+  }
+
+  /**
+   * One figure.
+   *
+   * @param operation such as {@code Writes}
+   * @param value of the compared key; empty if only one is compared with the base
+   * @param text such as {@code 15% lower throughput (11% to 19%)}
+   */
+  public record Line(String operation, String value, String text, Change change) {
+    /** The operation, and the value if there is one: {@code Writes (5)}. */
+    public String label() {
+      return value.isEmpty() ? operation : operation + " (" + value + ")";
+    }
+  }
+
+  /** Whether there is nothing to show. */
+  public boolean isEmpty() {
+    return lines.isEmpty();
+  }
+
+  /** All of it as one paragraph. */
+  String text() {
+    return Stream.of(
+            Stream.of(heading + "."),
+            lines.stream().map(line -> line.label() + ": " + line.text() + "."),
+            remarks.stream())
+        .flatMap(Function.identity())
+        .collect(Collectors.joining(" "));
+  }
+}

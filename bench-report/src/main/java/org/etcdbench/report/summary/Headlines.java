@@ -1,0 +1,175 @@
+package org.etcdbench.report.summary;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.Interval;
+import org.etcdbench.report.stats.Sample;
+
+/** Builds the {@link Headline} of a comparison from its key figures. */
+final class Headlines {
+  /** More lines would push the table off the screen. */
+  private static final int MAX_LINES = 6;
+
+  private final Comparison comparison;
+  private final MachineEffects effects;
+  private final Differences differences;
+  private final List<KeyFigure> figures;
+  private final Function<KeyFigure, TestRow> tests;
+
+  /**
+   * Of the ratios among these figures.
+   *
+   * @param tests finds the summary's test for a figure
+   */
+  Headlines(
+      Comparison comparison,
+      MachineEffects effects,
+      Differences differences,
+      List<KeyFigure> figures,
+      Function<KeyFigure, TestRow> tests) {
+    this.comparison = comparison;
+    this.effects = effects;
+    this.differences = differences;
+    this.figures = figures.stream().filter(one -> one.source().base() != null).toList();
+    this.tests = tests;
+  }
+
+  /**
+   * The headline.
+   *
+   * @param more sentences to end with; empty ones are ignored
+   */
+  Headline headline(List<String> more) {
+    if (figures.isEmpty()) {
+      return Headline.NONE;
+    }
+    List<Headline.Line> all = figures.stream().map(this::line).toList();
+    List<Headline.Line> shown =
+        IntStream.range(0, all.size())
+            .boxed()
+            .sorted(Comparator.comparing(i -> !all.get(i).change().significant()))
+            .limit(MAX_LINES)
+            .sorted()
+            .map(all::get)
+            .toList();
+    int omitted = all.size() - shown.size();
+    String rest =
+        omitted == 0 ? "" : "The full report has " + Decimals.count(omitted, "more change") + ".";
+    return new Headline(
+        heading(),
+        shown,
+        Stream.concat(Stream.of(rest), more.stream()).filter(text -> !text.isEmpty()).toList());
+  }
+
+  /** What the intervals are, and which tests they describe; empty without intervals. */
+  String certainty() {
+    if (figures.stream().allMatch(one -> one.interval95().isEmpty())) {
+      return "";
+    }
+    boolean allMembers =
+        common(TestRow::target).equals("all") && figures.stream().anyMatch(this::hasOtherTargets);
+    return "95% confidence intervals" + (allMembers ? "; load on all members." : ".");
+  }
+
+  private String heading() {
+    String context =
+        Stream.of(common(TestRow::load), cpus())
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(", "));
+    return Title.compared(comparison) + (context.isEmpty() ? "" : " (" + context + ")");
+  }
+
+  private String cpus() {
+    if (allModeled()) {
+      return "estimated from CPU time";
+    }
+    boolean equal = figures.stream().allMatch(one -> effects.hadShare(one.source().row()));
+    return effects.comparesSizes() && equal ? "equal CPU per member" : "";
+  }
+
+  private boolean allModeled() {
+    return figures.stream().allMatch(one -> one.source().modeled());
+  }
+
+  /** What all figures' tests have in common; empty if they differ. */
+  private String common(Function<TestRow, String> property) {
+    List<String> values = figures.stream().map(tests).map(property).distinct().toList();
+    return values.size() == 1 ? values.get(0) : "";
+  }
+
+  private boolean hasOtherTargets(KeyFigure figure) {
+    Scenario own = figure.source().row().result().scenario();
+    return comparison.groups().stream()
+        .map(group -> group.rows().get(0).result().scenario())
+        .anyMatch(
+            other ->
+                other.operation() == own.operation()
+                    && other.readConsistency().equals(own.readConsistency())
+                    && !other.target().equals(own.target()));
+  }
+
+  private Headline.Line line(KeyFigure figure) {
+    KeyFigure.Source source = figure.source();
+    TestRow test = tests.apply(figure);
+    boolean byTarget = hasOtherTargets(figure) && !common(TestRow::target).equals("all");
+    String operation =
+        Stream.of(
+                byTarget ? test.name() : test.operation(),
+                common(TestRow::load).isEmpty() ? test.load() : "",
+                test.details())
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(", "));
+    boolean throughput = source.metric().equals(Metrics.QPS);
+    String what =
+        throughput ? "throughput" : source.metric().name().replace("latency.", "") + " latency";
+    Change change = change(figure);
+    return new Headline.Line(
+        operation,
+        comparison.values().size() > 2 ? source.row().value() : "",
+        (ChangeWords.of(change, what) + " " + label(figure, test, throughput)).strip(),
+        change);
+  }
+
+  private String label(KeyFigure figure, TestRow test, boolean throughput) {
+    if (figure.source().modeled()) {
+      return allModeled() ? "" : "(estimate)";
+    }
+    // a quota is how throughput tests are made comparable
+    boolean saturates = figure.source().row().result().scenario().saturates();
+    return Mark.symbols(
+        test.marks().stream()
+            .filter(mark -> mark != Mark.THROTTLED || !(throughput && saturates))
+            .collect(Collectors.toSet()));
+  }
+
+  /** A measured figure is significant exactly when the tables say so. */
+  private Change change(KeyFigure figure) {
+    KeyFigure.Source source = figure.source();
+    Interval interval = figure.interval95().orElse(null);
+    if (interval == null) {
+      return new Change(Change.Kind.PRELIMINARY, figure.estimate(), Double.NaN, Double.NaN);
+    }
+    boolean significant =
+        source.modeled()
+            ? !interval.contains(1) && exceedsModelError(figure)
+            : differences.of(source.row(), source.metric()).orElseThrow().shown()
+                == Difference.Shown.DIFFERENT;
+    return Change.of(source.metric(), figure.estimate(), interval, significant);
+  }
+
+  /** With Bonferroni's adjustment for the number of figures. */
+  private boolean exceedsModelError(KeyFigure figure) {
+    double p = figure.spread().orElseThrow().pBeyond(1 + figure.modelErrorPct() / 100);
+    return p * figures.size() <= 1 - Sample.CONFIDENCE;
+  }
+}

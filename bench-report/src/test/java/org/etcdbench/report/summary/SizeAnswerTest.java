@@ -1,0 +1,229 @@
+package org.etcdbench.report.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.format.TextSummary;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a comparison of sizes on one small machine claims, and what it only shows. */
+class SizeAnswerTest {
+  private static final BenchResult UNDER_QUOTA = SizeSamples.of(SizeSamples.QUOTA, 5);
+  private static final MemberCpus WITHOUT_METHOD = new MemberCpus(0.2, "by a control group");
+
+  @Test
+  void theHeadlineHasOneFigureForEachOperationFromTheLoadOnAllMembers() throws IOException {
+    assertThat(terminal(Summary.of(UNDER_QUOTA)).lines().skip(2).limit(6).map(String::strip))
+        .satisfiesExactly(
+            line ->
+                assertThat(line)
+                    .isEqualTo(
+                        "RESULT        7 members compared with 3 (100 clients, equal CPU per member)"),
+            line ->
+                assertThat(line)
+                    .matches("Writes +(19|20|21)% lower throughput \\(1\\d% to 2\\d%\\)"),
+            line ->
+                assertThat(line)
+                    .matches(
+                        "Linearizable reads +no significant change \\(-[\\d.]+% to \\+[\\d.]+%\\)"),
+            line ->
+                assertThat(line)
+                    .matches(
+                        "Serializable reads +2\\.5x the throughput \\(2\\.[45]x to 2\\.[56]x\\)"),
+            line -> assertThat(line).isEqualTo("Tolerates 3 member failures instead of 1."),
+            line ->
+                assertThat(line)
+                    .isEqualTo("5 runs per test. 95% confidence intervals; load on all members."));
+  }
+
+  @Test
+  void keyFiguresAreTheQuotientsOfTheTableWithItsIntervals() {
+    List<KeyFigure> figures = KeyFigure.of(UNDER_QUOTA);
+    TestRow writes = Summary.of(UNDER_QUOTA).tests().get(2);
+    Figures seven = writes.of("7").orElseThrow();
+    Change change = seven.throughput();
+
+    assertThat(figures)
+        .extracting(KeyFigure::name)
+        .containsExactly(
+            "Writes, 7 vs 3", "Linearizable reads, 7 vs 3", "Serializable reads, 7 vs 3");
+    assertThat(figures.get(0).estimate())
+        .isEqualTo(change.ratio())
+        .isEqualTo(seven.perSec() / writes.of("3").orElseThrow().perSec());
+    assertThat(figures.get(0).degreesOfFreedom()).isEqualTo(4);
+    assertThat(figures.get(0).halfWidthPct())
+        .hasValueCloseTo(50 * (change.high() - change.low()) / change.ratio(), within(1e-9));
+  }
+
+  @Test
+  void aSingleRunHasNoIntervalAndClaimsNoDifference() {
+    BenchResult result = SizeSamples.of(SizeSamples.QUOTA, 1);
+
+    assertThat(KeyFigure.of(result)).hasSize(3).allMatch(figure -> figure.halfWidthPct().isEmpty());
+    assertThat(Summary.of(result).answer())
+        .contains("(one run; may be noise)")
+        .doesNotContain("lower", "higher");
+  }
+
+  @Test
+  void everyRowHasBothRatesBothMeansAndItsMark() throws IOException {
+    String text = terminal(Summary.of(UNDER_QUOTA));
+
+    assertThat(text.lines()).hasSizeLessThanOrEqualTo(25).allMatch(line -> line.length() <= 80);
+    assertThat(text)
+        .contains("mean (ms)", Mark.THROTTLED.footnote(), Mark.SHARED_CPUS.footnote())
+        .containsPattern(
+            "Writes +leader +1 +[\\d.]+ +[\\d.]+ +-\\d\\d% +2\\.0 +4\\.\\d +\\(2\\)\\n")
+        .containsPattern(" all +100 +[\\d,.]+ +[\\d,.]+ +-\\d\\d% +[\\d.]+ +[\\d.]+ +\\(1\\)\\n")
+        .containsPattern("Serializable reads +leader +1 .*\\d\\n");
+  }
+
+  @Test
+  void oneClientRowsOfOlderResultsAreThrottledAndStayOutOfTheHeadline() {
+    Summary summary = Summary.of(SizeSamples.of(WITHOUT_METHOD, 3));
+
+    assertThat(summary.tests()).allMatch(test -> test.marks().equals(Set.of(Mark.THROTTLED)));
+    assertThat(summary.headline().heading()).contains("100 clients");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"summary", "text", "md", "html"})
+  void ourOwnQuotaIsNoBottleneck(String format) throws IOException {
+    assertThat(write(format))
+        .contains("quota")
+        .doesNotContain("Bottleneck: leader CPU", "bottleneck: leader CPU", "evidence");
+    assertThat(Summary.of(UNDER_QUOTA).bottleneck()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "text | VALID (throttled)",
+        "md | VALID (throttled)",
+        "html | 100 clients (latency throttled)",
+        "csv | ,true",
+        "json | \"latency_throttled\" : true",
+        "junit | latency_throttled",
+        "jmh | latency.throttled",
+        "benchmark-action-smaller | latency throttled by a CPU quota",
+        "perfdash | latency_throttled"
+      })
+  void throttledLatencyIsLabeled(String format, String label) throws IOException {
+    assertThat(write(format).replace("\": ", "\" : ").replace("\\", "")).contains(label);
+  }
+
+  @Test
+  void onlyUnthrottledTestsDecideALatencyTarget() throws IOException {
+    Summary summary =
+        Summary.of(
+            UNDER_QUOTA,
+            Stream.of("put.mean<10ms", "put.mean<3ms", "put.qps>100000").map(Slo::parse).toList());
+
+    assertThat(summary.objectives())
+        .extracting(target -> target.outcomes().get(1))
+        .extracting(Objective.Outcome::verdict, Objective.Outcome::skipped)
+        .containsExactly(
+            tuple(Objective.Verdict.MET, 2),
+            tuple(Objective.Verdict.MISSED, 2),
+            tuple(Objective.Verdict.MISSED, 0));
+    assertThat(terminal(summary)).contains("member-cpus=shared");
+  }
+
+  @Test
+  void aThrottledTestDecidesALatencyTargetOnlyIfTheLimitWasRequested() {
+    MemberCpus requested =
+        new MemberCpus(0.2, "by a control group", MemberCpus.Method.REQUESTED_QUOTA);
+
+    assertThat(verdict(SizeSamples.of(WITHOUT_METHOD, 2), "put.mean<10ms"))
+        .isEqualTo(Objective.Verdict.UNKNOWN);
+    assertThat(verdict(SizeSamples.of(requested, 2), "put.mean<10ms"))
+        .isEqualTo(Objective.Verdict.MISSED);
+  }
+
+  @Test
+  void theSlowestRequestCanMeetATargetWhosePercentileHasTooFewRequests() {
+    // 3,000 requests bound p99.9, which takes 10,000 to print; 1,500 do not
+    assertThat(verdict(SizeSamples.of(SizeSamples.QUOTA, 2), "put.p99.9<1s"))
+        .isEqualTo(Objective.Verdict.MET);
+    assertThat(verdict(SizeSamples.of(SizeSamples.QUOTA, 2), "put.p99.9<5ms"))
+        .isEqualTo(Objective.Verdict.UNKNOWN);
+    assertThat(verdict(SizeSamples.of(SizeSamples.QUOTA, 1), "put.p99.9<1s"))
+        .isEqualTo(Objective.Verdict.UNKNOWN);
+  }
+
+  @Test
+  void withoutLimitsTheHeadlineIsALabeledEstimateFromTheBusiestMember() {
+    BenchResult result = SizeSamples.of(SizeSamples.UNAVAILABLE, 5);
+    Summary summary = Summary.of(result);
+    KeyFigure writes = KeyFigure.of(result).get(0);
+
+    assertThat(writes.estimate()).isCloseTo(0.8 * 2, within(0.05));
+    assertThat(writes.halfWidthPct().orElseThrow()).isBetween(15.0, 20.0);
+    assertThat(summary.headline().heading())
+        .endsWith("(100 clients, estimated from CPU time)");
+    assertThat(summary.headline().lines().get(0).change().ratio()).isEqualTo(writes.estimate());
+    assertThat(summary.tests().get(2).of("7").orElseThrow().throughput().ratio())
+        .isCloseTo(0.8, within(0.03));
+    assertThat(summary.tests().get(2).marks()).containsExactly(Mark.SHARED_CPUS);
+  }
+
+  @Test
+  void cpusThatAreSharedOnRequestKeepTheMeasuredHeadlineWithItsMark() {
+    Summary summary = Summary.of(SizeSamples.of(new MemberCpus(null, "as requested"), 5));
+
+    assertThat(summary.headline().lines().get(0).text())
+        .contains("lower throughput")
+        .endsWith("(2)");
+    assertThat(summary.caveats())
+        .anyMatch(text -> text.startsWith("Estimated change on separate machines"));
+  }
+
+  @Test
+  void threeSizesHaveALineEachAndKeepAllRowsOfTheTable() throws IOException {
+    Summary summary = Summary.of(SizeSamples.of(SizeSamples.QUOTA, 5, List.of(3, 5, 7)));
+    String text = terminal(summary);
+
+    assertThat(summary.headline().lines())
+        .extracting(Headline.Line::label)
+        .hasSize(6)
+        .startsWith("Writes (5)", "Writes (7)");
+    assertThat(text)
+        .contains("Tolerates 2 member failures with 5 and 3 with 7, instead of 1.")
+        .doesNotContain("more row");
+    assertThat(text.lines()).allMatch(line -> line.length() <= 80);
+  }
+
+  private static Objective.Verdict verdict(BenchResult result, String target) {
+    return Summary.of(result, List.of(Slo.parse(target)))
+        .objectives()
+        .get(0)
+        .outcomes()
+        .get(1)
+        .verdict();
+  }
+
+  private static String terminal(Summary summary) throws IOException {
+    StringBuilder text = new StringBuilder();
+    new TextSummary(summary, TextSummary.USUAL_WIDTH, false).write(text);
+    return text.toString();
+  }
+
+  private static String write(String format) throws IOException {
+    StringBuilder text = new StringBuilder();
+    ReportFormats.byName(format).write(UNDER_QUOTA, text);
+    return text.toString();
+  }
+}
