@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.GrpcControlPlane;
@@ -63,11 +62,7 @@ final class LocalStart {
     try {
       passage = passage();
       Files.createDirectories(launcher.directory());
-      Map<String, String> peerUrls =
-          places.stream().collect(Collectors.toMap(MemberLauncher.Place::name, launcher::peerUrl));
-      for (MemberLauncher.Place place : places) {
-        started.add(launcher.start(place, settings.etcd(), peerUrls, false));
-      }
+      new Bootstrap(launcher, settings.etcd(), time).start(places, started);
       new Readiness(endpoints(), access, time).await(control, this::requireAll);
       limits.hold(launcher.clusterName());
       ready = true;
