@@ -20,6 +20,12 @@ record ShareOfMachine(double usable, CpuTopology topology) {
   /** The part of the machine that quotas leave to the generator. */
   private static final double GENERATOR_SHARE = 0.25;
 
+  /**
+   * The part of the machine that all members get together when all sizes are loaded at once. With
+   * the generator, serializable reads then keep it 80% busy, and with 0.75 it was saturated.
+   */
+  private static final double SIMULTANEOUS_SHARE = 0.6;
+
   private static final double STEPS_PER_CPU = 20;
 
   /** Above which only whole CPUs are given, because Go runs a whole number of threads. */
@@ -107,9 +113,14 @@ record ShareOfMachine(double usable, CpuTopology topology) {
     if (!demand.saturates()) {
       return Optional.empty();
     }
-    return share(demand, demand.total(), Method.SIMULTANEOUS_QUOTA)
-        .filter(share -> demand.pairing() == Pairing.SIMULTANEOUS)
-        .or(() -> share(demand, demand.largest(), Method.ALTERNATING_QUOTA));
+    double cores = Math.min(usable, topology.cores());
+    double cpus =
+        Math.min(
+            MOST_EQUAL_CPUS,
+            Math.floor(100 * SIMULTANEOUS_SHARE * cores / demand.total() + 1e-9) / 100);
+    return demand.pairing() == Pairing.SIMULTANEOUS && cpus >= CpuShare.Cpus.LEAST
+        ? Optional.of(new Share(cpus, demand.largest(), Method.SIMULTANEOUS_QUOTA))
+        : share(demand, demand.largest(), Method.ALTERNATING_QUOTA);
   }
 
   /** Why there is no {@link #quota}. */

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.CpuTopology;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.scenario.Pairing;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,5 +103,32 @@ class ShareOfMachineTest {
   void saysTheQuotaInMilliseconds() {
     assertThat(new Share(0.2, 7, MemberCpus.Method.REQUESTED_QUOTA).text())
         .isEqualTo("4 ms per 20 ms");
+  }
+
+  private static Optional<Share> quota(
+      double cpus, boolean saturates, Pairing pairing, Integer... sizes) {
+    return new ShareOfMachine(cpus)
+        .quota(new CpuDemand(CpuShare.Rule.EQUAL, List.of(sizes), saturates, pairing));
+  }
+
+  @Test
+  void leavesRoomForAllSizesThatAreLoadedAtOnce() {
+    assertThat(quota(2, true, Pairing.SIMULTANEOUS, 3, 7))
+        .contains(new Share(0.12, 7, MemberCpus.Method.SIMULTANEOUS_QUOTA));
+    assertThat(quota(8, true, Pairing.SIMULTANEOUS, 3, 5, 7))
+        .contains(new Share(0.32, 7, MemberCpus.Method.SIMULTANEOUS_QUOTA));
+  }
+
+  @Test
+  void alternatesSizesOnRequestOrIfTheyDoNotFitTogether() {
+    assertThat(quota(2, true, Pairing.ALTERNATING, 3, 7))
+        .contains(new Share(0.2, 7, MemberCpus.Method.ALTERNATING_QUOTA));
+    assertThat(quota(1, true, Pairing.SIMULTANEOUS, 3, 5, 7))
+        .contains(new Share(0.1, 7, MemberCpus.Method.ALTERNATING_QUOTA));
+  }
+
+  @Test
+  void setsNoQuotaIfOnlyLatencyIsMeasured() {
+    assertThat(quota(2, false, Pairing.SIMULTANEOUS, 3, 7)).isEmpty();
   }
 }
