@@ -3,13 +3,13 @@
 #
 #   etcd-bench run profiles/cluster-size.yaml
 #   etcd-bench run profiles/cluster-size.yaml -p members=3,5,7     # add a cluster size
-#   etcd-bench run profiles/cluster-size.yaml -p runs=10           # narrower confidence intervals
+#   etcd-bench run profiles/cluster-size.yaml --precision 3%       # narrower confidence intervals
 #
 # All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: [3, 7]          # cluster sizes; every scenario runs at each size
-runs: 5                  # repetitions, each on new members; the basis of the confidence intervals
+runs: 8                  # repetitions, each on new members; the basis of the confidence intervals
 
 warmup:      { iterations: 1, time: 1s }            # at the start of each run; not measured
 measurement: { iterations: 1, time: 6s }            # measured

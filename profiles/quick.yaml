@@ -2,8 +2,8 @@
 #
 #   etcd-bench run profiles/quick.yaml
 #
-# This profile is deliberately short. Two runs with one-second measurements confirm that everything
-# works and produce rough numbers. For results that can support a decision, use cluster-size.yaml.
+# This profile is deliberately short. Three short runs confirm that everything works and produce
+# rough numbers. For results that can support a decision, use cluster-size.yaml.
 # All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
@@ -11,12 +11,12 @@
 # `-p key=value` on the command line overrides a key everywhere.
 
 members: [3, 7]          # cluster sizes; every scenario runs at each size
-runs: 2                  # repetitions; use at least 5 for results that can support a decision
+runs: 3                  # repetitions; use at least 5 for results that can support a decision
 fresh-members: repetition  # scenarios of the same size share a cluster to save startup time
 
 generator-warmup: steady # runs once, until the JVM has compiled the load generator
 warmup:      { iterations: 1, time: 400ms }    # at the start of each run; not measured
-measurement: { iterations: 1, time: 1s }       # measured
+measurement: { iterations: 1, time: 1500ms }   # measured
 
 key-size: 8              # bytes
 value-size: 256          # bytes
@@ -28,11 +28,18 @@ scenarios:
   # Writes, first to the leader only, then spread across all members. Followers forward writes.
   - operation: put
     target: leader
-    load: ["1/1", "100/100"]
+    load: "1/1"
+    measurement: { iterations: 1, time: 500ms }   # one client has no queues that need to settle
+
+  - operation: put
+    target: leader
+    load: "100/100"
+    measurement: { iterations: 1, time: 2s }
 
   - operation: put
     target: all
     load: "100/100"
+    measurement: { iterations: 1, time: 3500ms }  # spans several of etcd's garbage collections
 
   # Linearizable reads are confirmed by the leader. Serializable reads may be stale. The single
   # client targets the leader, because a fixed member would be the leader in only some runs.
@@ -40,6 +47,7 @@ scenarios:
     target: leader
     consistency: [linearizable, serializable]
     load: "1/1"
+    measurement: { iterations: 1, time: 500ms }
 
   - operation: range
     target: all
