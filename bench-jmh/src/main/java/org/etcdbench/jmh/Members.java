@@ -9,9 +9,11 @@ import org.etcdbench.core.cluster.binary.BinaryRequest;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.binary.EtcdNotFoundException;
+import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 import org.slf4j.Logger;
@@ -37,19 +39,31 @@ public final class Members {
   /** The same, if asked over TLS, without client certificates: h2load can show none. */
   public static LocalClusters prepare(String version, Path work, boolean tls)
       throws EtcdNotFoundException, ClusterException, InterruptedException {
+    return LocalClusters.prepare(settings(version, work, tls), Time.SYSTEM);
+  }
+
+  /** The same with the CPU limits that a plan asks for. */
+  public static LocalClusters prepare(Plan plan, Path work)
+      throws EtcdNotFoundException, ClusterException, InterruptedException {
+    return LocalClusters.prepare(
+        settings(plan.etcdVersion(), work, false),
+        CpuLimits.prepare(plan.cpuDemand(), Time.SYSTEM),
+        Time.SYSTEM);
+  }
+
+  private static LocalSettings settings(String version, Path work, boolean tls)
+      throws EtcdNotFoundException, InterruptedException {
     Map<String, String> environment = System.getenv();
     EtcdBinary binary =
         EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), log::info)
             .resolve(new BinaryRequest(null, version));
-    return LocalClusters.prepare(
-        new LocalSettings(
-            binary.path(),
-            binary.origin(),
-            tls ? List.of("--client-cert-auth=false", "--trusted-ca-file=") : List.of(),
-            work.resolve("etcd-bench-jmh"),
-            work.resolve("etcd-bench-jmh-failed"),
-            tls ? new LocalSecurity(true, false, work.resolve("tls")) : null),
-        Time.SYSTEM);
+    return new LocalSettings(
+        binary.path(),
+        binary.origin(),
+        tls ? List.of("--client-cert-auth=false", "--trusted-ca-file=") : List.of(),
+        work.resolve("etcd-bench-jmh"),
+        work.resolve("etcd-bench-jmh-failed"),
+        tls ? new LocalSecurity(true, false, work.resolve("tls")) : null);
   }
 
   /** Writes the pairs 0 to count − 1 of a workload. */

@@ -172,8 +172,7 @@ class SizeAnswerTest {
 
     assertThat(writes.estimate()).isCloseTo(0.8 * 2, within(0.05));
     assertThat(writes.halfWidthPct().orElseThrow()).isBetween(15.0, 20.0);
-    assertThat(summary.headline().heading())
-        .endsWith("(100 clients, estimated from CPU time)");
+    assertThat(summary.headline().heading()).endsWith("(100 clients, estimated from CPU time)");
     assertThat(summary.headline().lines().get(0).change().ratio()).isEqualTo(writes.estimate());
     assertThat(summary.tests().get(2).of("7").orElseThrow().throughput().ratio())
         .isCloseTo(0.8, within(0.03));

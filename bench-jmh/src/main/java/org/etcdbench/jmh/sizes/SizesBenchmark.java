@@ -1,0 +1,91 @@
+package org.etcdbench.jmh.sizes;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileException;
+import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.store.LatestLink;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.run.Benchmark;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.jmh.Members;
+
+/** Repeats the tests behind the headline of {@code quick}, each time on new members. */
+public final class SizesBenchmark {
+
+  private static final String SAME = "same";
+
+  private SizesBenchmark() {}
+
+  /** A directory for the results, how many it should hold, and {@code same} or overrides. */
+  public static void main(String[] args) throws Exception {
+    if (args.length < 2 || !args[1].matches("[1-9]\\d{0,3}")) {
+      System.err.println("usage: sizes DIR STARTS [same] [key=value ...]");
+      System.exit(2);
+    }
+    Path folder = Files.createDirectories(Path.of(args[0]));
+    List<String> options = List.of(args).subList(2, args.length);
+    Plan plan = plan(options.stream().filter(option -> !option.equals(SAME)).toList());
+    for (int done = results(folder).size(); done < Integer.parseInt(args[1]); done++) {
+      measure(plan, options.contains(SAME), folder);
+    }
+    new SizesTable(results(folder))
+        .write(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+    System.exit(0);
+  }
+
+  private static Plan plan(List<String> overrides) throws ProfileException {
+    Plan quick =
+        Profiles.parse(
+            "quick.yaml",
+            BuiltInProfiles.text("quick").orElseThrow(),
+            overrides.stream().map(ProfileOverride::parse).toList(),
+            MemberNames.ours());
+    return quick.with(
+        quick.scenarios().stream()
+            .filter(test -> test.saturates() && test.target().equals(Target.ALL))
+            .toList());
+  }
+
+  private static void measure(Plan plan, boolean same, Path folder)
+      throws ClusterException, IOException, InterruptedException {
+    ClusterProvider local = Members.prepare(plan, Path.of(System.getProperty("java.io.tmpdir")));
+    try (ClusterProvider clusters = same ? new EqualSizes(local) : local;
+        ResultStore store = ResultStore.create(folder, Time.SYSTEM.now(), plan.source().name())) {
+      Benchmark.End end =
+          new Benchmark(plan, store.id(), clusters, "benchmark", Time.SYSTEM, new RunListener() {})
+              .run();
+      if (end.failed().isPresent()) {
+        throw new ClusterException(end.failed().get());
+      }
+      store.finish(end.result());
+    }
+  }
+
+  private static List<BenchResult> results(Path folder) throws IOException {
+    List<BenchResult> results = new ArrayList<>();
+    try (Stream<Path> all = Files.list(folder)) {
+      for (Path directory : all.filter(path -> !LatestLink.is(path)).sorted().toList()) {
+        if (Files.exists(directory.resolve(ResultStore.RUN_JSON))) {
+          results.add(ResultStore.load(directory));
+        }
+      }
+    }
+    return results;
+  }
+}
