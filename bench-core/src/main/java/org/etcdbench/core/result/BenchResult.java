@@ -108,13 +108,17 @@ public record BenchResult(
    * @param slo the user's own targets; null where there are none, see {@link #objectives()}
    * @param events what is to be done to the cluster meanwhile; null if nothing, see {@link
    *     #script()}
+   * @param goal when to stop adding runs; null if their number was fixed
+   * @param resumes ids of the results that this one continues, oldest first; null if there are none
    */
   public record ProfileSource(
       String name,
       String text,
       List<String> overrides,
       @Nullable List<Slo> slo,
-      @Nullable List<String> events) {
+      @Nullable List<String> events,
+      @Nullable RunGoal goal,
+      @Nullable List<String> resumes) {
     /** Copies the lists. */
     public ProfileSource {
       Objects.requireNonNull(name, "name is null");
@@ -122,6 +126,17 @@ public record BenchResult(
       overrides = List.copyOf(overrides);
       slo = slo == null || slo.isEmpty() ? null : List.copyOf(slo);
       events = events == null || events.isEmpty() ? null : List.copyOf(events);
+      resumes = resumes == null || resumes.isEmpty() ? null : List.copyOf(resumes);
+    }
+
+    /** With a fixed number of runs, all from one invocation. */
+    public ProfileSource(
+        String name,
+        String text,
+        List<String> overrides,
+        @Nullable List<Slo> slo,
+        @Nullable List<String> events) {
+      this(name, text, overrides, slo, events, null, null);
     }
 
     /** Without events. */
@@ -140,6 +155,16 @@ public record BenchResult(
       return events == null ? List.of() : events;
     }
 
+    /** When to stop adding runs; empty if their number was fixed. */
+    public Optional<RunGoal> runGoal() {
+      return Optional.ofNullable(goal);
+    }
+
+    /** Ids of the results that this one continues, oldest first; may be empty. */
+    public List<String> resumedIds() {
+      return resumes == null ? List.of() : resumes;
+    }
+
     /** The user's own targets; may be empty. */
     public List<Slo> objectives() {
       return slo == null ? List.of() : slo;
@@ -150,9 +175,37 @@ public record BenchResult(
   public BenchResult withObjectives(List<Slo> objectives) {
     return with(
         new ProfileSource(
-            profile.name(), profile.text(), profile.overrides(), objectives, profile.events()),
+            profile.name(),
+            profile.text(),
+            profile.overrides(),
+            objectives,
+            profile.events(),
+            profile.goal(),
+            profile.resumes()),
         capacities,
         disturbance);
+  }
+
+  /** The same result with its first repetitions only. Rows keep their verdicts. */
+  public BenchResult withFirstRuns(int repetitions) {
+    List<ScenarioResult> rows =
+        scenarios.stream()
+            .map(
+                row ->
+                    new ScenarioResult(
+                        row.scenario(),
+                        row.runs().stream().filter(run -> run.run() <= repetitions).toList(),
+                        row.verdict(),
+                        row.cause()))
+            .filter(row -> !row.runs().isEmpty())
+            .toList();
+    return new BenchResult(
+        schemaVersion, id, status, startedAt, endedAt, profile, environment, rows);
+  }
+
+  /** The id of the result that first held its runs. Results with the same origin share runs. */
+  public String originId() {
+    return profile.resumedIds().stream().findFirst().orElse(id);
   }
 
   /** The same result with what searches for the capacity have found. */

@@ -81,6 +81,11 @@ public record ResultSummary(
         result.disturbance());
   }
 
+  /** The id of the result that first held its runs. Results with the same origin share runs. */
+  public String originId() {
+    return profile.resumedIds().stream().findFirst().orElse(id);
+  }
+
   /** What it measured. */
   public ResultKind kind() {
     return ResultKind.of(searches(), disturbance);

@@ -49,6 +49,21 @@ public final class Forks {
       return Optional.empty();
     }
     Environment environment = repetitions.get(repetitions.size() - 1).environment();
+    return Optional.of(
+        new BenchResult(
+            BenchResult.SCHEMA_VERSION,
+            id,
+            status,
+            startedAt,
+            endedAt,
+            plan.source(),
+            environment,
+            merged(plan, environment, repetitions)));
+  }
+
+  /** The rows of results that were measured one after the other, judged over all their runs. */
+  static List<ScenarioResult> merged(
+      Plan plan, Environment environment, List<BenchResult> repetitions) {
     boolean equalMembers =
         environment.sharesOfMembers().flatMap(MemberCpus::equalShare).isPresent();
     MeasuredRows rows =
@@ -69,16 +84,7 @@ public final class Forks {
               .max()
               .orElse(0);
     }
-    return Optional.of(
-        new BenchResult(
-            BenchResult.SCHEMA_VERSION,
-            id,
-            status,
-            startedAt,
-            endedAt,
-            plan.source(),
-            environment,
-            rows.judged()));
+    return rows.judged();
   }
 
   private static List<RunResult> runs(BenchResult repetition) {
@@ -105,6 +111,7 @@ public final class Forks {
         run.iterations(),
         run.observed(),
         run.findings(),
-        shared);
+        shared,
+        run.workers());
   }
 }

@@ -94,6 +94,12 @@ final class HistogramLog implements Closeable {
     flush();
   }
 
+  /** Appends a line of another log that has the same base time. */
+  void appendLine(String line) throws IOException {
+    lines.writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8));
+    flush();
+  }
+
   private void flush() throws IOException {
     byte[] bytes = lines.toByteArray();
     lines.reset();

@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -199,10 +200,38 @@ public final class ResultStore implements Closeable {
    */
   public synchronized void appendIntervals(List<IntervalEntry> entries) throws IOException {
     checkOpen();
+    log(startedAt).append(entries);
+  }
+
+  private HistogramLog log(Instant baseTime) throws IOException {
     if (log == null) {
-      log = HistogramLog.create(directory.resolve(LATENCY_LOG), startedAt, "etcd-bench " + id());
+      log = HistogramLog.create(directory.resolve(LATENCY_LOG), baseTime, "etcd-bench " + id());
     }
-    log.append(entries);
+    return log;
+  }
+
+  /**
+   * Starts the logs with what another result recorded in its first repetitions. The other result is
+   * only read.
+   *
+   * @param other its directory
+   * @throws IllegalStateException if intervals were already appended
+   * @throws IOException naming file and reason
+   */
+  public synchronized void copyLogs(Path other, int repetitions) throws IOException {
+    checkOpen();
+    if (log != null) {
+      throw new IllegalStateException("the log has already been started: " + directory);
+    }
+    Optional<StoredIntervals> intervals = StoredIntervals.find(other.resolve(LATENCY_LOG));
+    if (intervals.isPresent()) {
+      intervals.get().copy(repetitions, this::log);
+    }
+    for (SeriesEntry entry : loadSeries(other)) {
+      if (entry.run() <= repetitions) {
+        appendSeries(entry.scenario(), entry.run(), List.of(entry.point()));
+      }
+    }
   }
 
   /**
