@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.Resumption;
 import org.etcdbench.api.runner.RunOptions;
 import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.RunProfile;
@@ -19,6 +20,7 @@ import org.etcdbench.api.runner.WorkerSeat;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Operation;
@@ -43,20 +45,23 @@ public final class Bench {
   private final ProfileSource profile;
   private final Map<String, List<String>> settings;
   private final Map<String, OwnOperation> own;
+  private final Optional<RunGoal> goal;
 
   Bench(Placement placement) {
-    this(placement, ONE_TEST, Map.of(), Map.of());
+    this(placement, ONE_TEST, Map.of(), Map.of(), Optional.empty());
   }
 
   private Bench(
       Placement placement,
       ProfileSource profile,
       Map<String, List<String>> settings,
-      Map<String, OwnOperation> own) {
+      Map<String, OwnOperation> own,
+      Optional<RunGoal> goal) {
     this.placement = placement;
     this.profile = profile;
     this.settings = settings;
     this.own = own;
+    this.goal = goal;
   }
 
   /**
@@ -92,7 +97,7 @@ public final class Bench {
               + name
               + "'");
     }
-    return new Bench(placement, profile, settings, with(own, name, operation));
+    return new Bench(placement, profile, settings, with(own, name, operation), goal);
   }
 
   /**
@@ -120,7 +125,7 @@ public final class Bench {
   }
 
   private Bench profile(String name, String text) {
-    return new Bench(placement, new ProfileSource(name, text, List.of()), settings, own);
+    return new Bench(placement, new ProfileSource(name, text, List.of()), settings, own, goal);
   }
 
   /**
@@ -161,6 +166,31 @@ public final class Bench {
   }
 
   /**
+   * Adds runs until every headline interval is within this many percent, like {@code --precision}.
+   * The time limit is 30 minutes unless {@link #maxTime} sets another. See {@link
+   * Result#precisionReached}.
+   *
+   * @throws IllegalArgumentException unless the value is above 0 and below 100
+   */
+  public Bench precisionPct(double percent) {
+    return until(new RunGoal(percent, goal.map(RunGoal::maxTime).orElse(RunGoal.DEFAULT_MAX_TIME)));
+  }
+
+  /**
+   * Adds runs while another one fits this time, or until {@link #precisionPct} is reached, like
+   * {@code --max-time}.
+   *
+   * @throws IllegalArgumentException unless the time is positive
+   */
+  public Bench maxTime(Duration limit) {
+    return until(new RunGoal(goal.flatMap(RunGoal::targetPct).orElse(null), limit));
+  }
+
+  private Bench until(RunGoal other) {
+    return new Bench(placement, profile, settings, own, Optional.of(other));
+  }
+
+  /**
    * Sets any profile key, like {@code -p} on the command line: {@code set("value-size", "1KiB",
    * "64KiB")}.
    */
@@ -169,7 +199,8 @@ public final class Bench {
         placement,
         profile,
         with(settings, key, Stream.of(values).map(String::valueOf).toList()),
-        own);
+        own,
+        goal);
   }
 
   private static <T> Map<String, T> with(Map<String, T> map, String key, T value) {
@@ -215,7 +246,7 @@ public final class Bench {
   }
 
   private Bench at(Placement other) {
-    return new Bench(other, profile, settings, own);
+    return new Bench(other, profile, settings, own, goal);
   }
 
   /**
@@ -225,7 +256,26 @@ public final class Bench {
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public Result run() {
-    return carryOut(new Experiment.Run()).get(0);
+    return carryOut(new Experiment.Run(goal, Optional.empty())).get(0);
+  }
+
+  /**
+   * Finishes a saved result, or adds runs to it as {@link #runs}, {@link #precisionPct} or {@link
+   * #maxTime} specify. Unset values come from the result. The original is not changed: a new result
+   * with all runs is saved beside it, or to the folder of {@link #saveTo}.
+   *
+   * @throws IllegalArgumentException if the tests or the environment differ from the result's, or
+   *     there is nothing to add
+   * @throws BenchException if the run fails, or the thread is interrupted
+   */
+  public Result resume(Path result) {
+    Resumption resumed = Resumption.of(result);
+    RunProfile stored = resumed.profile();
+    Bench bench =
+        profile.equals(ONE_TEST) && own.isEmpty()
+            ? profile(stored.fileName(), stored.text())
+            : this;
+    return bench.carryOut(new Experiment.Run(goal, Optional.of(resumed))).get(0);
   }
 
   /**
@@ -317,7 +367,8 @@ public final class Bench {
             Optional.of(runName),
             WORKER_PATIENCE,
             "etcd-bench " + Runner.version());
-    return at(placement.as(seat)).carryOut(new Experiment.Run()).stream().findFirst();
+    return at(placement.as(seat)).carryOut(new Experiment.Run(goal, Optional.empty())).stream()
+        .findFirst();
   }
 
   private List<Result> carryOut(Experiment experiment) {
@@ -344,6 +395,10 @@ public final class Bench {
     }
     if (!own.isEmpty() && !(experiment instanceof Experiment.Run)) {
       throw new IllegalArgumentException("custom operations can only be measured with run()");
+    }
+    if (goal.isPresent() && !(experiment instanceof Experiment.Run)) {
+      throw new IllegalArgumentException(
+          "precisionPct and maxTime apply only to run() and resume()");
     }
     RunOptions options =
         new RunOptions(

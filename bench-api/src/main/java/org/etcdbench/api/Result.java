@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.api.runner.GateRunner;
+import org.etcdbench.api.runner.PrecisionStatus;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
@@ -77,6 +78,11 @@ public final class Result {
             .flatMap(DisturbResult::audited)
             .filter(audit -> !audit.clean())
             .isEmpty();
+  }
+
+  /** Returns whether {@link Bench#precisionPct} was set and reached. */
+  public boolean precisionReached() {
+    return PrecisionStatus.of(details).filter(PrecisionStatus::reached).isPresent();
   }
 
   /**

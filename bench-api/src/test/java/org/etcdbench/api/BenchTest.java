@@ -11,6 +11,7 @@ import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BenchTest {
   private static final Result REFERENCE =
@@ -89,5 +90,34 @@ class BenchTest {
     assertThat(plan.scenarios())
         .extracting(Scenario::id)
         .allMatch(id -> id.matches("m5-.*r250.5-.*"));
+  }
+
+  @Test
+  void resumesASavedResultWithItsOwnTests(@TempDir Path folder) {
+    Result first =
+        EtcdBench.local(3)
+            .measure("put")
+            .runs(1)
+            .saveTo(folder)
+            .set("driver", "loopback")
+            .set("generator-warmup", "0s")
+            .set("warmup.iterations", 0)
+            .set("measurement.requests", 500)
+            .run();
+
+    Result resumed = EtcdBench.local(3).runs(2).resume(first.directory().orElseThrow());
+
+    assertThat(resumed.row("put").details().runs()).hasSize(2);
+    assertThat(resumed.directory().orElseThrow())
+        .hasParentRaw(folder)
+        .isNotEqualTo(first.directory().orElseThrow());
+    assertThat(resumed.precisionReached()).isFalse();
+  }
+
+  @Test
+  void refusesAPrecisionForAnythingButRuns() {
+    assertThatThrownBy(() -> EtcdBench.local(3).measure("put").precisionPct(5).disturb())
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("apply only to run() and resume()");
   }
 }

@@ -145,7 +145,7 @@ class DocsTest {
       CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.INCONCLUSIVE);
     } else if (!args.get(0).equals("run")) {
       CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.OK);
-    } else if (args.contains("--endpoints")) {
+    } else if (args.contains("--endpoints") || args.contains("--resume")) {
       commandLine().parseArgs(args.toArray(String[]::new));
     } else {
       List<String> dry = new ArrayList<>(args);
@@ -156,7 +156,13 @@ class DocsTest {
       boolean inContainers = args.stream().anyMatch(arg -> arg.startsWith("docker"));
       // nor can it serve the watchers of this profile
       boolean watched = args.stream().anyMatch(arg -> arg.contains("kubernetes"));
-      if (!args.contains("--dry-run") && !inContainers && !watched && !takesTurns(args)) {
+      // these would go on for as long as their time limit
+      boolean untilGoal = args.contains("--precision") || args.contains("--max-time");
+      if (!args.contains("--dry-run")
+          && !untilGoal
+          && !inContainers
+          && !watched
+          && !takesTurns(args)) {
         reallyRun(args);
       }
     }

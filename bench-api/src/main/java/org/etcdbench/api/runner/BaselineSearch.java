@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.store.Baselines;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.store.ResumedResults;
 import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.stats.StartSpread;
 
@@ -107,7 +109,10 @@ final class BaselineSearch {
         enough
             ? List.of()
             : lastGood(earlier(resultsFolder, why -> {}), why -> {}).stream()
-                .filter(of -> results.stream().noneMatch(chosen -> chosen.id().equals(of.id())))
+                .filter(
+                    of ->
+                        results.stream()
+                            .noneMatch(chosen -> chosen.originId().equals(of.originId())))
                 .toList();
     return Optional.of(new GateBaseline(results, others, List.of()));
   }
@@ -150,13 +155,17 @@ final class BaselineSearch {
     for (Path candidate : results(folder)) {
       try {
         ResultSummary other = ResultStore.loadSummary(candidate);
-        if (!other.id().equals(result.id()) && other.startedAt().isBefore(result.startedAt())) {
+        if (!other.originId().equals(result.originId())
+            && other.startedAt().isBefore(result.startedAt())) {
           earlier.add(new Earlier(candidate, other));
         }
       } catch (IOException e) {
         notThese.accept(String.valueOf(e.getMessage()));
       }
     }
+    Set<String> superseded =
+        ResumedResults.supersededIds(earlier.stream().map(Earlier::summary).toList());
+    earlier.removeIf(of -> superseded.contains(of.summary().id()));
     earlier.sort(Comparator.comparing((Earlier of) -> of.summary().startedAt()).reversed());
     return earlier;
   }

@@ -2,14 +2,32 @@ package org.etcdbench.api.runner;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.core.capacity.Effort;
+import org.etcdbench.core.result.RunGoal;
 import org.jspecify.annotations.Nullable;
 
 /** What to measure. Each kind has a row in the contract test of entry points and guards. */
 public sealed interface Experiment {
 
-  /** Runs the tests of the profile. */
-  record Run() implements Experiment {}
+  /**
+   * Runs the tests of the profile.
+   *
+   * @param goal when to stop adding runs; empty for the profile's number of runs
+   * @param resumed the result to continue
+   */
+  record Run(Optional<RunGoal> goal, Optional<Resumption> resumed) implements Experiment {
+
+    /** A new result with the profile's number of runs. */
+    public Run() {
+      this(Optional.empty(), Optional.empty());
+    }
+
+    /** Whether it is a new result with the profile's number of runs. */
+    public boolean fixed() {
+      return goal.isEmpty() && resumed.isEmpty();
+    }
+  }
 
   /**
    * Searches for the highest rate that meets the profile's targets.

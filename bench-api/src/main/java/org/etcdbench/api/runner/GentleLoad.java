@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.ByteSizes;
@@ -32,6 +33,13 @@ final class GentleLoad {
   /** Whether the user's overrides set a load. */
   static boolean isStated(RunProfile profile) {
     return Stream.of("load", "clients", "rate").anyMatch(profile::sets);
+  }
+
+  /** Whether the overrides are those that {@link #plan} leaves in a result. */
+  static boolean isStored(RunProfile profile) {
+    return profile.overrides().contains(ProfileOverride.parse("rate=" + REQUESTS_PER_SEC))
+        && Stream.of("conns", "measurement.time").allMatch(profile::sets)
+        && Stream.of("load", "clients", "measurement.requests").noneMatch(profile::sets);
   }
 
   /**

@@ -56,13 +56,19 @@ record Planner(
     if (experiment instanceof Experiment.Observe observe) {
       return observe(observe.length());
     }
-    return experiment instanceof Experiment.Compare compare ? compare(compare.variants()) : run();
+    return experiment instanceof Experiment.Compare compare
+        ? compare(compare.variants())
+        : run((Experiment.Run) experiment);
   }
 
   private RunProfile profile() {
+    return sized(options.profile());
+  }
+
+  private RunProfile sized(RunProfile profile) {
     return existing
-        .map(there -> options.profile().without("members").with("members", there.size()))
-        .orElse(options.profile());
+        .map(there -> profile.without("members").with("members", there.size()))
+        .orElse(profile);
   }
 
   private MemberNames names() {
@@ -73,15 +79,13 @@ record Planner(
     return options.ownTests().map(own -> own.addTo(plan)).orElse(plan);
   }
 
-  private Planned run() throws InterruptedException {
-    Optional<ExistingMembers> gentle =
-        existing.filter(there -> there.safety().gentle() && !GentleLoad.isStated(profile()));
-    Plan plan =
-        withOwnTests(
-            gentle
-                .map(there -> GentleLoad.plan(profile(), there.size(), names()))
-                .orElseGet(() -> profile().plan(names())));
+  private Planned run(Experiment.Run asked) throws ClusterException, InterruptedException {
+    boolean gentle = isGentle(asked);
+    Plan plan = planOf(profile(), gentle);
     requireNoEvents(plan);
+    if (!asked.fixed()) {
+      return repeated(asked, plan, gentle);
+    }
     if (plan.forked() && existing.isPresent()) {
       throw new RunRefusedException(
           "forks require managed members; with --endpoints, use runs instead");
@@ -90,25 +94,84 @@ record Planner(
       throw new RunRefusedException(
           "forks are available only on the command line; set runs instead");
     }
+    Integer repetition = Fork.of(options.environment()).map(Fork::repetition).orElse(null);
+    return announced(
+        new Job(plan.source().name(), plan, options.site()),
+        gentle,
+        List.of(),
+        (sessions, listener) -> List.of(new Benchmark(plan, sessions.get(0), repetition).run()));
+  }
+
+  /** A resumed result has the gentle load among its overrides, where it looks like the user's. */
+  private boolean isGentle(Experiment.Run asked) {
+    if (asked.resumed().isPresent()) {
+      return existing.isPresent()
+          && GentleLoad.isStored(profile())
+          && new ResumeCheck(asked.resumed().get()).coversStoredTests(planOf(profile(), true));
+    }
+    return existing.filter(there -> there.safety().gentle()).isPresent()
+        && !GentleLoad.isStated(profile());
+  }
+
+  private Plan planOf(RunProfile profile, boolean gentle) {
+    return withOwnTests(
+        gentle
+            ? GentleLoad.plan(profile.without("rate"), existing.orElseThrow().size(), names())
+            : profile.plan(names()));
+  }
+
+  private Planned repeated(Experiment.Run asked, Plan plan, boolean gentle)
+      throws ClusterException, InterruptedException {
+    if (plan.forked() || options.worker().isPresent()) {
+      throw new RunRefusedException(
+          "--precision, --max-time and --resume require a single process; use runs instead of forks or workers");
+    }
+    List<String> warnings = new ArrayList<>();
+    if (asked.resumed().isPresent()) {
+      Resumption resumed = asked.resumed().get();
+      ResumeCheck check = new ResumeCheck(resumed);
+      existing.ifPresent(check::requireSameMembers);
+      check.requireSameTests(
+          planOf(sized(resumed.withStoredOverrides(resumed.profile())), gentle), plan);
+      if (options.site() instanceof Site.Local local
+          && !plan.drivers().contains(DriverKind.LOOPBACK)) {
+        check
+            .requireSameEtcd(clusters.binary(local.etcd(), plan.etcdVersion(), progress))
+            .ifPresent(warnings::add);
+      }
+    }
+    RepetitionPlanner planner =
+        new RepetitionPlanner(asked, profile(), of -> planOf(of, gentle), existing.isPresent());
+    warnings.addAll(planner.warnings());
+    Plan added = planner.added();
+    return announced(
+        new Job(plan.source().name(), added, added, options.site(), asked.resumed()),
+        gentle,
+        warnings,
+        (sessions, listener) -> List.of(planner.run(sessions.get(0), listener)));
+  }
+
+  private Planned announced(Job job, boolean gentle, List<String> otherWarnings, Body body)
+      throws InterruptedException {
+    Plan plan = job.plan();
     LoadFootprint footprint = LoadFootprint.of(plan);
     List<String> notice = new ArrayList<>(notice(plan, footprint, LoadNotice::ofRuns));
-    List<String> warnings = new ArrayList<>();
-    if (gentle.isPresent() && !notice.isEmpty()) {
+    List<String> warnings = new ArrayList<>(otherWarnings);
+    if (gentle && !notice.isEmpty()) {
       List<String> excess = GentleLoad.excess(footprint);
       if (excess.isEmpty()) {
-        notice.add(0, new LoadNotice(gentle.get(), plan, footprint).gentle());
+        notice.add(0, new LoadNotice(existing.orElseThrow(), plan, footprint).gentle());
       } else {
         warnings.add(
             "This is a heavy load despite its low request rate: " + String.join(", ", excess));
       }
     }
-    Integer repetition = Fork.of(options.environment()).map(Fork::repetition).orElse(null);
     return planned(
-        List.of(new Job(plan.source().name(), plan, options.site())),
+        List.of(job),
         existing.isPresent() ? footprint.duration() : Estimate.of(plan),
         notice,
         warnings,
-        (sessions, listener) -> List.of(new Benchmark(plan, sessions.get(0), repetition).run()));
+        body);
   }
 
   private void requireNoEvents(Plan plan) {

@@ -36,6 +36,18 @@ public record RunProfile(String fileName, String text, List<ProfileOverride> ove
     }
   }
 
+  /**
+   * The same text with other overrides.
+   *
+   * @param others in the form of {@code -p}
+   */
+  public RunProfile withOverrides(List<String> others) {
+    return new RunProfile(
+        fileName,
+        text,
+        RunRefusedException.checked(() -> others.stream().map(ProfileOverride::parse).toList()));
+  }
+
   /** Adds an override. Setting a key twice is reported when the plan is read. */
   RunProfile with(String key, Object value) {
     ProfileOverride added = ProfileOverride.parse(key + "=" + value);

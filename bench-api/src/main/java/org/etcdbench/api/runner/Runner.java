@@ -43,6 +43,15 @@ public final class Runner {
    */
   public static Runner prepare(RunOptions options, Experiment experiment, Consumer<String> progress)
       throws ClusterException, InterruptedException {
+    if (experiment instanceof Experiment.Run run && run.resumed().isPresent()) {
+      Resumption resumed = run.resumed().get();
+      return plan(resumed.complete(options), resumed.complete(run, options.profile()), progress);
+    }
+    return plan(options, experiment, progress);
+  }
+
+  private static Runner plan(RunOptions options, Experiment experiment, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
     Optional<ExistingMembers> existing =
         options.site() instanceof Site.Existing site
             ? Optional.of(ExistingMembers.ask(site, experiment, options))
@@ -133,7 +142,8 @@ public final class Runner {
       List<Session> sessions = new ArrayList<>();
       for (int i = 0; i < destinations.size(); i++) {
         ResultDestination to = destinations.get(i);
-        ClusterProvider provider = clusters.provider(planned.jobs().get(i), to, listener);
+        Job job = planned.jobs().get(i);
+        ClusterProvider provider = clusters.provider(job, to, listener);
         closer.register((Closeable) provider::close);
         sessions.add(
             new Session(
@@ -144,6 +154,11 @@ public final class Runner {
                 RunListener.both(listener.runs(i), to.checkpointer(listener::warning)),
                 test -> options.ownTests().orElseThrow().driver(test),
                 crew));
+        if (job.resumed().isPresent()) {
+          Resumption resumed = job.resumed().get();
+          new ResumeCheck(resumed).requireSameEnvironment(job, sessions.get(i));
+          to.store().copyLogs(resumed.directory(), resumed.finishedRuns(job.plan()));
+        }
       }
       return planned.body().run(sessions, listener);
     }

@@ -16,6 +16,15 @@ public interface RunnerListener {
   /** From now on, killing this process may leave keys. The advice says how to delete them. */
   default void keysMayRemain(String advice) {}
 
+  /**
+   * The expected number of repetitions has been set or has changed. Only a run with a goal and a
+   * resumed run report this.
+   *
+   * @param before how many an earlier invocation finished
+   * @param total including those
+   */
+  default void runsExpected(int before, int total) {}
+
   /** The listener for the runs of one of the {@link RunPreview#plans}, by its index. */
   RunListener runs(int plan);
 

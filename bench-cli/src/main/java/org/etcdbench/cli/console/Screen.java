@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record Screen(
     int width, @Nullable PrintWriter coloured, @Nullable PrintWriter live, String program) {
   /** How texts call the program. */
-  static final String IN_CHECKOUT = "./etcd-bench";
+  public static final String IN_CHECKOUT = "./etcd-bench";
 
   public static final String VARIABLE = "ETCD_BENCH_TERMINAL";
 

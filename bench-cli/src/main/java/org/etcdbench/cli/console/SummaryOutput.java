@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.digits.Decimals;
@@ -14,6 +15,7 @@ import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.TextSummary;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.ResumeCommand;
 import org.etcdbench.report.summary.Summary;
 
 /** Prints summaries for whoever looks. */
@@ -28,13 +30,22 @@ public final class SummaryOutput {
 
   /** Prints a summary. */
   public void print(Summary summary) {
+    print(summary, Optional.empty());
+  }
+
+  /** Prints a summary whose suggested command names the directory that holds the result. */
+  public void print(Summary summary, Optional<Path> directory) {
     PrintWriter coloured = screen.coloured();
     PrintWriter to = coloured == null ? out : coloured;
     out.flush();
     try {
       StringBuilder text = new StringBuilder();
       new TextSummary(summary, screen.width(), coloured != null).write(text);
-      to.print(text.toString().replace(Screen.IN_CHECKOUT + " ", screen.program() + " "));
+      String located =
+          directory
+              .map(saved -> ResumeCommand.locate(text.toString(), saved))
+              .orElseGet(text::toString);
+      to.print(located.replace(Screen.IN_CHECKOUT + " ", screen.program() + " "));
     } catch (IOException e) {
       throw new FailedException("cannot print: " + e.getMessage(), e);
     }

@@ -4,12 +4,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
+import org.etcdbench.api.runner.Resumption;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.cli.console.UsageException;
 
 /** A profile with all that the command line changes of it. */
 final class ChosenProfile {
-  private final Path file;
+  private final Function<List<String>, RunProfile> reader;
   private final List<String> overrides;
   private final List<String> all;
 
@@ -19,7 +21,16 @@ final class ChosenProfile {
    * @param overrides what {@code -p} says
    */
   ChosenProfile(Path file, List<String> overrides) {
-    this.file = file;
+    this(all -> RunProfile.read(file, all), overrides);
+  }
+
+  /** The profile that a result has stored. */
+  ChosenProfile(Resumption resumed, List<String> overrides) {
+    this(all -> resumed.profile().withOverrides(all), overrides);
+  }
+
+  private ChosenProfile(Function<List<String>, RunProfile> reader, List<String> overrides) {
+    this.reader = reader;
     this.overrides = List.copyOf(overrides);
     this.all = new ArrayList<>(overrides);
   }
@@ -55,6 +66,6 @@ final class ChosenProfile {
 
   /** Reads the file. */
   RunProfile read() {
-    return RunProfile.read(file, all);
+    return reader.apply(all);
   }
 }

@@ -1,6 +1,7 @@
 package org.etcdbench.cli.measure;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.etcdbench.api.runner.RunnerListener;
 import org.etcdbench.cli.console.Leftovers;
@@ -13,14 +14,26 @@ import org.etcdbench.core.run.RunListener;
  *
  * @param say prints a line of progress
  * @param byPlan one listener for each plan
+ * @param expectedRuns receives the arguments of {@link #runsExpected}
  */
 record CommandListener(
     Consumer<String> say,
     Leftovers leftovers,
     List<? extends RunListener> byPlan,
     CapacityListener searches,
-    DisturbListener events)
+    DisturbListener events,
+    BiConsumer<Integer, Integer> expectedRuns)
     implements RunnerListener {
+
+  /** For a command whose number of runs is fixed. */
+  CommandListener(
+      Consumer<String> say,
+      Leftovers leftovers,
+      List<? extends RunListener> byPlan,
+      CapacityListener searches,
+      DisturbListener events) {
+    this(say, leftovers, byPlan, searches, events, (before, total) -> {});
+  }
 
   /** For a command that neither searches nor disturbs. */
   CommandListener(Consumer<String> say, Leftovers leftovers, List<? extends RunListener> byPlan) {
@@ -45,5 +58,10 @@ record CommandListener(
   @Override
   public RunListener runs(int plan) {
     return byPlan.get(plan);
+  }
+
+  @Override
+  public void runsExpected(int before, int total) {
+    expectedRuns.accept(before, total);
   }
 }

@@ -24,7 +24,7 @@ final class Progress implements RunListener {
   private final PrintWriter err;
   private final Plan plan;
   private final TimeLeft timeLeft;
-  private final int runs;
+
   private final int drivers;
   private final boolean existing;
   private boolean begun;
@@ -43,9 +43,14 @@ final class Progress implements RunListener {
     this.err = err;
     this.plan = plan;
     this.timeLeft = new TimeLeft(time, plan, repetitionsBefore);
-    this.runs = plan.runs();
+
     this.drivers = plan.drivers().size();
     this.existing = existing;
+  }
+
+  /** See {@link TimeLeft#expect}. */
+  void expect(int before, int total) {
+    timeLeft.expect(before, total);
   }
 
   @Override
@@ -72,7 +77,7 @@ final class Progress implements RunListener {
         Clock.text(timeLeft.get()));
     err.println("# Benchmark: etcd." + scenario.operation().label());
     err.println("# Parameters: (" + parameters(scenario) + ")");
-    err.println("# Run: " + run + " of " + runs);
+    err.println("# Run: " + run + " of " + timeLeft.repetitions());
   }
 
   private static String parameters(Scenario scenario) {

@@ -39,7 +39,7 @@ final class ProgressLine implements RunListener {
   private final RowWords words;
   private final String name;
   private final int turns;
-  private final int repetitions;
+
   private final @Nullable InterimAnswer interim;
   private String run = "";
 
@@ -75,7 +75,7 @@ final class ProgressLine implements RunListener {
     this.live = screen.live();
     this.width = screen.width();
     this.timeLeft = timeLeft;
-    this.repetitions = plan.runs();
+
     // several would take each other's lines away, and a process of its own knows but one repetition
     this.interim =
         live == null || turns > 1 || plan.forked()
@@ -87,6 +87,11 @@ final class ProgressLine implements RunListener {
   /** A scenario of which nothing is measured yet. */
   private static ScenarioResult row(Scenario scenario) {
     return new ScenarioResult(scenario, List.of(), new Verdict(List.of()));
+  }
+
+  /** See {@link TimeLeft#expect}. */
+  void expect(int before, int total) {
+    timeLeft.expect(before, total);
   }
 
   /** Prints a line that stays. */
@@ -187,6 +192,7 @@ final class ProgressLine implements RunListener {
 
   @Override
   public void repetitionEnded(int repetition, BenchResult soFar) {
+    int repetitions = timeLeft.repetitions();
     if (interim != null && repetition < repetitions) {
       erase();
       interim.print(Summary.soFar(soFar, repetition, repetitions));

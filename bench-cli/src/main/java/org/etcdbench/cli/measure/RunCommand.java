@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.Fork;
 import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.api.runner.Resumption;
 import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
@@ -33,6 +34,8 @@ import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.run.CapacityListener;
+import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.DriverKind;
@@ -43,6 +46,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -57,6 +61,7 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  etcd-bench run quick",
       "  etcd-bench run cluster-size -p members=3,5,7",
+      "  etcd-bench run cluster-size --precision 5%% --max-time 20m",
       "  etcd-bench run quick --endpoints http://10.0.0.1:2379 --slo 'put.p99<50ms'",
       "",
       "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 10 an --slo target was missed; 11 an --slo target could not be evaluated; 13 invalid result; 130 interrupted."
@@ -68,14 +73,16 @@ public final class RunCommand implements Callable<Integer> {
   @Mixin private ProfileOptions options;
   @Mixin private ClusterOptions cluster;
   @Mixin private TurnOptions turns;
+  @Mixin private RepeatOptions repeat;
   @Mixin private Detail detail;
 
   @Parameters(
       paramLabel = "PROFILE",
+      arity = "0..1",
       completionCandidates = ShippedProfiles.Names.class,
       description =
-          "Profile to run: a YAML file or the name of a built-in profile, such as quick. 'etcd-bench profiles' lists the built-in profiles.")
-  private Path profile;
+          "Profile to run: a YAML file or the name of a built-in profile, such as quick. 'etcd-bench profiles' lists the built-in profiles. Required unless --resume is given.")
+  private @Nullable Path profile;
 
   @Option(names = SloOption.NAME, paramLabel = SloOption.LABEL, description = SloOption.DESCRIPTION)
   private List<String> slo = new ArrayList<>();
@@ -125,6 +132,7 @@ public final class RunCommand implements Callable<Integer> {
   @Mixin private JsonOption json;
 
   private List<String> overrides = List.of();
+  private Experiment.Run experiment = new Experiment.Run();
 
   public RunCommand(Surroundings surroundings) {
     this.surroundings = surroundings;
@@ -133,12 +141,19 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws ClusterException, InterruptedException {
     overrides = options.overrides();
+    experiment = repeat.experiment();
     cluster.check(given());
-    takeVersionsOfProfile();
+    if (experiment.resumed().isEmpty()) {
+      takeVersionsOfProfile();
+    }
     List<Variant> variants = turns.variants(overrides, cluster.etcd());
     Optional<InetSocketAddress> served = Optional.ofNullable(prometheus).map(LiveMetrics::address);
-    RunSession session = new RunSession(surroundings, cluster, spec, options.out());
+    RunSession session = new RunSession(surroundings, cluster, spec, resultsFolder());
     if (variants.size() > 1) {
+      if (!experiment.fixed()) {
+        throw new UsageException(
+            "--precision, --max-time and --resume cannot be used when comparing etcd versions or settings; use --runs");
+      }
       if (served.isPresent() || cluster.workers().given()) {
         throw new UsageException(
             LiveMetrics.OPTION
@@ -161,10 +176,22 @@ public final class RunCommand implements Callable<Integer> {
     return run(session, runner, served);
   }
 
+  /** A resumed result is saved beside the original, unless {@code --out} is given. */
+  private Path resultsFolder() {
+    return experiment
+        .resumed()
+        .filter(resumed -> !spec.commandLine().getParseResult().hasMatchedOption("--out"))
+        .map(Resumption::folder)
+        .orElse(options.out());
+  }
+
   private Runner prepare(RunSession session) throws ClusterException, InterruptedException {
     boolean gentle =
-        cluster.existing() && !cluster.safety().saturate() && shipped().isUnchanged(file());
-    return session.prepare(profile(overrides), new Experiment.Run(), cluster.etcd(), gentle);
+        cluster.existing()
+            && experiment.resumed().isEmpty()
+            && !cluster.safety().saturate()
+            && shipped().isUnchanged(file());
+    return session.prepare(profile(overrides), experiment, cluster.etcd(), gentle);
   }
 
   /** Versions that stand in the profile as a list take turns as if they had been given here. */
@@ -184,6 +211,7 @@ public final class RunCommand implements Callable<Integer> {
    */
   private boolean comparesDrivers(Plan plan) {
     return given().size() > 1
+        && experiment.fixed()
         && !cluster.existing()
         && plan.runs() > 1
         && runs == null
@@ -213,7 +241,12 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private RunProfile profile(List<String> changes) {
-    ChosenProfile chosen = new ChosenProfile(file(), changes);
+    ChosenProfile chosen =
+        experiment
+            .resumed()
+            .filter(resumed -> profile == null)
+            .map(resumed -> new ChosenProfile(resumed, changes))
+            .orElseGet(() -> new ChosenProfile(file(), changes));
     chosen.set("runs", "--runs", Optional.ofNullable(runs).stream().toList());
     chosen.set("forks", "--forks", Optional.ofNullable(forks).stream().toList());
     chosen.set("slo", SloOption.NAME, slo);
@@ -224,6 +257,9 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private Path file() {
+    if (profile == null) {
+      throw new ParameterException(spec.commandLine(), "Missing required parameter: 'PROFILE'");
+    }
     return shipped().find(profile);
   }
 
@@ -239,22 +275,21 @@ public final class RunCommand implements Callable<Integer> {
     boolean verbose = detail.full() || Verbosity.verbose(spec);
     Screen screen = verbose || Verbosity.quiet(spec) ? Screen.NONE : surroundings.screen();
     ProgressLine line = new ProgressLine(session.err(), screen, surroundings.time(), plan, before);
-    RunListener progress =
-        verbose
-            ? new Progress(session.err(), surroundings.time(), plan, cluster.existing(), before)
-            : line;
+    Progress steps =
+        new Progress(session.err(), surroundings.time(), plan, cluster.existing(), before);
+    RunListener progress = verbose ? steps : line;
     boolean measuresHere =
         plan.forked() ? fork.isPresent() : !cluster.workers().further(surroundings.environment());
     List<RunOutcome> outcomes;
     if (served.isPresent() && measuresHere) {
       try (LiveMetrics live = new LiveMetrics(served.get(), surroundings.time(), line::say)) {
-        outcomes = session.run(runner, listener(line, RunListener.both(progress, live)));
+        outcomes = session.run(runner, listener(line, steps, RunListener.both(progress, live)));
         if (outcomes.get(0).result().status() == BenchResult.Status.COMPLETE) {
           live.awaitLastScrape();
         }
       }
     } else {
-      outcomes = session.run(runner, listener(line, progress));
+      outcomes = session.run(runner, listener(line, steps, progress));
     }
     line.erase();
     if (outcomes.isEmpty()) {
@@ -270,22 +305,35 @@ public final class RunCommand implements Callable<Integer> {
     return session.end(outcome, code);
   }
 
-  private RunnerListener listener(ProgressLine line, RunListener runs) {
-    return new CommandListener(line::say, surroundings.leftovers(), List.of(runs));
+  private RunnerListener listener(ProgressLine line, Progress steps, RunListener runs) {
+    return new CommandListener(
+        line::say,
+        surroundings.leftovers(),
+        List.of(runs),
+        new CapacityListener() {},
+        new DisturbListener() {},
+        (before, total) -> {
+          line.expect(before, total);
+          steps.expect(before, total);
+        });
   }
 
   private void print(RunOutcome outcome, Summary summary, PrintWriter err) {
     PrintWriter out = spec.commandLine().getOut();
     Optional<Path> directory = outcome.directory();
+    PrecisionText precision = new PrecisionText(outcome, surroundings.screen());
     try {
       if (json.asked()) {
         KeptResultJson.write(outcome.result(), directory.map(Path::toString).orElse(""), out);
+        precision.print(err);
       } else if (detail.full()) {
         err.println();
         new SummaryOutput(surroundings.screen(), out).printFull(outcome.result());
+        precision.print(out);
       } else {
         SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
-        output.print(summary);
+        output.print(summary, directory);
+        precision.print(out);
         directory.ifPresent(saved -> output.printPlaces(summary, saved));
       }
     } catch (IOException e) {

@@ -10,9 +10,10 @@ import org.etcdbench.core.time.Time;
 final class TimeLeft {
   private final Time time;
   private final Plan plan;
-  private final Duration expectedOfRuns;
+  private Duration expectedOfRuns = Duration.ZERO;
+  private int repetitions;
   private long firstRunNs;
-  private final int runsBefore;
+  private int runsBefore;
   private Duration expectedOfDone = Duration.ZERO;
 
   /**
@@ -23,13 +24,19 @@ final class TimeLeft {
   TimeLeft(Time time, Plan plan, int repetitionsBefore) {
     this.time = time;
     this.plan = plan;
-    this.runsBefore = repetitionsBefore * plan.scenarios().size();
-    int repetitions = plan.runs() - repetitionsBefore;
-    Duration ofRuns = Estimate.ofRuns(plan).dividedBy(plan.runs()).multipliedBy(repetitions);
+    expect(repetitionsBefore, plan.runs());
+  }
+
+  /** Sets the number of repetitions, of which other processes measured the first {@code before}. */
+  void expect(int before, int total) {
+    this.repetitions = total;
+    this.runsBefore = before * plan.scenarios().size();
+    int own = total - before;
+    Duration ofRuns = Estimate.ofRuns(plan).dividedBy(plan.runs()).multipliedBy(own);
     // each further process is warmed up anew
     this.expectedOfRuns =
         plan.forked()
-            ? ofRuns.plus(Estimate.ofGeneratorWarmup(plan).multipliedBy(repetitions - 1L))
+            ? ofRuns.plus(Estimate.ofGeneratorWarmup(plan).multipliedBy(own - 1L))
             : ofRuns;
   }
 
@@ -40,7 +47,12 @@ final class TimeLeft {
 
   /** How many there are in all. */
   int total() {
-    return plan.runs() * plan.scenarios().size();
+    return repetitions * plan.scenarios().size();
+  }
+
+  /** How many repetitions are expected in all. */
+  int repetitions() {
+    return repetitions;
   }
 
   /** A run begins. */

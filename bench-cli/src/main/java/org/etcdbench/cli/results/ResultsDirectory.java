@@ -17,6 +17,7 @@ import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.store.ResumedResults;
 import org.etcdbench.core.result.store.Summaries;
 
 /**
@@ -69,6 +70,11 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
                 }
               });
     }
+    Set<String> superseded = ResumedResults.supersededIds(results);
+    results.removeIf(result -> superseded.contains(result.id()));
+    superseded.stream()
+        .sorted()
+        .forEach(id -> problems.add(id + ": skipped, because a resumed result contains its runs"));
     if (results.isEmpty()) {
       throw new UsageException(
           String.join("\n", problems)

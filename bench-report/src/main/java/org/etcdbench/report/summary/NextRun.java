@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
+import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.text.BuiltInProfiles;
 
 /** The command that gets better figures than a result has. */
@@ -24,7 +25,7 @@ final class NextRun {
   private static final String GENTLE_RATE = "rate=" + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC;
 
   private static final Pattern URL = Pattern.compile("https?://[^, ]+");
-  private static final String RUN = "./etcd-bench run ";
+  static final String RUN = "./etcd-bench run ";
 
   /** The profile for a first look, and the one that asks the same to decide by. */
   private static final String FIRST_LOOK = "quick";
@@ -33,8 +34,14 @@ final class NextRun {
 
   private NextRun() {}
 
-  /** The same again. */
+  /** Finishes an interrupted result where that is possible, and otherwise repeats it. */
   static String again(BenchResult result) {
+    boolean stopped =
+        result.status() == BenchResult.Status.INTERRUPTED
+            || result.status() == BenchResult.Status.PARTIAL;
+    if (stopped && ResumeLimits.obstacle(result).isEmpty()) {
+      return ResumeCommand.of(result);
+    }
     return result.imported() ? "" : command(result, false);
   }
 
@@ -54,13 +61,7 @@ final class NextRun {
   private static String command(BenchResult result, boolean moreRuns) {
     boolean existing = kind(result).startsWith("existing");
     List<String> words = new ArrayList<>(List.of(RUN + quoted(profile(result))));
-    if (existing) {
-      List<String> urls =
-          URL.matcher(result.environment().cluster()).results().map(url -> url.group()).toList();
-      words.add("--endpoints " + quoted(String.join(",", urls)));
-    } else if (kind(result).startsWith("docker")) {
-      words.add("--cluster docker");
-    }
+    words.addAll(clusterOptions(result));
     List<String> overrides = result.profile().overrides();
     boolean gentle = existing && hasGentleOverrides(result);
     boolean forked = !existing && overrides.stream().anyMatch(o -> FORKED.matcher(o).lookingAt());
@@ -83,6 +84,16 @@ final class NextRun {
     return String.join(" ", words);
   }
 
+  /** The options that select the result's cluster; none for local members. */
+  static List<String> clusterOptions(BenchResult result) {
+    if (kind(result).startsWith("existing")) {
+      List<String> urls =
+          URL.matcher(result.environment().cluster()).results().map(url -> url.group()).toList();
+      return List.of("--endpoints " + quoted(String.join(",", urls)));
+    }
+    return kind(result).startsWith("docker") ? List.of("--cluster docker") : List.of();
+  }
+
   /** Whether the gentle load, with the other overrides, is the load that this result had. */
   private static boolean hasGentleOverrides(BenchResult result) {
     Set<String> keys =
@@ -100,7 +111,7 @@ final class NextRun {
     return BuiltInProfiles.names().contains(name) ? name : name + ".yaml";
   }
 
-  private static String quoted(String word) {
+  static String quoted(String word) {
     return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -2,6 +2,7 @@ package org.etcdbench.report.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
@@ -25,6 +26,27 @@ class NextRunTest {
         .contains(" -p rate=50 ");
     assertThat(NextRun.again(existing("locks", "rate=60", "conns=3", "measurement.time=10s")))
         .contains(" -p rate=60 ");
+  }
+
+  @Test
+  void resumesAnInterruptedResult() {
+    BenchResult interrupted =
+        new ResultSamples()
+            .row(ResultSamples.put(3), 1, 1.6)
+            .status(BenchResult.Status.INTERRUPTED)
+            .build();
+
+    assertThat(NextRun.again(interrupted))
+        .isEqualTo("./etcd-bench run --resume results/20260131T120000Z-quick");
+    assertThat(
+            ResumeCommand.locate(NextRun.again(interrupted), Path.of("my runs", interrupted.id())))
+        .isEqualTo("./etcd-bench run --resume 'my runs/20260131T120000Z-quick'");
+  }
+
+  @Test
+  void namesTheEndpointsOfAResultToResume() {
+    assertThat(ResumeCommand.of(existing("locks", "rate=50")))
+        .endsWith("-quick --endpoints http://a:2379");
   }
 
   private static BenchResult existing(String profile, String... overrides) {

@@ -1,0 +1,194 @@
+package org.etcdbench.api.runner;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.RunGoal;
+import org.etcdbench.core.run.Benchmark;
+import org.etcdbench.core.run.Estimate;
+import org.etcdbench.core.run.LoadFootprint;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.RepeatedBenchmark;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.run.Session;
+import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.report.digits.Decimals;
+
+/** Plans a run that has a goal or continues a result. */
+final class RepetitionPlanner {
+
+  private static final String RUNS = "runs";
+  private static final String WARMUP = "generator-warmup";
+
+  private final Experiment.Run asked;
+  private final RunProfile profile;
+  private final Function<RunProfile, Plan> plans;
+  private final Plan plan;
+  private final RunSchedule.Bounds bounds;
+
+  RepetitionPlanner(
+      Experiment.Run asked,
+      RunProfile profile,
+      Function<RunProfile, Plan> plans,
+      boolean existing) {
+    this.asked = asked;
+    this.profile = profile;
+    this.plans = plans;
+    this.plan = plans.apply(profile);
+    int before = asked.resumed().map(resumed -> resumed.finishedRuns(plan)).orElse(0);
+    int estimated =
+        asked
+            .goal()
+            .map(goal -> before + fitting(goal, existing))
+            .map(runs -> Math.min(Plan.MAX_RUNS, runs))
+            .orElse(plan.runs());
+    // an existing cluster never gets more runs than were announced
+    this.bounds =
+        new RunSchedule.Bounds(
+            before, plan.runs(), estimated, existing ? estimated : Plan.MAX_RUNS);
+    asked.resumed().ifPresent(this::requireSomethingToAdd);
+  }
+
+  private Plan withRuns(RunProfile of, int runs) {
+    return plans.apply(of.without(RUNS).with(RUNS, runs));
+  }
+
+  private int fitting(RunGoal goal, boolean existing) {
+    Plan once = withRuns(profile, 1);
+    Duration first = existing ? LoadFootprint.of(once).duration() : Estimate.of(once);
+    if (first.compareTo(goal.maxTime()) > 0) {
+      throw new RunRefusedException(
+          "one run of every test takes about "
+              + Durations.format(Duration.ofSeconds(first.toSeconds() + 1))
+              + ", but the time limit is "
+              + Durations.format(goal.maxTime())
+              + "; raise --max-time");
+    }
+    Duration each = first.minus(Estimate.ofGeneratorWarmup(once));
+    return (int) Math.min(Plan.MAX_RUNS, 1 + goal.maxTime().minus(first).dividedBy(each));
+  }
+
+  private void requireSomethingToAdd(Resumption resumed) {
+    int before = bounds.before();
+    String has = Decimals.count(before, "run") + " per test";
+    boolean complete = resumed.stored().status() == BenchResult.Status.COMPLETE;
+    if (asked.goal().isEmpty() && complete && plan.runs() <= before) {
+      throw resumed.refusal(
+          "it is already complete, with "
+              + has
+              + "; to add runs, use --runs with a higher total, --precision or --max-time");
+    }
+    if (asked.goal().isEmpty() && plan.runs() < before) {
+      throw resumed.refusal(
+          "it already has " + has + "; --runs sets the total, so use at least " + before);
+    }
+    Optional<PrecisionStatus> status =
+        asked
+            .goal()
+            .flatMap(RunGoal::targetPct)
+            .map(target -> PrecisionStatus.of(resumed.stored(), target));
+    if (complete && plan.runs() <= before && status.isPresent()) {
+      if (status.get().reached()) {
+        throw resumed.refusal(
+            "it already has that precision, with " + has + "; there is nothing to add");
+      }
+      if (status.get().runsNeeded().isEmpty()) {
+        throw resumed.refusal(status.get().describe());
+      }
+    }
+  }
+
+  /** The runs that this invocation adds; with a goal, as many as are expected to fit its time. */
+  Plan added() {
+    return withRuns(profile, Math.max(1, bounds.estimated() - bounds.before()));
+  }
+
+  List<String> warnings() {
+    return asked.goal().flatMap(RunGoal::targetPct).isPresent()
+            && bounds.estimated() < StoppingRule.MIN_RUNS
+        ? List.of(
+            "--precision needs at least "
+                + StoppingRule.MIN_RUNS
+                + " runs per test, but only about "
+                + bounds.estimated()
+                + " fit the time limit; raise --max-time")
+        : List.of();
+  }
+
+  Benchmark.End run(Session session, RunnerListener listener) {
+    introduction().forEach(listener::progress);
+    RunSchedule schedule = new RunSchedule(asked.goal(), bounds, session.time());
+    return new RepeatedBenchmark(
+            withRuns(profile, Plan.MAX_RUNS),
+            withRuns(profile.without(WARMUP).with(WARMUP, "0s"), Plan.MAX_RUNS),
+            source(),
+            new Session(
+                session.id(),
+                session.clusters(),
+                session.toolVersion(),
+                session.time(),
+                RunListener.both(session.listener(), schedule),
+                session.ownDrivers(),
+                session.crew()),
+            asked.resumed().map(resumed -> resumed.stored().withFirstRuns(bounds.before())))
+        .run(
+            bounds.before(),
+            (soFar, done) -> {
+              int expected = schedule.expectedRuns(soFar, done);
+              listener.runsExpected(bounds.before(), expected);
+              return expected;
+            });
+  }
+
+  private List<String> introduction() {
+    List<String> lines = new ArrayList<>();
+    asked
+        .resumed()
+        .ifPresent(
+            resumed ->
+                lines.add(
+                    "Resuming "
+                        + resumed.stored().id()
+                        + " after "
+                        + Decimals.count(bounds.before(), "finished run")
+                        + " per test"));
+    asked
+        .goal()
+        .ifPresent(
+            goal ->
+                lines.add(
+                    goal.targetPct()
+                            .map(
+                                target ->
+                                    "Adding runs until the headline is within ±"
+                                        + PrecisionStatus.percent(target)
+                                        + ", for at most ")
+                            .orElse("Adding runs for at most ")
+                        + Durations.format(goal.maxTime())));
+    return lines;
+  }
+
+  private ProfileSource source() {
+    ProfileSource source = plan.source();
+    List<String> resumes =
+        asked.resumed().stream()
+            .map(Resumption::stored)
+            .flatMap(
+                stored ->
+                    Stream.concat(stored.profile().resumedIds().stream(), Stream.of(stored.id())))
+            .toList();
+    return new ProfileSource(
+        source.name(),
+        source.text(),
+        source.overrides(),
+        source.slo(),
+        source.events(),
+        asked.goal().orElse(null),
+        resumes);
+  }
+}

@@ -1,0 +1,121 @@
+package org.etcdbench.api.runner;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.etcdbench.core.access.Secrets;
+import org.etcdbench.core.cluster.binary.EtcdBinary;
+import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.Fingerprint;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.RepeatedBenchmark;
+import org.etcdbench.core.run.Session;
+
+/** Refuses to add runs that would not be comparable with those of a stored result. */
+record ResumeCheck(Resumption resumed) {
+
+  /** Whether a plan has every test that the result has. */
+  boolean coversStoredTests(Plan plan) {
+    return plan.scenarios()
+        .containsAll(
+            resumed.stored().scenarios().stream()
+                .map(ScenarioResult::scenario)
+                .filter(test -> !test.partOfAnother())
+                .toList());
+  }
+
+  /**
+   * Checks the tests.
+   *
+   * @param stored the plan of the stored profile and overrides
+   */
+  void requireSameTests(Plan stored, Plan asked) {
+    if (!coversStoredTests(stored)) {
+      throw resumed.refusal(
+          "its stored profile does not produce the tests that it contains; start a new run");
+    }
+    if (!whatIsMeasured(stored).equals(whatIsMeasured(asked))) {
+      throw resumed.refusal(
+          "the given profile or options change its tests; remove the profile argument and options such as -p, or start a new run");
+    }
+    if (asked.etcdArgs().stream().anyMatch(arg -> arg.contains(Secrets.HIDDEN))) {
+      throw resumed.refusal("its etcd.args contain a secret that was not stored; start a new run");
+    }
+  }
+
+  private static List<Object> whatIsMeasured(Plan plan) {
+    return List.of(
+        plan.source().name(),
+        plan.scenarios(),
+        plan.etcdArgs(),
+        plan.machine(),
+        plan.freshMembers(),
+        plan.maxErrorPct(),
+        plan.iterationLimit(),
+        plan.observe().metrics());
+  }
+
+  /** Checks the binary of local members, and returns a warning if it may be another build. */
+  Optional<String> requireSameEtcd(EtcdBinary etcd) {
+    Environment stored = resumed.stored().environment();
+    requireVersion(etcd.version(), "; use --etcd or --etcd-version to select that version");
+    return Optional.of(
+            "The earlier runs used etcd from another source ("
+                + stored.etcdOrigin()
+                + "); if that is a different build, stop and select it with --etcd")
+        .filter(warning -> !etcd.origin().contains(stored.etcdOrigin()));
+  }
+
+  void requireSameMembers(ExistingMembers existing) {
+    Set<Object> stored =
+        resumed.stored().scenarios().stream()
+            .flatMap(row -> row.runs().stream())
+            .flatMap(run -> run.before().answered().stream())
+            .map(MemberStatus::id)
+            .collect(Collectors.toSet());
+    if (!stored.equals(
+        existing.statuses().stream().map(MemberStatus::id).collect(Collectors.toSet()))) {
+      throw resumed.refusal(
+          "--endpoints names other members; it was measured on "
+              + resumed.stored().environment().cluster());
+    }
+    requireVersion(
+        existing.statuses().stream()
+            .map(MemberStatus::version)
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(",")),
+        "; start a new run");
+  }
+
+  private void requireVersion(String version, String advice) {
+    String stored = resumed.stored().environment().etcdVersion();
+    if (!version.equals(stored)) {
+      throw resumed.refusal("it was measured with etcd " + stored + ", not " + version + advice);
+    }
+  }
+
+  /** Checks what is known only once the clusters are prepared, such as the CPU limits. */
+  void requireSameEnvironment(Job job, Session session) {
+    String cluster = resumed.stored().environment().cluster();
+    // the version in an image is unknown until a member runs, so the image must be the same
+    if (job.site() instanceof Site.Containers
+        && !cluster.startsWith(session.clusters().describe())) {
+      throw resumed.refusal(
+          "it was measured on " + cluster + "; add the same --image or --etcd-version");
+    }
+    List<Fingerprint.Mismatch> mismatches =
+        RepeatedBenchmark.mismatches(resumed.stored(), job.plan(), session);
+    if (!mismatches.isEmpty()) {
+      throw resumed.refusal(
+          "the environment differs ("
+              + mismatches.stream()
+                  .map(one -> one.name() + " was " + one.value() + ", is now " + one.other())
+                  .collect(Collectors.joining("; "))
+              + "); use the same machine, user and --work-dir, or start a new run");
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package org.etcdbench.api.runner;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.RunGoal;
+import org.etcdbench.core.run.RepeatedBenchmark;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+
+/** Decides after each repetition how many there will be. */
+final class RunSchedule implements RepeatedBenchmark.Schedule, RunListener {
+
+  private final Optional<RunGoal> goal;
+  private final Bounds bounds;
+  private final Time time;
+  private final long startNs;
+  private long lastNs;
+  private long longestNs = 1;
+
+  /**
+   * Numbers of repetitions, each including those of an earlier invocation.
+   *
+   * @param before already finished
+   * @param least the profile's runs; only the time limit ends a benchmark sooner
+   * @param estimated how many are expected to fit the time limit
+   * @param most never exceeded
+   */
+  record Bounds(int before, int least, int estimated, int most) {}
+
+  /** The time limit starts now. */
+  RunSchedule(Optional<RunGoal> goal, Bounds bounds, Time time) {
+    this.goal = goal;
+    this.bounds = bounds;
+    this.time = time;
+    this.startNs = time.nanoTime();
+    this.lastNs = startNs;
+  }
+
+  @Override
+  public int expectedRuns(BenchResult soFar, int done) {
+    if (goal.isEmpty()) {
+      return bounds.least();
+    }
+    long fitting = Math.min(bounds.most(), fitting(goal.get().maxTime(), done));
+    return (int)
+        Math.min(
+            fitting,
+            PrecisionStatus.of(soFar).map(status -> wanted(status, done)).orElse(bounds.most()));
+  }
+
+  /** The generator's warm-up uses up time, but is not part of a repetition. */
+  @Override
+  public void runStarted(Scenario scenario, int run, int position, int total) {
+    if (position == 1) {
+      lastNs = time.nanoTime();
+    }
+  }
+
+  private int wanted(PrecisionStatus status, int done) {
+    return Math.max(bounds.least(), status.runsNeeded().orElse(done));
+  }
+
+  /** Assumes that every further repetition takes as long as the slowest so far. */
+  private long fitting(Duration limit, int done) {
+    if (done == bounds.before()) {
+      return bounds.estimated();
+    }
+    long nowNs = time.nanoTime();
+    longestNs = Math.max(longestNs, nowNs - lastNs);
+    lastNs = nowNs;
+    return done + Math.max(0, limit.toNanos() - (nowNs - startNs)) / longestNs;
+  }
+}
