@@ -102,7 +102,28 @@ final class GateCells {
       notes.add(
           "Not checked (missing from the baseline): " + String.join(", ", report.notGated()) + ".");
     }
+    for (Metric metric : report.rules().metrics()) {
+      long tests =
+          report.errors().stream().filter(of -> of.row().skipped().contains(metric)).count();
+      if (tests > 0) {
+        notes.add(
+            "Not checked (too few requests in a run): "
+                + metric.name()
+                + " of "
+                + Decimals.count(tests, "test")
+                + ". To check it, increase measurement.time.");
+      }
+    }
+    if (report.figures().stream().anyMatch(GateCells::throttled)) {
+      notes.add("Latencies marked * include pauses imposed by a CPU quota.");
+    }
     return notes;
+  }
+
+  /** Whether the figure is a latency that was measured under a CPU quota. */
+  static boolean throttled(GatedFigure figure) {
+    return figure.candidate().row().throttled()
+        && figure.candidate().difference().metric().unit() == Metric.Unit.NS;
   }
 
   /** What the runs behind a verdict mean; empty if there are none. */
@@ -151,7 +172,7 @@ final class GateCells {
     Metric metric = figure.candidate().difference().metric();
     return List.of(
         figure.candidate().row().label(),
-        metric.name(),
+        metric.name() + (throttled(figure) ? "*" : ""),
         value(metric, figure.candidate().difference().base()),
         value(metric, figure.candidate().difference().other()),
         ratios.ratio(figure),

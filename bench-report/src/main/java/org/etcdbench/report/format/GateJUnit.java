@@ -13,7 +13,6 @@ import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
-import org.etcdbench.report.gate.GatedRow;
 import org.etcdbench.report.gate.RunsAdvice;
 import org.etcdbench.report.text.JUnitXml;
 
@@ -46,10 +45,16 @@ public final class GateJUnit {
     GateRatios ratios = GateRatios.of(report);
     for (GatedFigure figure : report.figures()) {
       List<String> cells = GateCells.cells(figure, ratios);
-      cases.add(testCase(className, figure.candidate().row(), cells, outcome(figure, cells)));
+      String name =
+          figure.candidate().row().lasting()
+              + " "
+              + figure.candidate().difference().metric().name();
+      cases.add(
+          testCase(className, name, cells, GateCells.throttled(figure), outcome(figure, cells)));
     }
     for (GatedErrors errors : report.errors()) {
-      cases.add(testCase(className, errors.row(), GateCells.cells(errors), outcome(errors)));
+      String name = errors.row().lasting() + " errors";
+      cases.add(testCase(className, name, GateCells.cells(errors), false, outcome(errors)));
     }
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("Result", report.result());
@@ -93,14 +98,20 @@ public final class GateJUnit {
   }
 
   private static JUnitXml.Case testCase(
-      String className, GatedRow row, List<String> cells, JUnitXml.Outcome outcome) {
+      String className,
+      String name,
+      List<String> cells,
+      boolean throttled,
+      JUnitXml.Outcome outcome) {
     Map<String, String> figures = new LinkedHashMap<>();
     for (int i = 2; i < cells.size(); i++) {
       if (!cells.get(i).isEmpty()) {
         figures.put(PROPERTIES.get(i - 2), cells.get(i));
       }
     }
-    String name = row.lasting() + " " + cells.get(1);
+    if (throttled) {
+      figures.put("latency_throttled", "true");
+    }
     return new JUnitXml.Case(className, name, Duration.ZERO, outcome, figures);
   }
 

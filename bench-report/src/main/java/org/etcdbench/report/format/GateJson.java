@@ -81,6 +81,7 @@ public final class GateJson {
     node.put("runs_needed", needed.map(RunsAdvice::perSide).orElse(null));
     node.put("runs_needed_at_least", needed.map(RunsAdvice::leastOnly).orElse(null));
     node.put("visible_change", figure.visible().orElse(null));
+    node.put("latency_throttled", GateCells.throttled(figure));
   }
 
   private static void put(ObjectNode node, GatedErrors errors) {
@@ -89,6 +90,8 @@ public final class GateJson {
     put(node, "baseline_rate", errors.knownBaseRate());
     put(node, "rate", errors.knownRate());
     node.put("limit", errors.limit());
+    ArrayNode skipped = node.putArray("skipped_metrics");
+    errors.row().skipped().forEach(metric -> skipped.add(metric.name()));
   }
 
   private static void put(ObjectNode node, String name, OptionalDouble value) {

@@ -11,7 +11,6 @@ import org.etcdbench.report.compare.Comparability;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
-import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.RunScores;
@@ -114,7 +113,10 @@ public final class Gate {
       return List.of(label + ": nothing was measured");
     }
     List<String> lacks = new ArrayList<>();
-    for (Metric metric : rules.metrics()) {
+    // a test that is too short for a percentile can still be judged by its other metrics
+    List<Metric> supported =
+        rules.metrics().stream().filter(metric -> !GatedRow.tooFewRequests(metric, row)).toList();
+    for (Metric metric : supported.isEmpty() ? rules.metrics() : supported) {
       boolean known =
           metric.supportedOverRuns(row).stream()
               .allMatch(score -> score > 0 && Double.isFinite(score));
@@ -136,8 +138,9 @@ public final class Gate {
     for (Comparison.Group group : comparison.shared().groups()) {
       Comparison.Row base = of(group, 0).get(0);
       Comparison.Row other = of(group, 1).get(0);
-      GatedRow row = new GatedRow(group.label(), RowLabels.ofAllKeys().of(other.result()));
-      rules.metrics().forEach(metric -> candidates.add(candidate(row, base, other, metric)));
+      GatedRow row = GatedRow.of(group.label(), base.result(), other.result(), rules.metrics());
+      row.checked(rules.metrics())
+          .forEach(metric -> candidates.add(candidate(row, base, other, metric)));
       errors.add(GatedErrors.of(row, base.result(), other.result(), rules.maxErrorRate()));
     }
     Family family = new Family(candidates);

@@ -13,7 +13,6 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
-import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -158,8 +157,13 @@ public final class ResultGate {
     for (Comparison.Group group : comparison.shared().groups()) {
       ScenarioResult before = Gate.of(group, 0).get(0).result();
       ScenarioResult now = Gate.of(group, 1).get(0).result();
-      GatedRow row = new GatedRow(group.label(), RowLabels.ofAllKeys().of(now));
-      rules.metrics().forEach(metric -> figures.add(figure(row, now, metric)));
+      ScenarioResult newestUsable =
+          usable().stream()
+              .flatMap(of -> row(of, now).stream())
+              .reduce((older, newer) -> newer)
+              .orElse(before);
+      GatedRow row = GatedRow.of(group.label(), newestUsable, now, rules.metrics());
+      row.checked(rules.metrics()).forEach(metric -> figures.add(figure(row, now, metric)));
       errors.add(GatedErrors.of(row, before, now, rules.maxErrorRate()));
     }
     List<Prediction> predictions = figures.stream().map(this::prediction).toList();

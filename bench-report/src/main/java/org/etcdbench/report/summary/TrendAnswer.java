@@ -11,9 +11,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -243,7 +245,10 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
                     .computeIfAbsent(series.row(), row -> new ArrayList<>())
                     .add(series));
     return beds.entrySet().stream()
-        .flatMap(bed -> rows(bed.getKey(), List.copyOf(bed.getValue().values())))
+        .flatMap(
+            bed ->
+                rows(
+                    bed.getKey(), List.copyOf(bed.getValue().values()), quota(trend, bed.getKey())))
         .toList();
   }
 
@@ -251,7 +256,16 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     return "capacity".equals(metric.name());
   }
 
-  private static Stream<TrendRow> rows(TestBed bed, List<List<TrendSeries>> tests) {
+  private static Optional<MemberCpus> quota(Trend trend, TestBed bed) {
+    return trend.results().stream()
+        .filter(result -> TestBed.of(result).equals(bed))
+        .findFirst()
+        .flatMap(result -> result.environment().sharesOfMembers())
+        .filter(MemberCpus::throttles);
+  }
+
+  private static Stream<TrendRow> rows(
+      TestBed bed, List<List<TrendSeries>> tests, Optional<MemberCpus> quota) {
     List<ScenarioResult> all = tests.stream().map(test -> unmeasured(test.get(0))).toList();
     boolean sizes = all.stream().map(row -> row.scenario().members()).distinct().count() > 1;
     Set<ScenarioKey> elsewhere = EnumSet.noneOf(ScenarioKey.class);
@@ -267,7 +281,9 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
             test -> {
               ScenarioResult row = unmeasured(test.get(0));
               String members = sizes ? Integer.toString(row.scenario().members()) : "";
-              return new TrendRow(bed, words.of(row), members, test);
+              boolean throttled = quota.filter(cpus -> cpus.appliesTo(row.scenario())).isPresent();
+              return new TrendRow(
+                  bed, words.of(row) + (throttled ? " under a CPU quota" : ""), members, test);
             });
   }
 

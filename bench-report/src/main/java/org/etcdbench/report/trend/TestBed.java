@@ -87,7 +87,7 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
     String share = value(EnvironmentKey.MEMBER_CPUS);
     return share.equals(MemberCpus.SHARED) || share.equals(EnvironmentKey.UNKNOWN)
         ? ""
-        : "members with " + share + " CPU each";
+        : "member CPU share " + share;
   }
 
   /** The value; where it is unknown, what of. */

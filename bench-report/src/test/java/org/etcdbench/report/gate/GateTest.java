@@ -3,6 +3,7 @@ package org.etcdbench.report.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.RowPattern;
+import org.etcdbench.report.format.GateText;
 import org.etcdbench.report.metric.Metrics;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -135,6 +137,37 @@ class GateTest {
     assertThat(gate.invalid())
         .containsExactly(
             "put leader 1/1: a run has no latency.p99.9, or too few requests to compute it");
+  }
+
+  @Test
+  void checksTheOtherMetricsOfATestThatIsTooShortForAPercentile() throws IOException {
+    GateRules rules =
+        new GateRules(
+            List.of(Metrics.QPS, Metrics.LATENCY_P999), Tolerances.parse(List.of()), 0.001);
+    Gate gate =
+        new Gate(
+            result(5, 1.6, 4.8), result(5, 2, 4.8), rules, List.of(new RowPattern("PUT leader*")));
+    StringBuilder text = new StringBuilder();
+
+    assertThat(gate.invalid()).isEmpty();
+    assertThat(gate.judge().figures())
+        .extracting(figure -> figure.candidate().difference().metric(), GatedFigure::verdict)
+        .containsExactly(tuple(Metrics.QPS, GateVerdict.REGRESSION));
+    GateText.writeSummary(gate.judge(), text);
+    assertThat(text).contains("Not checked (too few requests in a run): latency.p99.9 of 1 test.");
+  }
+
+  @Test
+  void marksLatenciesThatWereThrottled() throws IOException {
+    Finding quota = new Finding(Finding.Code.THROTTLED_LATENCY, "each member had a quota");
+    BenchResult throttled = new ResultSamples().row(PUT, 5, 1.6, quota).build();
+    StringBuilder text = new StringBuilder();
+
+    GateText.write(gate(throttled, throttled).judge(), text);
+
+    assertThat(text)
+        .contains("latency.p99*", "Latencies marked * include pauses")
+        .doesNotContain("qps*");
   }
 
   @Test
