@@ -20,6 +20,9 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
   /** Stands for a share where there is none. */
   public static final String SHARED = "shared";
 
+  /** Members share all CPUs because {@code member-cpus} is {@code shared}. */
+  public static final MemberCpus SHARED_ON_REQUEST = new MemberCpus(null, "as requested");
+
   /** Checks the bound. */
   public MemberCpus {
     Objects.requireNonNull(how, "how is null");
@@ -62,9 +65,8 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
 
   /** The {@link #label} and the method, where that makes results incomparable. */
   String fingerprint() {
-    return label()
-        + (throughputTestsOnly() ? " in throughput tests" : "")
-        + (method == Method.SIMULTANEOUS_QUOTA ? ", sizes loaded together" : "");
+    String pairing = method == Method.SIMULTANEOUS_QUOTA ? "simultaneous" : "alternating";
+    return label() + (throughputTestsOnly() ? " (" + pairing + " quota)" : "");
   }
 
   /** CPUs that each member could keep busy; empty where members shared them all. */

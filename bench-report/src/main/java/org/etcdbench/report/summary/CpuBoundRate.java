@@ -5,6 +5,7 @@ import java.util.OptionalDouble;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Consistency;
 
 /**
  * The requests that a cluster serves per CPU second of its busiest member. With a machine for each
@@ -28,11 +29,28 @@ final class CpuBoundRate {
             .filter(
                 cause -> cause.kind() == Cause.Kind.CPU || cause.also().contains(Cause.Kind.CPU))
             .isPresent();
-    double[] rates = row.measuredRuns().stream().flatMapToDouble(run -> of(run).stream()).toArray();
+    double[] rates =
+        row.measuredRuns().stream()
+            .flatMapToDouble(run -> (local(row) ? servingMembers(run) : of(run)).stream())
+            .toArray();
     boolean complete = rates.length > 0 && rates.length == row.measuredRuns().size();
     return cpuBound && row.scenario().saturates() && complete
         ? Optional.of(rates)
         : Optional.empty();
+  }
+
+  private static boolean local(ScenarioResult row) {
+    return row.scenario().kinds().stream()
+        .allMatch(kind -> kind.consistency() == Consistency.SERIALIZABLE);
+  }
+
+  /**
+   * A member answers a serializable read alone, so its cost does not depend on the cluster size,
+   * and the rate is proportional to the members that get requests. Their CPU time would mislead: on
+   * shared CPUs, each of many members handles smaller batches than each of few.
+   */
+  private static OptionalDouble servingMembers(RunResult run) {
+    return run.pinned().isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(run.pinned().size());
   }
 
   private static OptionalDouble of(RunResult run) {

@@ -16,8 +16,6 @@ import org.etcdbench.report.compare.Comparison;
 
 /** Finds the rows of a comparison that a CPU quota or shared CPUs affected. */
 final class MachineEffects {
-  /** What a result records for {@code member-cpus: shared}. */
-  private static final MemberCpus SHARED_ON_REQUEST = new MemberCpus(null, "as requested");
 
   private final List<BenchResult> results;
   private final Comparison comparison;
@@ -64,7 +62,7 @@ final class MachineEffects {
   boolean limitsUnavailable(Comparison.Row row) {
     return environment(row)
         .sharesOfMembers()
-        .filter(cpus -> cpus.share() == null && !cpus.equals(SHARED_ON_REQUEST))
+        .filter(cpus -> cpus.share() == null && !cpus.equals(MemberCpus.SHARED_ON_REQUEST))
         .isPresent();
   }
 

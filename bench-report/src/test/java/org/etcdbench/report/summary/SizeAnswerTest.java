@@ -180,8 +180,16 @@ class SizeAnswerTest {
   }
 
   @Test
+  void serializableReadsAreEstimatedToScaleWithTheMembersThatServeThem() {
+    KeyFigure reads = KeyFigure.of(SizeSamples.of(SizeSamples.UNAVAILABLE, 5)).get(2);
+
+    assertThat(reads.name()).startsWith("Serializable reads");
+    assertThat(reads.estimate()).isCloseTo(7.0 / 3, within(1e-9));
+  }
+
+  @Test
   void cpusThatAreSharedOnRequestKeepTheMeasuredHeadlineWithItsMark() {
-    Summary summary = Summary.of(SizeSamples.of(new MemberCpus(null, "as requested"), 5));
+    Summary summary = Summary.of(SizeSamples.of(MemberCpus.SHARED_ON_REQUEST, 5));
 
     assertThat(summary.headline().lines().get(0).text())
         .contains("lower throughput")

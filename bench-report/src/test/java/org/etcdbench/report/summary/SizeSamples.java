@@ -99,6 +99,7 @@ final class SizeSamples {
                       run ->
                           observed(
                               samples.run(test, run, meanMs, 0),
+                              target.equals(Target.ALL) ? members : 1,
                               members == 3 ? 0.4 : 0.2,
                               throttled))
                   .toList(),
@@ -107,7 +108,8 @@ final class SizeSamples {
     }
   }
 
-  private static RunResult observed(RunResult run, double busiestCpus, boolean throttled) {
+  private static RunResult observed(
+      RunResult run, int serving, double busiestCpus, boolean throttled) {
     MemberMetrics idle = member("m1", 0.1);
     MemberMetrics busy = member("m2", busiestCpus);
     List<MemberMetrics> members =
@@ -122,7 +124,7 @@ final class SizeSamples {
         run.position(),
         run.startedAt(),
         "",
-        run.pinned(),
+        IntStream.rangeClosed(1, serving).mapToObj(member -> "m" + member + "=1").toList(),
         run.before(),
         run.after(),
         run.iterations(),

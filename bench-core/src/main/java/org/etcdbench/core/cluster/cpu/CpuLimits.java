@@ -11,7 +11,7 @@ import org.etcdbench.core.time.Time;
 public interface CpuLimits extends AutoCloseable {
 
   /** Members take what the others leave, as was asked for. */
-  CpuLimits NONE = new Unlimited("as requested");
+  CpuLimits NONE = new Unlimited(MemberCpus.SHARED_ON_REQUEST.how());
 
   /** How much each member can use, and by what means. */
   MemberCpus memberCpus();
