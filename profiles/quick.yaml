@@ -34,7 +34,7 @@ scenarios:
   - operation: put
     target: leader
     load: "100/100"
-    measurement: { iterations: 1, time: 2s }
+    measurement: { iterations: 1, time: 2500ms }
 
   - operation: put
     target: all

@@ -89,7 +89,7 @@ final class PlanReader {
         observe.whole(() -> new ObserveSettings(metrics, metricsUrls));
     Rows rows = Rows.read(top, names, ShortestLease.of(args), problems);
     problems.throwIfAny();
-    List<Scenario> scenarios = rows.scenarios(seed);
+    List<Scenario> scenarios = rows.scenarios(seed, !overrides.isEmpty());
     checkLimit(scenarios, limit);
     checkDrivers(scenarios, security, !version.isEmpty() || !args.isEmpty());
     problems.throwIfAny();

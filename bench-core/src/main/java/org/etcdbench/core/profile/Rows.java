@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -88,15 +89,22 @@ final class Rows {
     entries.add(new Entry(layer, section.place()));
   }
 
-  /** The scenarios, without duplicates, in the file's order; call only if there is no problem. */
-  List<Scenario> scenarios(long seed) {
+  /**
+   * The scenarios, without duplicates, in the file's order; call only if there is no problem.
+   *
+   * @param overridden whether overrides may have turned different tests into the same one
+   */
+  List<Scenario> scenarios(long seed, boolean overridden) {
     Map<String, Scenario> byId = new LinkedHashMap<>();
     Set<String> parts = new HashSet<>();
     for (Entry entry : entries) {
       for (Scenario scenario : expand(entry, seed)) {
         Scenario earlier = byId.putIfAbsent(scenario.id(), scenario);
         if (earlier != null && !earlier.equals(scenario)) {
-          problems.add(entry.place(), indistinct(scenario));
+          Optional<Scenario> merged = longer(earlier, scenario).filter(test -> overridden);
+          merged.ifPresentOrElse(
+              test -> byId.put(test.id(), test),
+              () -> problems.add(entry.place(), indistinct(scenario)));
         } else if (earlier == null) {
           scenario.parts().stream()
               .filter(part -> !parts.add(part.id()))
@@ -111,6 +119,17 @@ final class Rows {
       }
     }
     return List.copyOf(byId.values());
+  }
+
+  /** The one that is measured for longer; empty if they differ in anything else. */
+  private static Optional<Scenario> longer(Scenario one, Scenario other) {
+    if (one.measurement().length() instanceof IterationLength.Time oneTime
+        && other.measurement().length() instanceof IterationLength.Time otherTime
+        && one.measurement().count() == other.measurement().count()
+        && one.with(one.load(), one.warmup(), other.measurement()).equals(other)) {
+      return Optional.of(oneTime.duration().compareTo(otherTime.duration()) < 0 ? other : one);
+    }
+    return Optional.empty();
   }
 
   /** Some problems show only in whole scenarios. */

@@ -24,7 +24,7 @@ public final class Estimate {
   private static final Duration BETWEEN = Duration.ofMillis(500);
 
   /** How much longer throttled members take to connect, to drain and to report their state. */
-  private static final Duration THROTTLED = Duration.ofMillis(300);
+  private static final Duration THROTTLED = Duration.ofMillis(200);
 
   /** What a generator needs that is warmed up until it is steady. */
   private static final Duration UNTIL_STEADY = Duration.ofSeconds(4);

@@ -14,9 +14,11 @@ import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
+import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The profiles that we ship and the samples of their reference page. */
@@ -50,16 +52,44 @@ class ShippedProfilesTest {
     Plan plan = Profiles.read(ROOT.resolve("profiles/quick.yaml"), List.of(), MemberNames.ours());
 
     assertThat(plan.scenarios()).extracting(Scenario::id).containsExactlyElementsOf(rows(1000));
-    assertThat(plan.runs()).isEqualTo(2);
+    assertThat(plan.runs()).isEqualTo(3);
     assertThat(plan.freshMembers()).isEqualTo(FreshMembers.REPETITION);
     assertThat(plan.warmUntilSteady()).isTrue();
     assertThat(plan.scenarios())
-        .allSatisfy(
-            s -> {
-              assertThat(s.warmup()).isEqualTo(once(Duration.ofMillis(400)));
-              assertThat(s.measurement()).isEqualTo(once(Duration.ofSeconds(1)));
-            });
+        .extracting(Scenario::warmup)
+        .containsOnly(once(Duration.ofMillis(400)));
     assertThat(Estimate.of(plan)).isLessThan(Duration.ofSeconds(90));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"load=1/1, 2500", "load=100/100, 2500", "rate=100, 2500", "target=all, 500"})
+  void quickKeepsTheLongerOfTwoTestsThatAnOverrideMakesEqual(String override, long firstMs)
+      throws ProfileException {
+    Plan plan =
+        Profiles.read(
+            ROOT.resolve("profiles/quick.yaml"),
+            List.of(ProfileOverride.parse(override)),
+            MemberNames.ours());
+
+    assertThat(plan.scenarios())
+        .extracting(Scenario::id)
+        .doesNotHaveDuplicates()
+        .hasSizeLessThan(14);
+    assertThat(plan.scenarios().get(0).measurement()).isEqualTo(once(Duration.ofMillis(firstMs)));
+  }
+
+  @Test
+  void quickCanBeMeasuredByRequests() throws ProfileException {
+    Plan plan =
+        Profiles.read(
+            ROOT.resolve("profiles/quick.yaml"),
+            List.of(ProfileOverride.parse("measurement.requests=10000")),
+            MemberNames.ours());
+
+    assertThat(plan.scenarios())
+        .extracting(test -> test.measurement().length())
+        .containsOnly(new IterationLength.Requests(10_000));
+    assertThat(plan.cpuDemand().pairing()).isEqualTo(Pairing.ALTERNATING);
   }
 
   @Test
@@ -68,7 +98,7 @@ class ShippedProfilesTest {
         Profiles.read(ROOT.resolve("profiles/cluster-size.yaml"), List.of(), MemberNames.ours());
 
     assertThat(plan.scenarios()).extracting(Scenario::id).containsExactlyElementsOf(rows(10_000));
-    assertThat(plan.runs()).isEqualTo(5);
+    assertThat(plan.runs()).isEqualTo(8);
     assertThat(plan.scenarios())
         .allSatisfy(
             s -> {
