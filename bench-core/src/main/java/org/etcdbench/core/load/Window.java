@@ -13,6 +13,9 @@ import org.etcdbench.core.scenario.IterationLength;
 final class Window {
   private static final long UNSET = Long.MIN_VALUE;
 
+  /** The slowest requests to throttled members take about three times the mean. */
+  private static final int SETTLING_ROUNDS = 4;
+
   private final long leadIn;
   private final long settlingNs;
   private final IterationLength length;
@@ -55,9 +58,10 @@ final class Window {
     if (firstEndNs == UNSET) {
       firstEndNs = doneNs;
     }
-    boolean roundEnds = ended.incrementAndGet() % leadIn == 0;
+    long rank = ended.incrementAndGet();
+    boolean roundEnds = rank % leadIn == 0;
     if (openedNs == UNSET) {
-      if (roundEnds && doneNs - firstEndNs >= settlingNs) {
+      if (roundEnds && rank >= SETTLING_ROUNDS * leadIn && doneNs - firstEndNs >= settlingNs) {
         openedNs = doneNs;
       }
       return false;

@@ -100,7 +100,8 @@ public record ScenarioResult(
    * predate the finding have the kernel's throttling count.
    */
   public boolean throttled() {
-    return verdict.findings().stream()
+    return Stream.concat(
+                verdict.findings().stream(), runs.stream().flatMap(run -> run.findings().stream()))
             .anyMatch(finding -> finding.code() == Finding.Code.THROTTLED_LATENCY)
         || runs.stream()
             .flatMap(run -> run.observations().stream())

@@ -40,7 +40,10 @@ public final class Judge {
     littlesLaw(unjudged, findings);
     findings.addAll(GeneratorChecks.of(unjudged));
     PauseChecks.of(unjudged).ifPresent(findings::add);
-    findings.addAll(LogFindings.of(unjudged));
+    // members that are saturated under a quota log its pauses as slow requests and syncs
+    if (!(scenario.saturates() && unjudged.throttled())) {
+      findings.addAll(LogFindings.of(unjudged));
+    }
     findings.addAll(WorkerChecks.of(runs));
     if (equalMembers) {
       MemberCpuChecks.of(unjudged).ifPresent(findings::add);
