@@ -8,6 +8,9 @@ import org.etcdbench.core.time.Time;
 
 /** How far a benchmark is, and how long it still takes by its plan and by its runs so far. */
 final class TimeLeft {
+  /** The pace counts once this fraction, as 1 in so many, of the expected time is done. */
+  private static final int PACE_KNOWN_AFTER = 8;
+
   private final Time time;
   private final Plan plan;
   private Duration expectedOfRuns = Duration.ZERO;
@@ -73,7 +76,9 @@ final class TimeLeft {
     if (left.isNegative()) {
       return Duration.ZERO;
     }
-    if (expectedOfDone.isZero()) {
+    // the first runs include starting members, and simultaneous runs end together
+    if (expectedOfDone.isZero()
+        || expectedOfDone.multipliedBy(PACE_KNOWN_AFTER).compareTo(expectedOfRuns) < 0) {
       return left;
     }
     double slower = (double) (time.nanoTime() - firstRunNs) / expectedOfDone.toNanos();
