@@ -106,16 +106,7 @@ public final class RepeatedBenchmark {
             expectedHere * tests,
             part ->
                 result(Stream.concat(parts.stream(), Stream.of(part)).toList(), Status.PARTIAL));
-    Session own =
-        new Session(
-            session.id(),
-            session.clusters(),
-            session.toolVersion(),
-            session.time(),
-            listener,
-            session.ownDrivers(),
-            session.crew());
-    return new Benchmark(plan, own, repetition).run();
+    return new Benchmark(plan, session.reportingTo(listener), repetition).run();
   }
 
   /** A benchmark does not apply this guard after its last run, which here is not the last. */

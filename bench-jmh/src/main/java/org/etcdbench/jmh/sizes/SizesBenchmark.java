@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.binary.EtcdNotFoundException;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.ProfileOverride;
@@ -63,7 +64,7 @@ public final class SizesBenchmark {
   }
 
   private static void measure(Plan plan, boolean same, Path folder)
-      throws ClusterException, IOException, InterruptedException {
+      throws ClusterException, EtcdNotFoundException, IOException, InterruptedException {
     ClusterProvider local = Members.prepare(plan, Path.of(System.getProperty("java.io.tmpdir")));
     try (ClusterProvider clusters = same ? new EqualSizes(local) : local;
         ResultStore store = ResultStore.create(folder, Time.SYSTEM.now(), plan.source().name())) {
