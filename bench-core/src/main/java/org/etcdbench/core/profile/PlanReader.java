@@ -81,12 +81,7 @@ final class PlanReader {
     EtcdSecurity security = security(etcd);
     // whoever connects to members asks for it; what is wrong with it is said with all the rest
     AccessReader.read(top);
-    Section observe = top.inner("observe", Keys.OBSERVE);
-    boolean metrics = observe.single("metrics", Values::onOff).only(true);
-    List<String> metricsUrls =
-        observe.list("metrics-urls", Values.text(NOT_BLANK, "a URL, or member=URL")).plain();
-    Optional<ObserveSettings> observed =
-        observe.whole(() -> new ObserveSettings(metrics, metricsUrls));
+    Optional<ObserveSettings> observed = observed();
     Rows rows = Rows.read(top, names, ShortestLease.of(args), problems);
     problems.throwIfAny();
     List<Scenario> scenarios = rows.scenarios(seed, !overrides.isEmpty());
@@ -112,6 +107,14 @@ final class PlanReader {
         fresh,
         warmup.untilSteady(),
         forks.given());
+  }
+
+  private Optional<ObserveSettings> observed() {
+    Section observe = top.inner("observe", Keys.OBSERVE);
+    boolean metrics = observe.single("metrics", Values::onOff).only(true);
+    List<String> metricsUrls =
+        observe.list("metrics-urls", Values.text(NOT_BLANK, "a URL, or member=URL")).plain();
+    return observe.whole(() -> new ObserveSettings(metrics, metricsUrls));
   }
 
   /** Repetitions that have a process each; they are said in this way or in the other. */
