@@ -26,7 +26,7 @@ final class ChangeWords {
 
   /** An interval can exclude 1 and still fail the adjustment for multiple comparisons. */
   private static String insignificant(Change change) {
-    return change.low() <= 1 && change.high() >= 1 ? "no significant change" : "inconclusive";
+    return change.low() <= 1 && change.high() >= 1 ? "no significant change" : "no clear change";
   }
 
   private static String significant(Change change, String what) {
