@@ -31,6 +31,14 @@ class BenchTest {
   }
 
   @Test
+  void hasTheLatencyOfOneClientThatRanWithoutAQuota() {
+    Result result = EtcdBench.load(Path.of("../results/reference/20261226T023413Z-cluster-size"));
+
+    assertThat(result.row("put", Map.of("members", 7, "clients", 1)).p99().toNanos() / 1e6)
+        .isCloseTo(9.675, within(0.005));
+  }
+
+  @Test
   void aLatencyUnderTheDefaultQuotaIsInconclusive() {
     Row throttled = REFERENCE.row("put", Map.of("members", 7, "clients", 100, "target", "all"));
 
