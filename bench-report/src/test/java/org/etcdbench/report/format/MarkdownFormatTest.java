@@ -34,7 +34,7 @@ class MarkdownFormatTest {
   @Test
   void theHeadlineSaysWhatMayBeChance() throws IOException {
     assertThat(write(ReportFormatsTest.sample("drivers")))
-        .containsPattern("(?m)^- \\*\\*Writes\\*\\*: inconclusive \\(-\\d+% to -\\d+%\\)$");
+        .containsPattern("(?m)^- \\*\\*Writes\\*\\*: no clear change \\(-\\d+% to -\\d+%\\)$");
   }
 
   @Test
