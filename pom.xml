@@ -57,7 +57,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <jetcd.version>0.8.7</jetcd.version>
     <grpc.version>1.84.0</grpc.version>
-    <netty.version>4.2.17.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <guava.version>33.6.0-jre</guava.version>
     <protobuf.version>3.25.9</protobuf.version>
     <errorprone-annotations.version>2.50.0</errorprone-annotations.version>
