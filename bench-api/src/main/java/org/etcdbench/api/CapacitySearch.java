@@ -43,7 +43,7 @@ public final class CapacitySearch {
         targets, new Experiment.Capacity(experiment.effort(), perSec, experiment.maxPerSec()));
   }
 
-  /** Shortens the search to at most 3 minutes per test. The rate is then accurate to within 10%. */
+  /** Shortens the search to at most 3 minutes per test. The interval is then wider. */
   public CapacitySearch quick() {
     return new CapacitySearch(
         targets,

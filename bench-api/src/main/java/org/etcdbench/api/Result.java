@@ -3,14 +3,17 @@ package org.etcdbench.api;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.api.runner.PrecisionStatus;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.WriteAudit;
@@ -100,12 +103,44 @@ public final class Result {
    * @throws IllegalStateException if this is not the result of {@link Bench#capacity}
    */
   public OptionalDouble capacityPerSec() {
-    List<CapacityResult> searches = details.searches();
-    if (searches.isEmpty()) {
+    return lowest(CapacityResult::holds);
+  }
+
+  /**
+   * Returns a rate that is safe to plan with, in requests per second. It is empty if no rate met
+   * the targets, or if only one rate was checked. With several tests or searches, this is the
+   * lowest.
+   *
+   * @throws IllegalStateException if this is not the result of {@link Bench#capacity}
+   */
+  public OptionalDouble planningPerSec() {
+    return lowest(CapacityResult::planningPerSec);
+  }
+
+  /**
+   * Returns the estimated capacity with its 90% interval, or empty if no search found a limit. With
+   * several tests or searches, this is the lowest estimate.
+   *
+   * @throws IllegalStateException if this is not the result of {@link Bench#capacity}
+   */
+  public Optional<CapacityEstimate> capacityEstimate() {
+    return searches().stream()
+        .flatMap(search -> search.estimated().stream())
+        .min(Comparator.comparingDouble(CapacityEstimate::perSec));
+  }
+
+  private List<CapacityResult> searches() {
+    if (details.searches().isEmpty()) {
       throw new IllegalStateException(details.id() + " is not a capacity search");
     }
-    return searches.stream().allMatch(search -> search.holds().isPresent())
-        ? searches.stream().mapToDouble(search -> search.holds().orElseThrow()).min()
+    return details.searches();
+  }
+
+  private OptionalDouble lowest(Function<CapacityResult, Optional<Double>> rate) {
+    List<CapacityResult> searches = searches();
+
+    return searches.stream().allMatch(search -> rate.apply(search).isPresent())
+        ? searches.stream().mapToDouble(search -> rate.apply(search).orElseThrow()).min()
         : OptionalDouble.empty();
   }
 

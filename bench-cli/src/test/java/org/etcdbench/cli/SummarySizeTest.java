@@ -64,7 +64,8 @@ class SummarySizeTest {
     assertThat(result.searches())
         .extracting(CapacityResult::trials)
         .allMatch(all -> all.size() == trials);
-    assertThat(format("text", result).lines().filter(line -> line.endsWith("to narrow the range")))
+    assertThat(
+            format("text", result).lines().filter(line -> line.endsWith("to refine the estimate")))
         .hasSize(searches * trials);
   }
 

@@ -3,11 +3,9 @@ package org.etcdbench.cli.measure;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Optional;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.capacity.Bounds;
 import org.etcdbench.core.capacity.Proposal;
-import org.etcdbench.core.capacity.RateEvidence;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.run.CapacityListener;
@@ -17,10 +15,9 @@ import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.table.CapacityWords;
 
-/** Says which rate is tried, why, and what is known so far. */
+/** Prints each trial with its reason and outcome. */
 final class CapacityProgress implements CapacityListener, RunListener {
   private final PrintWriter err;
-  private Bounds known = Bounds.NONE;
 
   CapacityProgress(PrintWriter err) {
     this.err = err;
@@ -52,7 +49,7 @@ final class CapacityProgress implements CapacityListener, RunListener {
 
   @Override
   public void trialStarted(Proposal trial, Bounds soFar) {
-    known = soFar;
+
     say("Trying " + Amounts.number(trial.perSec()) + "/s " + CapacityWords.reason(trial.reason()));
   }
 
@@ -63,13 +60,9 @@ final class CapacityProgress implements CapacityListener, RunListener {
             + CapacityWords.verdict(trial)
             + String.format(Locale.ROOT, " after %.0f s", trial.seconds())
             + trial.p99().map(ms -> ", p99 " + Amounts.time(ms)).orElse("")
-            + (known.lower().isPresent() || known.upper().isPresent() ? "; earlier trials:" : "")
-            + rate(" passed at ", known.lower())
-            + rate(" failed at ", known.upper()));
-  }
-
-  private static String rate(String what, Optional<RateEvidence> rate) {
-    return rate.map(it -> what + Amounts.number(it.perSec()) + "/s").orElse("");
+            + ", "
+            + Decimals.percent(trial.latePct(), 2)
+            + " late");
   }
 
   @Override

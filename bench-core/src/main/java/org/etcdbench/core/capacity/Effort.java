@@ -4,9 +4,9 @@ import java.time.Duration;
 
 /** How exact an answer is to be, and what it may take. */
 public enum Effort {
-  /** A first idea, within 10 %. */
+  /** Three minutes, aiming for an interval of ±10%. */
   QUICK(Duration.ofMinutes(3), 1.10, Duration.ofSeconds(20), 1, Duration.ofSeconds(40)),
-  /** Within 5 %, held for twice five minutes: time for what happens every few minutes. */
+  /** 15 minutes, aiming for ±5%. Two 5-minute trials catch what happens every few minutes. */
   STANDARD(Duration.ofMinutes(15), 1.05, Duration.ofSeconds(60), 2, Duration.ofMinutes(5)),
   /** The same, searched five times from the beginning. */
   THOROUGH(Duration.ofMinutes(15), 1.05, Duration.ofSeconds(60), 2, Duration.ofMinutes(5));
@@ -42,12 +42,12 @@ public enum Effort {
     return budget;
   }
 
-  /** How far the lowest rate that fails may be above the highest that holds: 1.05 for 5 %. */
+  /** The precision to aim for, as a factor on either side of the estimate: 1.05 for ±5%. */
   public double width() {
     return width;
   }
 
-  /** After this a trial that decides nothing makes way for others. */
+  /** The lowest rate of a search must give enough requests for its targets within this time. */
   public Duration longestTrial() {
     return longestTrial;
   }

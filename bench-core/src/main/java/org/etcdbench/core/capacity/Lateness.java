@@ -34,6 +34,9 @@ public record Lateness(
    */
   private static final double MATTERS = 0.25;
 
+  /** A trial with this many times the allowed lateness fails, however few its episodes. */
+  static final double CLEAR_EXCESS = 2;
+
   /** Both together, as if one had followed the other. */
   Lateness plus(Lateness other) {
     return new Lateness(
@@ -47,6 +50,23 @@ public record Lateness(
   /** The share of the requests that was late; 0 if there were none. */
   public double share() {
     return seconds == 0 ? 0 : lateSeconds / seconds;
+  }
+
+  /**
+   * The odds of a late request divided by the odds that the criterion allows. For small shares this
+   * is the share divided by the allowed share; odds keep it meaningful for a median.
+   */
+  double excess(Criterion criterion) {
+    return odds(Math.min(1, share())) / odds(criterion.allowedShare());
+  }
+
+  private static double odds(double share) {
+    return share / (1 - share);
+  }
+
+  /** How many episodes of equal size would give the same variance (Kish 1965). */
+  double effectiveEpisodes() {
+    return squaredSeconds == 0 ? 0 : lateSeconds * lateSeconds / squaredSeconds;
   }
 
   /** Half of the 90% interval around the share. */
@@ -71,9 +91,14 @@ public record Lateness(
     if (requests >= criterion.leastRequests() && most <= criterion.allowedShare()) {
       return TrialVerdict.HOLDS;
     }
-    return episodes >= LEAST_EPISODES && share() - halfWidth() > criterion.allowedShare()
+    return excess(criterion) >= CLEAR_EXCESS || provesMiss(criterion)
         ? TrialVerdict.FAILS
         : TrialVerdict.UNDECIDED;
+  }
+
+  /** Whether the whole interval of the share is above what the criterion allows. */
+  boolean provesMiss(Criterion criterion) {
+    return episodes >= LEAST_EPISODES && share() - halfWidth() > criterion.allowedShare();
   }
 
   /**

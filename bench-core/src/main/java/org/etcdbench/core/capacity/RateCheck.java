@@ -42,7 +42,7 @@ public final class RateCheck implements Search {
       return Optional.empty();
     }
     if (!steps.isEmpty()) {
-      return Optional.of(new Proposal(steps.remove(0), STEP, STEP, TrialReason.FIRST));
+      return Optional.of(new Proposal(steps.get(0), STEP, STEP, TrialReason.FIRST));
     }
     RateEvidence seen = tried.get(perSec);
     if (seen == null) {
@@ -59,6 +59,7 @@ public final class RateCheck implements Search {
 
   @Override
   public void ended(Trial trial, Duration took) {
+    steps.remove(Double.valueOf(trial.perSec()));
     tried.merge(trial.perSec(), RateEvidence.of(trial), RateEvidence::plus);
   }
 

@@ -1,217 +1,277 @@
 package org.etcdbench.core.capacity;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.TreeMap;
+import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.result.TrialVerdict;
 
 /**
- * Searches the highest rate that is within the target. It comes from below, in growing steps until
- * a rate fails, then halves the distance between the highest that holds and the lowest that fails,
- * and at last holds the answer for longer. What has been seen later may always change what was
- * thought before: the search then goes on from there.
- *
- * <p>Where stalls come every minute or so, short trials hold at rates that do not hold for long. So
- * once an answer could not be held, lower ones are held at once, until one does.
+ * Searches for the highest rate that meets the targets. It steps up or down until one trial has met
+ * them and one has not. It then runs short trials around the current {@link LimitFit estimate},
+ * which all trials refine. Finally it holds the lower end of the interval for longer, to catch what
+ * happens only every few minutes.
  */
 public final class RateSearch implements Search {
-  private static final double STEP = 1.5;
-  private static final double STEP_DOWN = 3;
+  /** No trial exceeds all earlier ones by more, where other clients may suffer. */
+  private static final double CAUTIOUS_STEP = 1.5;
+
+  /** From a rate near the limit, the steps are this factor, then its square, and so on. */
+  private static final double FIRST_STEP = 1.3;
+
+  private static final double MAX_STEP = 3;
+
+  /** An overload shows that the limit is far below. */
+  private static final double MIN_STEP_AFTER_OVERLOAD = 2;
+
+  /** Real clusters rarely go from meeting the target to overload within this factor. */
+  private static final double SUSPECT_FACTOR = 1.1;
+
+  /** Trials alternate between these quantiles, so that there is evidence on both sides. */
+  private static final double[] PROBED_QUANTILES = {0.35, 0.65};
+
+  /** Fewer trials can give a narrow interval by chance. */
+  private static final int MIN_TRIALS = 6;
+
   private static final Duration SHORTEST = Duration.ofSeconds(10);
+
+  /** Poisson arrivals may fall short of the expected number of requests. */
+  private static final double REQUESTS_MARGIN = 1.25;
+
   private static final double NS_PER_S = 1e9;
 
   private final Effort effort;
   private final double firstPerSec;
   private final double mostPerSec;
   private final double leastPerSec;
-  private final Assessment assessment;
-  private final TreeMap<Double, RateEvidence> tried = new TreeMap<>();
+  private final boolean cautious;
   private final List<Criterion> criteria;
+  private final List<Trial> trials = new ArrayList<>();
+  private Optional<LimitFit> fit = Optional.empty();
   private Duration spent = Duration.ZERO;
   private boolean confirming;
-
-  /** The answer that could not be held last, in requests per second. */
-  private OptionalDouble notHeld = OptionalDouble.empty();
-
-  private boolean heldLower;
+  private int confirmed;
 
   /**
-   * A search that has tried nothing yet.
+   * A search that approaches the limit from below, for a cluster that has other clients.
    *
    * @param firstPerSec the rate to begin with
    * @param mostPerSec never tries more than this
    */
   public RateSearch(
       Effort effort, List<Criterion> criteria, double firstPerSec, double mostPerSec) {
+    this(effort, criteria, firstPerSec, mostPerSec, true);
+  }
+
+  private RateSearch(
+      Effort effort,
+      List<Criterion> criteria,
+      double firstPerSec,
+      double mostPerSec,
+      boolean cautious) {
     this.effort = effort;
     this.mostPerSec = mostPerSec;
     this.leastPerSec = leastPerSec(criteria, effort.longestTrial());
-    this.firstPerSec = Math.min(mostPerSec, Math.max(leastPerSec, firstPerSec));
+    this.firstPerSec =
+        Math.min(mostPerSec, Math.max(leastPerSec, CapacityEstimate.round(firstPerSec)));
     this.criteria = List.copyOf(criteria);
-    this.assessment = new Assessment(this.criteria);
+    this.cautious = cautious;
+  }
+
+  /**
+   * A search that starts at a guess of the limit, for a cluster that may be overloaded.
+   *
+   * @param mostPerSec never tries more than this
+   */
+  public static RateSearch near(
+      Effort effort, List<Criterion> criteria, double guessPerSec, double mostPerSec) {
+    return new RateSearch(effort, criteria, guessPerSec, mostPerSec, false);
   }
 
   /** Below this rate a trial of this length has too few requests to show that a target is met. */
   public static double leastPerSec(List<Criterion> criteria, Duration trial) {
-    long requests = criteria.stream().mapToLong(Criterion::leastRequests).max().orElse(1);
-    return Math.ceil(requests * NS_PER_S / trial.toNanos());
+    return Math.ceil(leastRequests(criteria) * NS_PER_S / trial.toNanos());
   }
 
-  @Override
-  public Bounds bounds() {
-    return assessment.bounds(tried.values());
-  }
-
-  @Override
-  public boolean settled() {
-    return heldLower;
+  private static long leastRequests(List<Criterion> criteria) {
+    return criteria.stream().mapToLong(Criterion::leastRequests).max().orElse(1);
   }
 
   @Override
   public void ended(Trial trial, Duration took) {
-    tried.merge(trial.perSec(), RateEvidence.of(trial), RateEvidence::plus);
+    trials.add(trial);
     spent = spent.plus(took);
-    if (confirming) {
-      boolean holds =
-          !trial.overloaded()
-              && TrialRule.verdict(criteria, trial.lateness()) == TrialVerdict.HOLDS;
-      heldLower = holds && notHeld.isPresent();
-      if (!holds) {
-        notHeld = OptionalDouble.of(trial.perSec());
+    if (confirming && !trial.missed(criteria)) {
+      confirmed++;
+    }
+    if (!trial.missed(criteria)) {
+      trials.removeIf(one -> one.overloaded() && one.perSec() == trial.perSec());
+    }
+    long missed = trials.stream().filter(one -> one.missed(criteria)).count();
+    fit =
+        missed > 0 && missed < trials.size()
+            ? Optional.of(new LimitFit(trials, criteria))
+            : Optional.empty();
+  }
+
+  @Override
+  public void skipped(Duration took) {
+    spent = spent.plus(took);
+  }
+
+  /** Empty too if the highest allowed rate is below the estimate and passed. */
+  @Override
+  public Optional<CapacityEstimate> estimate() {
+    return fit.map(LimitFit::estimate)
+        .filter(estimate -> estimate.perSec() < mostPerSec || !passed(mostPerSec));
+  }
+
+  @Override
+  public boolean settled() {
+    return estimate().filter(it -> it.spread() <= effort.width() * effort.width()).isPresent();
+  }
+
+  /**
+   * The closest rates on either side of the estimate whose own trials passed and failed. A trial on
+   * the wrong side was luck, and only widens the interval.
+   */
+  @Override
+  public Bounds bounds() {
+    TreeMap<Double, RateEvidence> rates = new TreeMap<>();
+    trials.forEach(
+        trial -> rates.merge(trial.perSec(), RateEvidence.of(trial), RateEvidence::plus));
+    Optional<Double> limit = fit.map(it -> it.quantile(0.5));
+    RateEvidence holds = null;
+    RateEvidence fails = null;
+    List<RateEvidence> undecided = new ArrayList<>();
+    for (RateEvidence rate : rates.values()) {
+      double perSec = rate.perSec();
+      if (passed(perSec) && perSec <= limit.orElse(perSec)) {
+        holds = rate;
+        undecided.clear();
+      } else if (has(perSec, TrialVerdict.FAILS) && perSec > limit.orElse(0.0)) {
+        fails = rate;
+        break;
+      } else {
+        undecided.add(rate);
       }
     }
+    return new Bounds(holds, fails, undecided);
+  }
+
+  private boolean passed(double perSec) {
+    return has(perSec, TrialVerdict.HOLDS) && !has(perSec, TrialVerdict.FAILS);
+  }
+
+  private boolean has(double perSec, TrialVerdict verdict) {
+    return trials.stream()
+        .anyMatch(trial -> trial.perSec() == perSec && trial.outcome(criteria) == verdict);
   }
 
   @Override
   public Optional<Proposal> next() {
-    if (left().compareTo(SHORTEST) < 0) {
-      return Optional.empty();
+    if (trials.isEmpty()) {
+      return shortTrial(firstPerSec, TrialReason.FIRST);
     }
-    if (notHeld.isPresent()) {
-      return heldLower ? Optional.empty() : holdLower(notHeld.getAsDouble());
+    if (fit.isEmpty()) {
+      return trials.get(0).missed(criteria) ? lower() : higher();
     }
-    if (tried.isEmpty()) {
-      return trial(firstPerSec, TrialReason.FIRST);
+    Optional<Trial> suspect = confirming ? Optional.empty() : suspectOverload();
+    if (suspect.isPresent()) {
+      return shortTrial(suspect.get().perSec(), TrialReason.FAILED_ONCE);
     }
-    Bounds now = bounds();
-    if (now.upper().isEmpty() && tried.lastKey() < mostPerSec) {
-      return trial(Math.min(mostPerSec, round(tried.lastKey() * STEP)), TrialReason.HIGHER);
+    if (confirming || located()) {
+      return confirm(allowed(fit.get().estimate().lowPerSec()));
     }
-    if (now.lower().isEmpty()) {
-      return lower(now);
-    }
-    double low = now.lower().get().perSec();
-    double high = ceiling(now);
-    return high > low * effort.width() * (1 + 1e-9) ? between(low, high, now) : confirm(now);
+    double quantile = PROBED_QUANTILES[trials.size() % PROBED_QUANTILES.length];
+    return shortTrial(allowed(fit.get().quantile(quantile)), TrialReason.BETWEEN);
+  }
+
+  /**
+   * An overload that is the lowest miss, although a slightly lower rate passed. One long pause
+   * looks the same, and the search would never go above it again. So it is repeated, and forgotten
+   * if the rate then passes.
+   */
+  private Optional<Trial> suspectOverload() {
+    return trials.stream()
+        .filter(trial -> trial.missed(criteria))
+        .min(Comparator.comparingDouble(Trial::perSec))
+        .filter(Trial::overloaded)
+        .filter(
+            lowest ->
+                trials.stream().filter(trial -> trial.perSec() == lowest.perSec()).count() == 1)
+        .filter(
+            lowest ->
+                bounds()
+                    .lower()
+                    .filter(holds -> holds.perSec() * SUSPECT_FACTOR >= lowest.perSec())
+                    .isPresent());
+  }
+
+  private Optional<Proposal> higher() {
+    double highest = rates().getMax();
+    return highest >= mostPerSec
+        ? confirm(mostPerSec)
+        : shortTrial(allowed(highest * (cautious ? CAUTIOUS_STEP : step())), TrialReason.HIGHER);
+  }
+
+  private Optional<Proposal> lower() {
+    double lowest = rates().getMin();
+    double step =
+        trials.get(trials.size() - 1).overloaded()
+            ? Math.max(MIN_STEP_AFTER_OVERLOAD, step())
+            : step();
+    return lowest <= leastPerSec
+        ? Optional.empty()
+        : shortTrial(allowed(lowest / (cautious ? MAX_STEP : step)), TrialReason.LOWER);
+  }
+
+  private double step() {
+    return Math.min(MAX_STEP, Math.pow(FIRST_STEP, trials.size()));
+  }
+
+  private DoubleSummaryStatistics rates() {
+    return trials.stream().mapToDouble(Trial::perSec).summaryStatistics();
+  }
+
+  private double allowed(double perSec) {
+    double bounded = cautious ? Math.min(perSec, rates().getMax() * CAUTIOUS_STEP) : perSec;
+    return Math.min(mostPerSec, Math.max(leastPerSec, CapacityEstimate.round(bounded)));
+  }
+
+  /** Whether the interval is narrow enough, or only the time for confirmation is left. */
+  private boolean located() {
+    Duration reserved = effort.confirmation().multipliedBy(effort.confirmations());
+    boolean narrow = estimate().map(it -> it.spread() <= effort.width()).orElse(true);
+    return (narrow && trials.size() >= MIN_TRIALS)
+        || left().compareTo(reserved.plus(SHORTEST.dividedBy(2))) < 0;
   }
 
   private Duration left() {
     return effort.budget().minus(spent);
   }
 
-  /** The lowest rate that fails, or that nothing more can be learnt of. */
-  private double ceiling(Bounds now) {
-    double fails = now.upper().map(RateEvidence::perSec).orElse(mostPerSec);
-    return now.undecided().stream()
-        .filter(this::exhausted)
-        .mapToDouble(RateEvidence::perSec)
-        .findFirst()
-        .orElse(fails);
-  }
-
-  private boolean exhausted(RateEvidence rate) {
-    return rate.seconds() > 0.9 * longestUndecided().toSeconds();
-  }
-
-  private Duration longestUndecided() {
-    return effort.longestTrial().multipliedBy(3);
-  }
-
-  private Optional<Proposal> lower(Bounds now) {
-    Optional<RateEvidence> open =
-        now.undecided().stream().filter(rate -> !exhausted(rate)).findFirst();
-    if (open.isPresent()) {
-      return longer(open.get());
-    }
-    double lowest = tried.firstKey();
-    return lowest <= leastPerSec
+  private Optional<Proposal> confirm(double perSec) {
+    confirming = true;
+    return confirmed >= effort.confirmations()
         ? Optional.empty()
-        : trial(Math.max(leastPerSec, round(lowest / STEP_DOWN)), TrialReason.LOWER);
+        : trial(perSec, effort.confirmation(), TrialReason.CONFIRM);
   }
 
-  /** Halves the distance, at a rate that was tried before if there is one about there. */
-  private Optional<Proposal> between(double low, double high, Bounds now) {
-    double middle = Math.sqrt(low * high);
-    double near = Math.pow(high / low, 0.25);
-    return now.undecided().stream()
-        .filter(rate -> rate.perSec() < high && !exhausted(rate))
-        .filter(rate -> rate.perSec() <= middle * near && rate.perSec() >= middle / near)
-        .min(Comparator.comparingDouble(rate -> Math.abs(Math.log(rate.perSec() / middle))))
-        .map(this::longer)
-        .orElseGet(() -> trial(round(middle), TrialReason.BETWEEN));
+  private Optional<Proposal> shortTrial(double perSec, TrialReason reason) {
+    long seconds = (long) Math.ceil(leastRequests(criteria) * REQUESTS_MARGIN / perSec);
+    return trial(perSec, Duration.ofSeconds(Math.max(seconds, SHORTEST.toSeconds())), reason);
   }
 
-  /** Twice what it had so far. */
-  private Optional<Proposal> longer(RateEvidence rate) {
-    Duration had = Duration.ofSeconds(Math.round(rate.seconds()));
-    Duration more = shorter(had, longestUndecided().minus(had));
-    return trial(rate.perSec(), longer(more, SHORTEST), longer(more, SHORTEST), TrialReason.LONGER);
-  }
-
-  private Optional<Proposal> confirm(Bounds now) {
-    Optional<RateEvidence> once =
-        now.upper().filter(rate -> rate.trials() == 1 && rate.overloaded());
-    if (once.isPresent()) {
-      return trial(once.get().perSec(), TrialReason.FAILED_ONCE);
-    }
-    Duration needed = effort.confirmation().multipliedBy(effort.confirmations());
-    return now.lower()
-        .filter(rate -> rate.seconds() < 0.9 * needed.toSeconds())
-        .flatMap(
-            rate ->
-                trial(
-                    rate.perSec(),
-                    effort.confirmation(),
-                    effort.confirmation(),
-                    TrialReason.CONFIRM));
-  }
-
-  /** As far below as an answer may be from the lowest rate that fails. */
-  private Optional<Proposal> holdLower(double perSec) {
-    double lower = round(perSec / (effort.width() * effort.width()));
-    return lower < leastPerSec
+  private Optional<Proposal> trial(double perSec, Duration length, TrialReason reason) {
+    Duration whole = Duration.ofSeconds(Math.min(length.toSeconds(), left().toSeconds()));
+    return whole.compareTo(SHORTEST) < 0
         ? Optional.empty()
-        : trial(lower, effort.confirmation(), effort.confirmation(), TrialReason.CONFIRM);
-  }
-
-  private Optional<Proposal> trial(double perSec, TrialReason reason) {
-    return trial(perSec, SHORTEST, effort.longestTrial(), reason);
-  }
-
-  private Optional<Proposal> trial(
-      double perSec, Duration atLeast, Duration longest, TrialReason reason) {
-    confirming = reason == TrialReason.CONFIRM;
-    Duration most = shorter(longest, left());
-    return most.compareTo(SHORTEST) < 0
-        ? Optional.empty()
-        : Optional.of(new Proposal(perSec, shorter(atLeast, most), most, reason));
-  }
-
-  private static Duration longer(Duration one, Duration other) {
-    return one.compareTo(other) > 0 ? one : other;
-  }
-
-  private static Duration shorter(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
-  }
-
-  /** Three digits are more than any trial can tell. */
-  private static double round(double perSec) {
-    double unit = Math.max(1, Math.pow(10, Math.floor(Math.log10(perSec)) - 2));
-    return Math.rint(perSec / unit) * unit;
+        : Optional.of(new Proposal(perSec, whole, whole, reason));
   }
 }

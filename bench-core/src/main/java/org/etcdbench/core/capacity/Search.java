@@ -2,6 +2,7 @@ package org.etcdbench.core.capacity;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.etcdbench.core.result.CapacityEstimate;
 
 /** Decides which rate is tried next, by what earlier trials have shown. */
 public interface Search {
@@ -15,13 +16,18 @@ public interface Search {
    */
   void ended(Trial trial, Duration took);
 
+  /** A trial took this long but does not count, so the search proposes it again if time allows. */
+  default void skipped(Duration took) {}
+
   /** What is known so far. */
   Bounds bounds();
 
-  /**
-   * Whether a rate was held for as long as an answer must, after one a little above could not be:
-   * then it is the answer, however far away the next one is that surely fails.
-   */
+  /** The capacity with its interval; empty until one trial has met the targets and one has not. */
+  default Optional<CapacityEstimate> estimate() {
+    return Optional.empty();
+  }
+
+  /** Whether the capacity is known as precisely as was asked, however far apart the bounds are. */
   default boolean settled() {
     return false;
   }

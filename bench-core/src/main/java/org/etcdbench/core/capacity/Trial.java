@@ -1,6 +1,9 @@
 package org.etcdbench.core.capacity;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.etcdbench.core.result.TrialVerdict;
 
 /**
  * What a trial has shown.
@@ -13,5 +16,35 @@ public record Trial(double perSec, boolean overloaded, List<Lateness> lateness) 
   /** Copies the list. */
   public Trial {
     lateness = List.copyOf(lateness);
+  }
+
+  /** What this trial alone proves about its rate, allowing for chance. */
+  public TrialVerdict verdict(List<Criterion> criteria) {
+    return overloaded ? TrialVerdict.FAILS : TrialRule.verdict(criteria, lateness);
+  }
+
+  /**
+   * Whether this trial met the targets. Unlike {@link #verdict}, it passes however narrowly it met
+   * them, because a search leaves chance to its estimate.
+   */
+  public TrialVerdict outcome(List<Criterion> criteria) {
+    boolean enough =
+        IntStream.range(0, criteria.size())
+            .allMatch(i -> lateness.get(i).requests() >= criteria.get(i).leastRequests());
+    return enough && !missed(criteria) ? TrialVerdict.HOLDS : verdict(criteria);
+  }
+
+  /** The index of the criterion that is closest to being missed, or missed by the most. */
+  public int worst(List<Criterion> criteria) {
+    return IntStream.range(0, criteria.size())
+        .boxed()
+        .max(Comparator.comparingDouble(i -> lateness.get(i).excess(criteria.get(i))))
+        .orElseThrow();
+  }
+
+  /** Whether more requests were late than a criterion allows, however narrowly. */
+  boolean missed(List<Criterion> criteria) {
+    int worst = worst(criteria);
+    return overloaded || lateness.get(worst).excess(criteria.get(worst)) > 1;
   }
 }

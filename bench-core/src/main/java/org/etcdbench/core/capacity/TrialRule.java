@@ -56,11 +56,26 @@ public final class TrialRule {
       return Optional.empty();
     }
     nextVerdictNs = nowNs + BETWEEN_VERDICTS.toNanos();
-    TrialVerdict verdict = verdict(tally.criteria(), tally.lateness(nowNs));
-    return verdict == TrialVerdict.UNDECIDED
-            || (verdict == TrialVerdict.HOLDS && nowNs < atLeast.toNanos())
-        ? Optional.empty()
-        : Optional.of(new Decision(verdict, false));
+    List<Lateness> seen = tally.lateness(nowNs);
+    TrialVerdict verdict = verdict(tally.criteria(), seen);
+    boolean ends =
+        nowNs >= atLeast.toNanos()
+            ? verdict != TrialVerdict.UNDECIDED
+            : cannotRecover(tally.criteria(), seen);
+    return ends ? Optional.of(new Decision(verdict, false)) : Optional.empty();
+  }
+
+  /** One early stall does not end a long trial that may still absorb it. */
+  private boolean cannotRecover(List<Criterion> criteria, List<Lateness> seen) {
+    double fullSeconds = atLeast.toNanos() / 1e9;
+    return IntStream.range(0, criteria.size())
+        .anyMatch(
+            i -> {
+              Lateness now = seen.get(i);
+              Lateness rest = new Lateness(fullSeconds - now.seconds(), 0, 0, 0, 0);
+              return now.provesMiss(criteria.get(i))
+                  || now.plus(rest).excess(criteria.get(i)) >= Lateness.CLEAR_EXCESS;
+            });
   }
 
   /** What these prove of the criteria that they were counted for. */

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param p99Ms their 99th percentile; null if too few succeeded, see {@link #p99}
  * @param recoverySeconds how long the cluster took to be as fast as before; null if it was not
  *     overloaded, or did not recover, see {@link #recovery}
+ * @param excluded why the search ignored this trial; null if it counts, see {@link #exclusion}
+ * @param stealPct CPU steal time on the members' machine; null if unknown, see {@link #steal}
  */
 public record CapacityTrial(
     double perSec,
@@ -32,11 +34,54 @@ public record CapacityTrial(
     int episodes,
     @Nullable Double p50Ms,
     @Nullable Double p99Ms,
-    @Nullable Double recoverySeconds) {
+    @Nullable Double recoverySeconds,
+    @Nullable TrialExclusion excluded,
+    @Nullable Double stealPct) {
   /** Checks that nothing is missing. */
   public CapacityTrial {
     Objects.requireNonNull(reason, "reason is null");
     Objects.requireNonNull(verdict, "verdict is null");
+  }
+
+  /** A trial that counts. */
+  public CapacityTrial(
+      double perSec,
+      int run,
+      TrialReason reason,
+      TrialVerdict verdict,
+      boolean overloaded,
+      double seconds,
+      double latePct,
+      int episodes,
+      @Nullable Double p50Ms,
+      @Nullable Double p99Ms,
+      @Nullable Double recoverySeconds) {
+    this(
+        perSec,
+        run,
+        reason,
+        verdict,
+        overloaded,
+        seconds,
+        latePct,
+        episodes,
+        p50Ms,
+        p99Ms,
+        recoverySeconds,
+        null,
+        null);
+  }
+
+  /**
+   * CPU steal time in percent; empty if unknown, or if no member ran on the generator's machine.
+   */
+  public Optional<Double> steal() {
+    return Optional.ofNullable(stealPct);
+  }
+
+  /** Why the search ignored this trial; empty if it counts. */
+  public Optional<TrialExclusion> exclusion() {
+    return Optional.ofNullable(excluded);
   }
 
   /** Median response time of the successes in milliseconds; empty if there were none. */

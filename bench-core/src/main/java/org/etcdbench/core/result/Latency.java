@@ -58,6 +58,11 @@ public record Latency(long count, long sumNs, long minNs, long maxNs, String his
     return of(all, sumNs, minNs, maxNs);
   }
 
+  /** How many values exceed this many nanoseconds, to the histogram's resolution. */
+  public long countAbove(long limitNs) {
+    return maxNs <= limitNs ? 0 : count - decode().getCountBetweenValues(0, limitNs);
+  }
+
   /** The exact mean in nanoseconds; NaN if there are no values. */
   public double meanNs() {
     return count == 0 ? Double.NaN : (double) sumNs / count;

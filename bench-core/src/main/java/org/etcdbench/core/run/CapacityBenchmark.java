@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.capacity.Bounds;
 import org.etcdbench.core.capacity.Criterion;
+import org.etcdbench.core.capacity.Effort;
 import org.etcdbench.core.capacity.Proposal;
 import org.etcdbench.core.capacity.RateCheck;
 import org.etcdbench.core.capacity.RateEvidence;
@@ -42,8 +43,11 @@ import org.etcdbench.core.verdict.Judge;
  * measured is kept whatever happens.
  */
 public final class CapacityBenchmark {
-  /** A search begins at this share of what waiting clients get, or of what it may try. */
+  /** On an existing cluster, a search begins at this share of the highest allowed rate. */
   private static final double FIRST_SHARE = 0.1;
+
+  /** On managed members, it begins at this share of the closed-loop throughput. */
+  private static final double GUESS_SHARE = 0.6;
 
   private static final String INTERRUPTED = "the search was interrupted";
   private static final Duration CLOSED = Duration.ofSeconds(5);
@@ -142,16 +146,7 @@ public final class CapacityBenchmark {
     Trickle trickle = new Trickle(time, held, test, plan);
     List<Criterion> criteria = CapacityPlan.criteria(capacity.targets(test));
     double mostPerSec = ((OpenLoad) test.load()).warmupPerSec();
-    double usualMost = cluster.managed() ? trickle.closedPerSec(CLOSED) : mostPerSec;
-    Search rates =
-        capacity
-            .asked()
-            .<Search>map(
-                asked -> new RateCheck(capacity.effort(), criteria, asked, !cluster.managed()))
-            .orElseGet(
-                () ->
-                    new RateSearch(
-                        capacity.effort(), criteria, usualMost * FIRST_SHARE, mostPerSec));
+    Search rates = rates(cluster, trickle, criteria, mostPerSec);
     List<CapacityTrial> trials = new ArrayList<>();
     RateTrials onCluster =
         new RateTrials(
@@ -168,6 +163,21 @@ public final class CapacityBenchmark {
             });
     RateTrials.Ended ended = carryOut(onCluster, rates);
     return conclude(test, search, rates, ended, trials, mostPerSec);
+  }
+
+  private Search rates(
+      Cluster cluster, Trickle trickle, List<Criterion> criteria, double mostPerSec)
+      throws ClusterException, InterruptedException {
+    Effort effort = capacity.effort();
+    // also warms up managed members
+    double closedPerSec = cluster.managed() ? trickle.closedPerSec(CLOSED) : mostPerSec;
+    Optional<Double> asked = capacity.asked();
+    if (asked.isPresent()) {
+      return new RateCheck(effort, criteria, asked.get(), !cluster.managed());
+    }
+    return cluster.managed()
+        ? RateSearch.near(effort, criteria, closedPerSec * GUESS_SHARE, mostPerSec)
+        : new RateSearch(effort, criteria, mostPerSec * FIRST_SHARE, mostPerSec);
   }
 
   /** What was known before a search was cut short is kept. */
@@ -206,7 +216,7 @@ public final class CapacityBenchmark {
             && capacity.asked().isEmpty()
             && holds.filter(perSec -> perSec >= mostPerSec).isPresent();
     double shown = holds.orElseGet(() -> trials.isEmpty() ? mostPerSec : last(trials).perSec());
-    double width = capacity.effort().width();
+
     return new CapacityResult(
         atRate(test, shown),
         search,
@@ -214,10 +224,11 @@ public final class CapacityBenchmark {
         capacity.asked().orElse(null),
         holds.orElse(null),
         fails.orElse(null),
-        rates.settled() || bounds.within(width * width),
+        rates.settled(),
         highest ? End.HIGHEST_ALLOWED : ended.end(),
         ended.why(),
-        trials);
+        trials,
+        rates.estimate().orElse(null));
   }
 
   private static CapacityTrial last(List<CapacityTrial> trials) {

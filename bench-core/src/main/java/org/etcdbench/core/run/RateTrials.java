@@ -2,19 +2,17 @@ package org.etcdbench.core.run;
 
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.etcdbench.core.capacity.Criterion;
 import org.etcdbench.core.capacity.Lateness;
 import org.etcdbench.core.capacity.Proposal;
+import org.etcdbench.core.capacity.RateCheck;
 import org.etcdbench.core.capacity.Search;
 import org.etcdbench.core.capacity.Trial;
-import org.etcdbench.core.capacity.TrialRule;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.result.CapacityResult.End;
@@ -22,13 +20,13 @@ import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.MachineUse;
+import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.TrialExclusion;
 import org.etcdbench.core.result.TrialVerdict;
-import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
-import org.etcdbench.core.verdict.GeneratorChecks;
 
 /** Carries out the trials of a search, one after the other, on one cluster. */
 final class RateTrials {
@@ -60,7 +58,7 @@ final class RateTrials {
   private final Duration usual;
   private final CapacityListener listener;
   private final BiConsumer<CapacityTrial, RunResult> keep;
-  private final Map<Double, Integer> excused = new HashMap<>();
+  private final TrialExclusions exclusions;
 
   /** Carries out one run at a rate. */
   interface Runner {
@@ -95,6 +93,7 @@ final class RateTrials {
     this.usual = usual;
     this.listener = listener;
     this.keep = keep;
+    this.exclusions = new TrialExclusions(criteria);
   }
 
   /**
@@ -122,9 +121,10 @@ final class RateTrials {
     Scenario scenario = runner.scenario(proposal);
     TrialWatch watch = new TrialWatch(proposal, criteria);
     RunResult run = runner.run(scenario, proposal.longest(), watch);
-    Trial trial = watch.trial(has(run, Code.OVERLOADED));
+    Trial trial = watch.trial(TrialExclusions.has(run, Code.OVERLOADED));
+    Optional<TrialExclusion> excluded = exclusions.of(trial, run);
     Optional<Duration> recovery = Optional.empty();
-    Optional<Ended> ended = ended(scenario, run, trial);
+    Optional<Ended> ended = ended(run);
     if (trial.overloaded() && ended.isEmpty()) {
       listener.recovering();
       recovery = trickle.recover(usual);
@@ -139,25 +139,20 @@ final class RateTrials {
                         proposal.perSec())));
       }
     }
-    CapacityTrial shown = shown(proposal, trial, run, recovery);
+    CapacityTrial shown = shown(proposal, trial, verdict(search, trial), run, recovery, excluded);
     keep.accept(shown, run);
     listener.trialEnded(shown);
-    if (ended.filter(it -> it.end() != End.NOT_RECOVERED).isEmpty() && !leaderChanged(run, trial)) {
-      search.ended(trial, Duration.ofNanos(time.nanoTime() - beganNs));
+    Duration took = Duration.ofNanos(time.nanoTime() - beganNs);
+    if (excluded.isPresent()) {
+      search.skipped(took);
+    } else if (ended.filter(it -> it.end() != End.NOT_RECOVERED).isEmpty()) {
+      search.ended(trial, took);
     }
     return ended;
   }
 
-  /** An election says little of a rate, unless it happens there every time. */
-  private boolean leaderChanged(RunResult run, Trial trial) {
-    return has(run, Code.LEADER_CHANGED)
-        && !trial.overloaded()
-        && verdict(trial) != TrialVerdict.HOLDS
-        && excused.merge(trial.perSec(), 1, Integer::sum) == 1;
-  }
-
-  private Optional<Ended> ended(Scenario scenario, RunResult run, Trial trial) {
-    if (has(run, Code.INTERRUPTED)) {
+  private Optional<Ended> ended(RunResult run) {
+    if (TrialExclusions.has(run, Code.INTERRUPTED)) {
       return Optional.of(new Ended(End.INTERRUPTED, "the search was interrupted"));
     }
     Optional<String> suffered = RunGuards.harmToOtherClients(run, stopRules);
@@ -169,27 +164,17 @@ final class RateTrials {
     if (fatal.isPresent()) {
       return Optional.of(new Ended(End.FAILED, fatal.get().message()));
     }
-    if (verdict(trial) == TrialVerdict.HOLDS) {
-      return Optional.empty();
-    }
-    ScenarioResult row = new ScenarioResult(scenario, List.of(run), new Verdict(List.of()));
-    return GeneratorChecks.of(row).stream()
-        .filter(finding -> finding.code() == Code.GENERATOR_LIMITED)
-        .findFirst()
-        .map(finding -> new Ended(End.GENERATOR, finding.message()));
-  }
-
-  private static boolean has(RunResult run, Code code) {
-    return run.findings().stream().anyMatch(finding -> finding.code() == code);
-  }
-
-  private TrialVerdict verdict(Trial trial) {
-    return trial.overloaded() ? TrialVerdict.FAILS : TrialRule.verdict(criteria, trial.lateness());
+    return exclusions.generatorLimit().map(why -> new Ended(End.GENERATOR, why));
   }
 
   private CapacityTrial shown(
-      Proposal proposal, Trial trial, RunResult run, Optional<Duration> recovery) {
-    Lateness worst = worst(trial);
+      Proposal proposal,
+      Trial trial,
+      TrialVerdict verdict,
+      RunResult run,
+      Optional<Duration> recovery,
+      Optional<TrialExclusion> excluded) {
+    Lateness worst = trial.lateness().get(trial.worst(criteria));
     Latency ok = run.ok();
     double seconds =
         run.measured().stream().mapToLong(iteration -> iteration.windowNs()).sum() / 1e9;
@@ -197,28 +182,27 @@ final class RateTrials {
         proposal.perSec(),
         run.run(),
         proposal.reason(),
-        verdict(trial),
+        excluded.isPresent() ? TrialVerdict.UNDECIDED : verdict,
         trial.overloaded(),
         seconds,
         100 * worst.share(),
         worst.episodes(),
         ok.count() == 0 ? null : ok.percentileNs(50) / NS_PER_MS,
         ok.count() < LEAST_FOR_P99 ? null : ok.percentileNs(99) / NS_PER_MS,
-        recovery.map(took -> took.toMillis() / 1e3).orElse(null));
+        recovery.map(took -> took.toMillis() / 1e3).orElse(null),
+        excluded.orElse(null),
+        stealPct(run).orElse(null));
   }
 
-  /** Of the criterion that is nearest to be missed, or farthest beyond. */
-  private Lateness worst(Trial trial) {
-    Lateness worst = Lateness.NONE;
-    double most = -1;
-    for (int i = 0; i < criteria.size(); i++) {
-      Lateness seen = trial.lateness().get(i);
-      double used = seen.share() / criteria.get(i).allowedShare();
-      if (used > most) {
-        most = used;
-        worst = seen;
-      }
-    }
-    return worst;
+  /** The trial of a rate check is its only evidence, so it must pass beyond chance. */
+  private TrialVerdict verdict(Search search, Trial trial) {
+    return search instanceof RateCheck ? trial.verdict(criteria) : trial.outcome(criteria);
+  }
+
+  private static Optional<Double> stealPct(RunResult run) {
+    return run.observations()
+        .filter(observed -> !observed.here().isEmpty())
+        .map(Observations::machine)
+        .map(MachineUse::stolenPct);
   }
 }

@@ -183,7 +183,7 @@ public final class GeneratorChecks {
     }
   }
 
-  private static Optional<Finding> cpu(IterationResult iteration) {
+  static Optional<Finding> cpu(IterationResult iteration) {
     double pct = busiestPct(iteration);
     return pct > BUSIEST_THREAD_LIMIT_PCT
         ? Optional.of(
@@ -307,7 +307,9 @@ public final class GeneratorChecks {
     if (percentile.isEmpty() || !(delays.percentileNs(percentile.getAsDouble()) > limitNs)) {
       return Optional.empty();
     }
-    boolean excused = delays.percentileNs(percentile.getAsDouble()) <= excusedFactor * limitNs;
+    boolean excused =
+        delays.percentileNs(percentile.getAsDouble()) <= excusedFactor * limitNs
+            || GeneratorInfluence.negligible(iteration, percentile.getAsDouble());
     return Optional.of(
         new Finding(
             excused ? Code.SENT_LATE : Code.GENERATOR_LIMITED,
@@ -319,7 +321,7 @@ public final class GeneratorChecks {
                 limitNs / NS_PER_MS)));
   }
 
-  private static boolean waited(ScheduleResult schedule) {
+  static boolean waited(ScheduleResult schedule) {
     return schedule.waited() > FEW_WAITED * schedule.due();
   }
 

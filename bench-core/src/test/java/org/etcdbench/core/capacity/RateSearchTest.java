@@ -1,22 +1,23 @@
 package org.etcdbench.core.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class RateSearchTest {
   private static final List<Criterion> TARGET = List.of(Criterion.of(Slo.parse("p99<20ms")));
-
   private static final double SERVICE_PER_SEC = 5000;
 
   /** μ − ln 100 ÷ L: response times of M/M/1 are exponential. */
@@ -26,19 +27,19 @@ class RateSearchTest {
   private static final double KNOWN_WITH_STALLS_PER_SEC = 3300;
 
   private static final double NO_STALLS = Double.POSITIVE_INFINITY;
+  private static final double GUESS_PER_SEC = 3000;
 
-  private record Found(Bounds bounds, Duration took, List<Proposal> trials) {
-    double holds() {
-      return bounds.lower().orElseThrow().perSec();
+  private record Found(RateSearch search, Duration took, List<Proposal> trials) {
+    CapacityEstimate estimate() {
+      return search.estimate().orElseThrow();
     }
 
-    double fails() {
-      return bounds.upper().orElseThrow().perSec();
+    boolean includes(double perSec) {
+      return estimate().lowPerSec() <= perSec && perSec <= estimate().highPerSec();
     }
   }
 
-  private static Found search(Effort effort, VirtualServer server, double firstPerSec) {
-    RateSearch search = new RateSearch(effort, TARGET, firstPerSec, 1e6);
+  private static Found run(RateSearch search, VirtualServer server) {
     List<Proposal> trials = new ArrayList<>();
     Duration usual = server.median();
     Duration from = server.elapsed();
@@ -51,83 +52,147 @@ class RateSearchTest {
       search.ended(trial, server.elapsed().minus(before));
       trials.add(next.get());
     }
-    return new Found(search.bounds(), server.elapsed().minus(from), trials);
+    return new Found(search, server.elapsed().minus(from), trials);
   }
 
-  private static List<Found> searches(Effort effort, double betweenStalls, double slowSeconds) {
+  private static Found near(Effort effort, double guessPerSec, VirtualServer server) {
+    return run(RateSearch.near(effort, TARGET, guessPerSec, 1e6), server);
+  }
+
+  private static VirtualServer queue() {
+    return new VirtualServer(1, SERVICE_PER_SEC, NO_STALLS, 0);
+  }
+
+  private static List<Found> searches(Effort effort, double betweenStalls) {
     return LongStream.rangeClosed(1, 20)
-        .mapToObj(seed -> new VirtualServer(seed, SERVICE_PER_SEC, betweenStalls, slowSeconds))
-        .map(server -> search(effort, server, 450))
+        .mapToObj(seed -> new VirtualServer(seed, SERVICE_PER_SEC, betweenStalls, 0))
+        .map(server -> near(effort, GUESS_PER_SEC, server))
         .toList();
   }
 
+  /** A 90% interval includes the truth fewer than 15 times in 20 with a probability of 1%. */
   @ParameterizedTest
-  @CsvSource({"QUICK,1.10", "STANDARD,1.05"})
+  @EnumSource(names = {"QUICK", "STANDARD"})
   @SystemTest
-  void findsTheKnownCapacityOfAQueueWithinItsWidth(Effort effort, double width) {
-    List<Found> all = searches(effort, NO_STALLS, 0);
+  void estimatesTheKnownCapacityOfAQueueWithinFivePercent(Effort effort) {
+    List<Found> all = searches(effort, NO_STALLS);
 
     assertThat(all)
-        .filteredOn(
+        .allSatisfy(
             found ->
-                found.holds() >= KNOWN_PER_SEC / width && found.holds() <= KNOWN_PER_SEC * width)
-        .hasSizeGreaterThanOrEqualTo(19);
+                assertThat(found.estimate().perSec()).isCloseTo(KNOWN_PER_SEC, withinPercentage(5)))
+        .allSatisfy(found -> assertThat(found.took()).isLessThan(effort.budget().plusSeconds(10)));
     assertThat(all)
-        .allSatisfy(found -> assertThat(found.fails()).isGreaterThan(KNOWN_PER_SEC))
-        .allSatisfy(found -> assertThat(found.took()).isLessThan(effort.budget().plusSeconds(30)));
+        .filteredOn(found -> found.includes(KNOWN_PER_SEC))
+        .hasSizeGreaterThanOrEqualTo(15);
   }
 
   @ParameterizedTest
-  @CsvSource({"QUICK", "STANDARD"})
+  @EnumSource(names = {"QUICK", "STANDARD"})
   @SystemTest
-  void leavesOpenWhatFewStallsCannotDecide(Effort effort) {
-    List<Found> all = searches(effort, 20, 0);
+  void widensTheIntervalWhenRareStallsSetTheLimit(Effort effort) {
+    List<Found> all = searches(effort, 20);
 
     assertThat(all)
-        .filteredOn(
-            found ->
-                found.holds() <= KNOWN_WITH_STALLS_PER_SEC * 1.05
-                    && found.fails() >= KNOWN_WITH_STALLS_PER_SEC)
+        .filteredOn(found -> found.includes(KNOWN_WITH_STALLS_PER_SEC))
+        .hasSizeGreaterThanOrEqualTo(15);
+    assertThat(all)
+        .filteredOn(found -> 0.8 * found.estimate().lowPerSec() < KNOWN_WITH_STALLS_PER_SEC)
         .hasSizeGreaterThanOrEqualTo(19);
+  }
+
+  @Test
+  void spendsMostOfItsTimeNearTheLimitAndEndsWithALongTrial() {
+    Found found = near(Effort.QUICK, GUESS_PER_SEC, queue());
+
+    assertThat(found.trials())
+        .filteredOn(trial -> Math.abs(trial.perSec() / KNOWN_PER_SEC - 1) > 0.15)
+        .hasSizeLessThanOrEqualTo(3);
+    Proposal last = found.trials().get(found.trials().size() - 1);
+    assertThat(last.reason()).isEqualTo(TrialReason.CONFIRM);
+    assertThat(last.longest()).isGreaterThanOrEqualTo(Duration.ofSeconds(30));
+  }
+
+  @Test
+  void thePassingAndFailingRatesLieOnEitherSideOfTheEstimate() {
+    Found found = near(Effort.QUICK, GUESS_PER_SEC, new VirtualServer(3, SERVICE_PER_SEC, 20, 0));
+
+    Bounds bounds = found.search().bounds();
+    assertThat(found.estimate().perSec())
+        .isBetween(bounds.lower().orElseThrow().perSec(), bounds.upper().orElseThrow().perSec());
   }
 
   @Test
   void isNotMisledByAServerThatStaysSlowAfterAnOverload() {
-    List<Found> fast = searches(Effort.QUICK, NO_STALLS, 0);
-    List<Found> slow = searches(Effort.QUICK, NO_STALLS, 20);
+    Found found =
+        near(Effort.QUICK, GUESS_PER_SEC, new VirtualServer(1, SERVICE_PER_SEC, NO_STALLS, 20));
 
-    assertThat(slow).extracting(Found::holds).isEqualTo(fast.stream().map(Found::holds).toList());
+    assertThat(found.estimate().perSec()).isCloseTo(KNOWN_PER_SEC, withinPercentage(5));
   }
 
   @Test
-  void findsTheSameWhereItBeginsAboveTheCapacity() {
-    Found found = search(Effort.STANDARD, new VirtualServer(1, 5000, NO_STALLS, 20), 12_000);
+  void findsTheSameWhenItStartsAboveTheCapacity() {
+    Found found =
+        near(Effort.STANDARD, 12_000, new VirtualServer(1, SERVICE_PER_SEC, NO_STALLS, 20));
 
     assertThat(found.trials().get(1).reason()).isEqualTo(TrialReason.LOWER);
-    assertThat(found.holds()).isBetween(KNOWN_PER_SEC / 1.05, KNOWN_PER_SEC * 1.05);
+    assertThat(found.estimate().perSec()).isCloseTo(KNOWN_PER_SEC, withinPercentage(5));
   }
 
   @Test
-  void neverTriesMoreThanItMay() {
-    VirtualServer server = new VirtualServer(1, SERVICE_PER_SEC, NO_STALLS, 0);
-    RateSearch search = new RateSearch(Effort.QUICK, TARGET, 100, 800);
-    List<Proposal> trials = new ArrayList<>();
-    for (Optional<Proposal> next = search.next(); next.isPresent(); next = search.next()) {
-      trials.add(next.get());
-      search.ended(server.run(next.get(), TARGET), next.get().longest());
+  void aCautiousSearchNeverExceedsItsEarlierRatesByMoreThanHalf() {
+    Found found = run(new RateSearch(Effort.QUICK, TARGET, 600, 1e6), queue());
+
+    double highest = 600;
+    for (Proposal trial : found.trials()) {
+      assertThat(trial.perSec()).isLessThanOrEqualTo(highest * 1.51);
+      highest = Math.max(highest, trial.perSec());
     }
-
-    assertThat(trials).extracting(Proposal::perSec).allMatch(perSec -> perSec <= 800);
-    assertThat(search.bounds().lower().orElseThrow().perSec()).isEqualTo(800);
-    assertThat(search.bounds().upper()).isEmpty();
+    assertThat(found.estimate().perSec()).isCloseTo(KNOWN_PER_SEC, withinPercentage(10));
   }
 
   @Test
-  void findsNothingWhereNoRateHolds() {
-    VirtualServer server = new VirtualServer(1, 40, NO_STALLS, 0);
-    Found found = search(Effort.QUICK, server, 450);
+  void stopsAtTheHighestAllowedRateWithoutAnEstimate() {
+    Found found = run(new RateSearch(Effort.QUICK, TARGET, 100, 800), queue());
 
-    assertThat(found.bounds().lower()).isEmpty();
-    assertThat(found.fails()).isLessThan(50);
+    assertThat(found.trials()).extracting(Proposal::perSec).allMatch(perSec -> perSec <= 800);
+    assertThat(found.search().bounds().lower().orElseThrow().perSec()).isEqualTo(800);
+    assertThat(found.search().bounds().upper()).isEmpty();
+    assertThat(found.search().estimate()).isEmpty();
+  }
+
+  @Test
+  void findsNothingWhenNoRatePasses() {
+    Found found = near(Effort.STANDARD, 450, new VirtualServer(1, 40, NO_STALLS, 0));
+
+    assertThat(found.search().estimate()).isEmpty();
+    assertThat(found.search().bounds().lower()).isEmpty();
+    assertThat(found.search().bounds().upper().orElseThrow().perSec())
+        .isEqualTo(RateSearch.leastPerSec(TARGET, Effort.STANDARD.longestTrial()));
+  }
+
+  @Test
+  void anOverloadThatDoesNotRecurIsForgotten() {
+    RateSearch search = RateSearch.near(Effort.STANDARD, TARGET, GUESS_PER_SEC, 1e6);
+    search.ended(new Trial(GUESS_PER_SEC, true, List.of(Lateness.NONE)), Duration.ofSeconds(11));
+
+    Found found = run(search, queue());
+
+    assertThat(found.trials())
+        .anyMatch(
+            trial -> trial.reason() == TrialReason.FAILED_ONCE && trial.perSec() == GUESS_PER_SEC);
+    assertThat(found.estimate().perSec()).isCloseTo(KNOWN_PER_SEC, withinPercentage(5));
+  }
+
+  @Test
+  void skippedTrialsUseUpTheBudget() {
+    RateSearch search = RateSearch.near(Effort.QUICK, TARGET, GUESS_PER_SEC, 1e6);
+    Optional<Proposal> first = search.next();
+
+    search.skipped(Duration.ofSeconds(12));
+    assertThat(search.next()).isEqualTo(first);
+
+    search.skipped(Effort.QUICK.budget());
+    assertThat(search.next()).isEmpty();
   }
 }

@@ -18,13 +18,20 @@ import org.jspecify.annotations.Nullable;
  * @param trials in any order; may be empty
  * @param targets that the response time should stay below; may be empty
  * @param capacity between which rates it lies; null if that is not known
+ * @param marks rates to point out, in ascending order; may be empty
  */
 public record RateChart(
-    String title, String figure, List<Trial> trials, List<Target> targets, @Nullable Range capacity)
+    String title,
+    String figure,
+    List<Trial> trials,
+    List<Target> targets,
+    @Nullable Range capacity,
+    List<Mark> marks)
     implements Chart {
   private static final double TOP = 28;
   private static final double PLOT_HEIGHT = 240;
   private static final double BELOW = 42;
+  private static final double MARK_LINE_HEIGHT = 16;
 
   /** Latencies of a queue that builds up leave those of all other rates no room. */
   private static final double MOST_TIMES_TARGET = 5;
@@ -33,7 +40,7 @@ public record RateChart(
   public enum Outcome {
     HOLDS("passed", Ink.BETTER, Marker.CIRCLE),
     FAILS("failed", Ink.WORSE, Marker.CROSS),
-    UNDECIDED("inconclusive", Ink.UNSURE, Marker.DIAMOND);
+    UNDECIDED("borderline", Ink.UNSURE, Marker.DIAMOND);
 
     private final String word;
     private final Ink ink;
@@ -70,7 +77,14 @@ public record RateChart(
    */
   public record Target(String label, double ms) {}
 
-  /** Between the highest rate that holds and the lowest that fails. */
+  /** A rate that is drawn as a labelled vertical line. */
+  public record Mark(String label, double perSec) {
+    private String text() {
+      return label + " " + Unit.PER_SEC.text(perSec);
+    }
+  }
+
+  /** The interval of the capacity. */
   public record Range(double fromPerSec, double toPerSec) {
     public Range {
       if (!(fromPerSec >= 0 && fromPerSec <= toPerSec && Double.isFinite(toPerSec))) {
@@ -84,6 +98,17 @@ public record RateChart(
   public RateChart {
     trials = List.copyOf(trials);
     targets = List.copyOf(targets);
+    marks = List.copyOf(marks);
+  }
+
+  /** A chart without marked rates. */
+  public RateChart(
+      String title,
+      String figure,
+      List<Trial> trials,
+      List<Target> targets,
+      @Nullable Range capacity) {
+    this(title, figure, trials, targets, capacity, List.of());
   }
 
   @Override
@@ -96,7 +121,11 @@ public record RateChart(
     Stream<String> between =
         Stream.ofNullable(capacity).map(range -> "The capacity is " + text(range) + ".");
     Stream<String> asked = targets.stream().map(target -> "Target: " + target.label() + ".");
-    return Stream.of(tried.map(text -> text + "."), between, asked)
+    return Stream.of(
+            tried.map(text -> text + "."),
+            between,
+            marks.stream().map(mark -> "Marked: " + mark.text() + "."),
+            asked)
         .flatMap(texts -> texts)
         .collect(Collectors.joining(" "));
   }
@@ -134,6 +163,7 @@ public record RateChart(
     Axes axes = new Axes(svg, frame);
     axes.left(ys, Unit.MS, figure + " response time" + (ys.logarithmic() ? " (log)" : ""));
     axes.bottom(xs, Unit.PER_SEC.ticks(xs), "offered request rate");
+    marks(svg, frame, xs);
     line(svg, xs, ys);
     for (Trial trial : trials) {
       svg.path(trial.outcome().marker.path(xs.at(trial.perSec()), place(ys, trial), 4.5))
@@ -173,6 +203,24 @@ public record RateChart(
     }
   }
 
+  /** The labels are on the left, where response times are low, and each has its own height. */
+  private void marks(Svg svg, Frame frame, Scale xs) {
+    for (int i = 0; i < marks.size(); i++) {
+      Mark mark = marks.get(i);
+      double x = xs.at(mark.perSec());
+      svg.group().ink(Ink.LABEL);
+      svg.path(
+              "M%s %sV%s"
+                  .formatted(Svg.number(x), Svg.number(frame.top()), Svg.number(frame.bottom())))
+          .stroked(1)
+          .end();
+      double y = frame.top() + MARK_LINE_HEIGHT * (marks.size() - i);
+      svg.label(
+          Math.max(frame.left(), x - TextWidth.of(mark.text(), Svg.FONT) - 4), y, mark.text());
+      svg.end();
+    }
+  }
+
   /** Joins the medians of the trials at each rate. */
   private void line(Svg svg, Scale xs, Scale ys) {
     TreeMap<Double, List<Double>> byRate = new TreeMap<>();
@@ -202,7 +250,7 @@ public record RateChart(
     }
     if (capacity != null) {
       LineStyle band = new LineStyle(Ink.BAND, "", Marker.SQUARE);
-      entries.add(new Legend.Entry("capacity range", band, Legend.Kind.MARK));
+      entries.add(new Legend.Entry("capacity interval", band, Legend.Kind.MARK));
     }
     return new Legend(entries, 0, Svg.WIDTH);
   }

@@ -40,6 +40,8 @@ public final class CapacityJUnit {
 
   private static JUnitXml.Case testCase(String className, CapacityAnswer answer) {
     Map<String, String> figures = new LinkedHashMap<>();
+    answer.estimate().ifPresent(it -> figures.put("estimate/s", Amounts.number(it.perSec())));
+    answer.planningPerSec().ifPresent(rate -> figures.put("planning/s", Amounts.number(rate)));
     answer.holds().ifPresent(rate -> figures.put("holds/s", Amounts.number(rate)));
     answer.fails().ifPresent(rate -> figures.put("fails/s", Amounts.number(rate)));
     if (answer.throttled()) {

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
@@ -40,6 +42,7 @@ public final class CapacityJson {
     ArrayNode targets = node.putArray("targets");
     answer.targetsHeld().stream().map(Slo::text).forEach(targets::add);
     node.put("standing", lower(answer.standing()));
+    put(node, answer.estimate(), answer.planningPerSec());
     node.put("holds_per_sec", answer.holds().orElse(null));
     node.put("fails_per_sec", answer.fails().orElse(null));
     CapacityResult first = answer.searches().get(0);
@@ -56,6 +59,7 @@ public final class CapacityJson {
   private static void put(ObjectNode node, CapacityResult search) {
     node.put("end", lower(search.end()));
     node.put("why", search.why());
+    put(node, search.estimated(), search.planningPerSec());
     node.put("holds_per_sec", search.holds().orElse(null));
     node.put("fails_per_sec", search.fails().orElse(null));
     ArrayNode trials = node.putArray("trials");
@@ -73,6 +77,16 @@ public final class CapacityJson {
     node.put("p50_ms", trial.p50().orElse(null));
     node.put("p99_ms", trial.p99().orElse(null));
     node.put("recovery_seconds", trial.recovery().orElse(null));
+    node.put("steal_pct", trial.steal().orElse(null));
+    node.put("excluded", trial.exclusion().map(CapacityJson::lower).orElse(null));
+  }
+
+  private static void put(
+      ObjectNode node, Optional<CapacityEstimate> estimate, Optional<Double> planningPerSec) {
+    node.put("estimate_per_sec", estimate.map(CapacityEstimate::perSec).orElse(null));
+    node.put("low_per_sec", estimate.map(CapacityEstimate::lowPerSec).orElse(null));
+    node.put("high_per_sec", estimate.map(CapacityEstimate::highPerSec).orElse(null));
+    node.put("planning_per_sec", planningPerSec.orElse(null));
   }
 
   private static String lower(Enum<?> constant) {

@@ -1,6 +1,7 @@
 package org.etcdbench.report.format;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,8 +66,7 @@ public final class CapacityText {
     List<CapacityAnswer> answers = CapacityAnswer.of(result);
     for (Detail detail : EnumSet.range(Detail.ALL_TRIALS, Detail.SENTENCE)) {
       SummaryPage page = page(answers, detail);
-      int limit = detail == Detail.ALL_TRIALS ? SummaryPage.USUAL_LINES : SummaryPage.MAX_LINES;
-      if (page.length() <= limit) {
+      if (page.length() <= SummaryPage.MAX_LINES) {
         page.write(out);
         return;
       }
@@ -115,9 +115,13 @@ public final class CapacityText {
 
   private static List<CapacityTrial> trials(CapacityResult search, Detail detail) {
     return switch (detail) {
-      case FULL, ALL_TRIALS -> search.trials();
+      case FULL -> search.trials();
+      case ALL_TRIALS ->
+          search.trials().stream()
+              .sorted(Comparator.comparingDouble(CapacityTrial::perSec))
+              .toList();
       case DECIDING_TRIALS ->
-          Stream.of(search.holds(), search.fails(), search.asked())
+          Stream.of(search.longestHeld(), search.holds(), search.fails(), search.asked())
               .flatMap(Optional::stream)
               .distinct()
               .flatMap(perSec -> search.trialsAt(perSec).stream())
@@ -138,7 +142,8 @@ public final class CapacityText {
   }
 
   private SummaryPage overview(List<CapacityAnswer> answers, int rows) {
-    List<String> headers = List.of("status", "test", "members", "passed/s", "failed/s");
+    List<String> headers =
+        List.of("status", "test", "members", "capacity/s", "90% interval", "plan for");
     TextGrid grid;
     int testWidth = width;
     do {
@@ -172,8 +177,9 @@ public final class CapacityText {
         badge(answer),
         Tint.plain(answer.test()),
         Integer.toString(answer.members()),
-        answer.holds().map(Amounts::number).orElse("-"),
-        answer.fails().map(Amounts::number).orElse("-"));
+        CapacityCells.capacity(answer),
+        CapacityCells.interval(answer),
+        answer.planningPerSec().map(Amounts::number).orElse("-"));
   }
 
   private String badge(CapacityAnswer answer) {

@@ -2,7 +2,7 @@ package org.etcdbench.report.html;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
@@ -65,12 +65,19 @@ final class CapacityPart {
     return new RateChart(
         name,
         figure.label(),
-        search.trials().stream().map(trial -> trial(trial, median)).toList(),
+        search.trials().stream()
+            .filter(trial -> trial.exclusion().isEmpty())
+            .map(trial -> trial(trial, median))
+            .toList(),
         search.targets().stream()
             .filter(slo -> slo.figure() == figure)
             .map(slo -> new RateChart.Target(slo.text(), slo.limit()))
             .toList(),
-        range(search).orElse(null));
+        search
+            .estimated()
+            .map(it -> new RateChart.Range(it.lowPerSec(), it.highPerSec()))
+            .orElse(null),
+        marks(search));
   }
 
   private static RateChart.Trial trial(CapacityTrial trial, boolean median) {
@@ -84,14 +91,10 @@ final class CapacityPart {
     return new RateChart.Trial(trial.perSec(), trial.overloaded() ? Double.NaN : ms, outcome);
   }
 
-  private static Optional<RateChart.Range> range(CapacityResult search) {
-    return search
-        .holds()
-        .flatMap(
-            holds ->
-                search
-                    .fails()
-                    .filter(fails -> fails >= holds)
-                    .map(fails -> new RateChart.Range(holds, fails)));
+  private static List<RateChart.Mark> marks(CapacityResult search) {
+    return Stream.concat(
+            search.planningPerSec().map(perSec -> new RateChart.Mark("plan for", perSec)).stream(),
+            search.estimated().map(it -> new RateChart.Mark("estimate", it.perSec())).stream())
+        .toList();
   }
 }

@@ -5,12 +5,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.chart.ValueBar;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.html.Sheet.Badge;
 import org.etcdbench.report.html.Sheet.Entry;
@@ -78,9 +76,9 @@ final class CapacitySheet {
 
   private static String reason(Standing standing) {
     return switch (standing) {
-      case RESULT -> "The rate was sustained for minutes.";
-      case PRELIMINARY -> "The rate was sustained for only seconds.";
-      case UNDECIDED -> "Too few stalls were observed to determine the capacity.";
+      case RESULT -> "The estimate is precise, and a rate near it passed for minutes.";
+      case PRELIMINARY -> "The estimate has a wide interval, or rests on short trials.";
+      case UNDECIDED -> "The trials were too inconsistent for a useful interval.";
       case NONE -> "A target was missed at every rate tested.";
       case GENERATOR ->
           "The load generator reached its limit, so the cluster's capacity is at least this rate.";
@@ -99,13 +97,13 @@ final class CapacitySheet {
   }
 
   private boolean drawn() {
-    return answers.stream().anyMatch(answer -> answer.holds().isPresent());
+    return answers.stream().anyMatch(answer -> answer.capacityPerSec().isPresent());
   }
 
   private Picture picture() {
     double greatest =
         answers.stream()
-            .flatMap(answer -> answer.holds().stream())
+            .flatMap(answer -> answer.capacityPerSec().stream())
             .mapToDouble(perSec -> perSec)
             .max()
             .orElse(1);
@@ -124,23 +122,32 @@ final class CapacitySheet {
                     ofTest.stream()
                         .map(answer -> line(answer, sizes.indexOf(answer.members()), greatest))
                         .toList())));
-    return new Picture("", "members", "sustained requests/s", "fails at", false, tests);
+    return new Picture("", "members", "capacity (requests/s)", "90% interval", false, tests);
   }
 
   private static Line line(CapacityAnswer answer, int series, double greatest) {
-    Optional<Double> holds = answer.holds();
+
     return new Line(
         Integer.toString(answer.members()),
-        holds.map(perSec -> ValueBar.svg(series, LONGEST_BAR * perSec / greatest)).orElse(""),
-        holds.map(Amounts::number).orElse("none"),
+        answer
+            .capacityPerSec()
+            .map(perSec -> ValueBar.svg(series, LONGEST_BAR * perSec / greatest))
+            .orElse(""),
+        CapacityCells.capacity(answer),
         Table.Cell.EMPTY,
-        answer.fails().map(Amounts::number).orElse("-"));
+        CapacityCells.interval(answer));
   }
 
   private Fact fact(CapacityAnswer answer) {
     boolean several = answers.stream().map(CapacityAnswer::test).distinct().count() > 1;
     String name = Decimals.count(answer.members(), "member");
     return new Fact(
-        several ? name + ", " + answer.test() : name, String.join(" ", answer.remarks()), "");
+        several ? name + ", " + answer.test() : name,
+        String.join(
+            " ",
+            CapacityChange.bySize(result).isEmpty()
+                ? answer.remarks()
+                : CapacityCells.sentences(answer)),
+        "");
   }
 }

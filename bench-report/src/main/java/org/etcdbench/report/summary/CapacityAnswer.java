@@ -4,17 +4,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityResult.End;
-import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
@@ -23,8 +21,6 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * What searches have found of the capacity of one test at one cluster size.
@@ -37,10 +33,8 @@ import org.etcdbench.report.digits.Decimals;
  */
 public record CapacityAnswer(
     String test, int members, List<CapacityResult> searches, String bottleneck, boolean throttled) {
-  /** An answer that was held for less is no more than a first idea. */
-  private static final double CONFIRMED_SECONDS = 180;
-
-  private static final int SECONDS_PER_MINUTE = 60;
+  /** Shorter trials miss what happens only every few minutes, such as a compaction. */
+  static final double CONFIRMED_SECONDS = 180;
 
   /** So many searches say something of how much they differ. */
   private static final int LEAST_FOR_INTERVAL = 5;
@@ -62,9 +56,9 @@ public record CapacityAnswer(
   public enum Standing {
     /** Within the width that was asked for, and held for minutes. */
     RESULT,
-    /** Within that width, or an idea of it, but held for seconds only. */
+    /** An estimate with a wider interval, or from short trials only. */
     PRELIMINARY,
-    /** Too little was seen to say where between two rates the capacity lies. */
+    /** The trials were too inconsistent, or too few, for a useful interval. */
     UNDECIDED,
     /** No rate that was tried is within the target. */
     NONE,
@@ -148,6 +142,43 @@ public record CapacityAnswer(
     return searches.stream().flatMap(search -> search.holds().stream()).sorted().toList();
   }
 
+  /**
+   * The capacity with its interval; empty unless a search found a limit. Of several searches, this
+   * is the median estimate, and its interval is widened to include the other estimates.
+   */
+  public Optional<CapacityEstimate> estimate() {
+    List<CapacityEstimate> all = estimates();
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    CapacityEstimate median = all.get((all.size() - 1) / 2);
+    return Optional.of(
+        new CapacityEstimate(
+            median.perSec(),
+            Math.min(median.lowPerSec(), all.get(0).perSec()),
+            Math.max(median.highPerSec(), all.get(all.size() - 1).perSec())));
+  }
+
+  /** In ascending order. */
+  List<CapacityEstimate> estimates() {
+    return searches.stream()
+        .flatMap(search -> search.estimated().stream())
+        .sorted(Comparator.comparingDouble(CapacityEstimate::perSec))
+        .toList();
+  }
+
+  /** The figure to show, in requests per second: the estimate, or else the highest passing rate. */
+  public Optional<Double> capacityPerSec() {
+    return estimate().map(CapacityEstimate::perSec).or(this::holds);
+  }
+
+  /** The lowest {@link CapacityResult#planningPerSec planning rate} of the searches. */
+  public Optional<Double> planningPerSec() {
+    return searches.stream()
+        .flatMap(search -> search.planningPerSec().stream())
+        .min(Double::compare);
+  }
+
   /** The lowest rate that fails, over all searches; empty if none did. */
   public Optional<Double> fails() {
     return searches.stream().flatMap(search -> search.fails().stream()).min(Double::compare);
@@ -183,15 +214,22 @@ public record CapacityAnswer(
       };
     }
     if (holds().isEmpty()) {
-      return fails().isPresent() ? Standing.NONE : Standing.UNDECIDED;
+      return fails().isPresent() && estimate().isEmpty() ? Standing.NONE : Standing.UNDECIDED;
     }
-    boolean open =
-        searches.stream()
-            .anyMatch(search -> !search.narrow() && search.end() != End.HIGHEST_ALLOWED);
-    if (open) {
+    boolean capped = ends.stream().allMatch(end -> end == End.HIGHEST_ALLOWED);
+    if (!capped && estimate().filter(CapacityEstimate::useful).isEmpty()) {
       return Standing.UNDECIDED;
     }
-    return heldSeconds() >= CONFIRMED_SECONDS ? Standing.RESULT : Standing.PRELIMINARY;
+    boolean confirmed =
+        searches.stream()
+            .allMatch(
+                search ->
+                    (search.narrow() || search.end() == End.HIGHEST_ALLOWED)
+                        && search
+                            .longestHeld()
+                            .filter(rate -> search.heldSeconds(rate) >= CONFIRMED_SECONDS)
+                            .isPresent());
+    return confirmed ? Standing.RESULT : Standing.PRELIMINARY;
   }
 
   /** For how long the rate that holds was held, in the search that held it for the least time. */
@@ -202,147 +240,14 @@ public record CapacityAnswer(
         .orElse(0);
   }
 
-  /** The answer in a sentence. */
+  /** The answer in a sentence, followed by the planning rate if there is one. */
   public String sentence() {
-    CapacityResult first = searches.get(0);
-    if (first.asked().isPresent()) {
-      return asked(first, first.asked().get());
-    }
-    String who = Decimals.count(members, "member");
-    String target = targets();
-    Optional<Double> holds = holds();
-    if (holds.isEmpty()) {
-      return fails()
-          .map(rate -> who + " did not meet " + target + " even at " + rate(rate) + ".")
-          .orElse(
-              "No tested rate was shown to meet " + target + " with " + who + " (" + test + ").");
-    }
-    String atLeast =
-        searches.stream().anyMatch(s -> s.end() == End.HIGHEST_ALLOWED || s.end() == End.GENERATOR)
-            ? "at least "
-            : "";
-    String fails = fails().map(rate -> "; " + Amounts.number(rate) + "/s failed").orElse("");
-    return who + " sustained " + atLeast + rate(holds.get()) + " with " + target + fails + ".";
-  }
-
-  private String rate(double perSec) {
-    return Amounts.number(perSec) + " " + RowWords.perSecond(test);
-  }
-
-  private String asked(CapacityResult search, double perSec) {
-    String who = Decimals.count(members, "member");
-    String what = rate(perSec) + " with " + targets() + ".";
-    return switch (search.askedVerdict()) {
-      case HOLDS -> who + " sustained " + what;
-      case FAILS -> who + " did not sustain " + what;
-      case UNDECIDED ->
-          "There is not enough data to decide whether " + who + " can sustain " + what;
-    };
-  }
-
-  private String targets() {
-    boolean several = searches.get(0).scenario().operations().size() > 1;
-    return searches.get(0).targets().stream()
-        .map(
-            slo ->
-                slo.only().filter(one -> several).map(one -> one.label() + " ").orElse("")
-                    + slo.figure().label()
-                    + slo.text().replaceFirst("^[^<>]*([<>])", " $1 ").replace("ms", " ms"))
-        .collect(Collectors.joining(" and "));
+    return new CapacitySentences(this).headline();
   }
 
   /** What else is to be said, a sentence each. */
   public List<String> remarks() {
-    List<String> remarks = new ArrayList<>();
-    CapacityResult last = searches.get(searches.size() - 1);
-    searches.stream()
-        .map(CapacityResult::why)
-        .filter(why -> !why.isEmpty())
-        .forEach(why -> remarks.add(sentence(why)));
-    last.holds().ifPresent(perSec -> remarks.add(held(last, perSec)));
-    interval()
-        .ifPresent(
-            extent ->
-                remarks.add(
-                    "This is the median of "
-                        + searches.size()
-                        + " searches, which ranged from "
-                        + Amounts.number(extent.get(0))
-                        + " to "
-                        + Amounts.number(extent.get(1))
-                        + "/s."));
-    if (standing() == Standing.UNDECIDED && last.asked().isEmpty()) {
-      remarks.add(
-          "Too few stalls were observed to narrow the range. Some requests are late at any rate, and measuring how often takes a longer search.");
-    }
-    if (throttled) {
-      remarks.add(Mark.THROTTLED.explanation());
-    }
-    if (!bottleneck.isEmpty()) {
-      remarks.add("Bottleneck: " + sentence(bottleneck));
-    }
-    rise(last).ifPresent(remarks::add);
-    last.trials().stream()
-        .filter(trial -> trial.recovery().isPresent())
-        .max(Comparator.comparing(trial -> trial.recovery().orElse(0.0)))
-        .ifPresent(
-            trial ->
-                remarks.add(
-                    String.format(
-                        Locale.ROOT,
-                        "After the overload at %s/s, latency recovered in %.0f s.",
-                        Amounts.number(trial.perSec()),
-                        trial.recovery().orElse(0.0))));
-    return remarks;
-  }
-
-  private static String sentence(String text) {
-    return text.endsWith(".") ? text : text + ".";
-  }
-
-  private static String held(CapacityResult search, double perSec) {
-    double seconds = search.heldSeconds(perSec);
-    String time =
-        seconds >= 2 * SECONDS_PER_MINUTE
-            ? String.format(Locale.ROOT, "%.0f min", seconds / SECONDS_PER_MINUTE)
-            : String.format(Locale.ROOT, "%.0f s", seconds);
-    List<Double> p99 =
-        search.trialsAt(perSec).stream()
-            .filter(trial -> !trial.overloaded())
-            .flatMap(trial -> trial.p99().stream())
-            .sorted()
-            .toList();
-    String latency =
-        p99.isEmpty() ? "" : " with a p99 of at most " + Amounts.time(p99.get(p99.size() - 1));
-    return "The test ran at "
-        + Amounts.number(perSec)
-        + "/s for "
-        + time
-        + latency
-        + (seconds >= CONFIRMED_SECONDS ? "." : ". A reliable result needs at least 3 minutes.");
-  }
-
-  /** How latency changes from the rate that holds to the one that fails. */
-  private static Optional<String> rise(CapacityResult search) {
-    Optional<Double> below = search.holds().flatMap(perSec -> p99(search, perSec));
-    Optional<Double> above = search.fails().flatMap(perSec -> p99(search, perSec));
-    return below.flatMap(
-        from ->
-            above
-                .filter(to -> to > from)
-                .map(
-                    to ->
-                        "From the passing to the failing rate, p99 rose from "
-                            + Amounts.time(from)
-                            + " to "
-                            + Amounts.time(to)
-                            + (to > 3 * from ? " as requests queued up." : ".")));
-  }
-
-  private static Optional<Double> p99(CapacityResult search, double perSec) {
-    return search.trialsAt(perSec).stream()
-        .max(Comparator.comparingDouble(CapacityTrial::seconds))
-        .flatMap(CapacityTrial::p99);
+    return new CapacitySentences(this).remarks();
   }
 
   /** The targets that were to be held. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.digits.Decimals;
 
@@ -75,7 +76,7 @@ public record CapacityChange(
 
   /** The change in a sentence. */
   public String sentence() {
-    if (base.holds().isEmpty() || other.holds().isEmpty()) {
+    if (base.capacityPerSec().isEmpty() || other.capacityPerSec().isEmpty()) {
       return test
           + ": "
           + to
@@ -83,8 +84,8 @@ public record CapacityChange(
           + from
           + " cannot be compared: at least one has no passing rate.";
     }
-    double before = base.holds().get();
-    double after = other.holds().get();
+    double before = base.capacityPerSec().get();
+    double after = other.capacityPerSec().get();
     if (overlaps()) {
       return String.format(
           Locale.ROOT,
@@ -97,29 +98,31 @@ public record CapacityChange(
     }
     return String.format(
         Locale.ROOT,
-        "%s: %s sustained %s/s, %.0f%% %s than %s (%s/s).",
+        "%s: %s can sustain %s %s/s, %s%.0f%% %s than %s (%s/s).",
         test,
         to,
+        other.estimate().isPresent() ? "about" : "at least",
         Amounts.number(after),
+        base.estimate().isPresent() && other.estimate().isPresent() ? "" : "at least ",
         Math.abs(after / before - 1) * PERCENT,
         after < before ? "less" : "more",
         from,
         Amounts.number(before));
   }
 
-  /** Whether both capacities may be the same: each lies between what holds and what fails. */
+  /**
+   * Whether both capacities may be the same: their intervals overlap. A lower bound has no upper
+   * end.
+   */
   private boolean overlaps() {
     return lowest(base) <= highest(other) && lowest(other) <= highest(base);
   }
 
   private static double lowest(CapacityAnswer answer) {
-    return answer.interval().map(extent -> extent.get(0)).or(answer::holds).orElse(0.0);
+    return answer.estimate().map(CapacityEstimate::lowPerSec).or(answer::holds).orElse(0.0);
   }
 
   private static double highest(CapacityAnswer answer) {
-    return answer.searches().stream()
-        .mapToDouble(search -> search.fails().orElse(Double.POSITIVE_INFINITY))
-        .max()
-        .orElse(Double.POSITIVE_INFINITY);
+    return answer.estimate().map(CapacityEstimate::highPerSec).orElse(Double.POSITIVE_INFINITY);
   }
 }

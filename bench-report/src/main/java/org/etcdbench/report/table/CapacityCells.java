@@ -86,4 +86,20 @@ public final class CapacityCells {
     all.addAll(answer.remarks());
     return all;
   }
+
+  /** The interval of the capacity, or a dash if no limit was found. */
+  public static String interval(CapacityAnswer answer) {
+    return answer
+        .estimate()
+        .map(it -> Amounts.number(it.lowPerSec()) + " to " + Amounts.number(it.highPerSec()))
+        .orElse("-");
+  }
+
+  /** The estimate, or the highest passing rate as a lower bound. */
+  public static String capacity(CapacityAnswer answer) {
+    return answer
+        .capacityPerSec()
+        .map(perSec -> (answer.estimate().isPresent() ? "" : ">= ") + Amounts.number(perSec))
+        .orElse("none");
+  }
 }

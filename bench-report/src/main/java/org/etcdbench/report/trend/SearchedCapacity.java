@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityResult.End;
 import org.etcdbench.core.result.ResultSummary;
@@ -71,17 +72,15 @@ record SearchedCapacity(Scenario scenario, String targets, List<CapacityResult> 
                     || search.end() == End.OTHERS_WAITED);
   }
 
-  /**
-   * The median of what they found; empty if one found no more than a bound: a rate that holds is no
-   * capacity while nobody knows one near to it that fails.
-   */
+  /** The median of their estimates; empty if one found only a bound, or a very wide interval. */
   OptionalDouble holdsPerSec() {
     boolean known =
-        searches.stream().allMatch(search -> search.narrow() && search.holds().isPresent());
+        searches.stream()
+            .allMatch(search -> search.estimated().filter(CapacityEstimate::useful).isPresent());
     double[] ascending =
         searches.stream()
-            .flatMap(search -> search.holds().stream())
-            .mapToDouble(perSec -> perSec)
+            .flatMap(search -> search.estimated().stream())
+            .mapToDouble(CapacityEstimate::perSec)
             .sorted()
             .toArray();
     return known

@@ -7,6 +7,7 @@ import static org.etcdbench.report.summary.CapacitySamples.search;
 
 import java.io.IOException;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.summary.CapacitySamples;
 import org.junit.jupiter.api.Test;
 
 class CapacityPageTest {
@@ -17,17 +18,26 @@ class CapacityPageTest {
   }
 
   @Test
-  void beginsWithTheRateThatHoldsAndDrawsEveryTrial() throws IOException {
-    String page = page(result(search(3, 4200, 4600, 600)));
+  void theHeadlineTableAndChartShowTheSameFigures() throws IOException {
+    String page = page(result(CapacitySamples.fitted()));
 
     assertThat(page)
         .containsSubsequence(
-            "<strong>RESULT</strong>",
-            "3 members sustained 4,200 writes/s to the leader with p99 &lt; 20 ms",
-            "sustained requests/s",
+            "<strong>PRELIMINARY</strong>",
+            "can sustain about 5,300 writes/s",
+            "4,750 to 5,900). Plan for up to 3,800/s.",
+            "capacity (requests/s)",
+            "5,300",
+            "4,750 to 5,900",
             "Response time by rate",
-            "The capacity is between 4200/s and 4600/s.");
-    assertThat(page).contains("4200/s passed, p99 15.8", "4600/s failed, could not keep up");
+            "The capacity is between 4750/s and 5900/s. Marked: plan for 3800/s. Marked: estimate 5300/s.");
+    assertThat(page).contains("4700/s passed, p99 15.8", "5800/s failed").doesNotContain("4900/s");
+  }
+
+  @Test
+  void drawsAnOverloadedTrialWithoutALatency() throws IOException {
+    assertThat(page(result(search(3, 4200, 4600, 600))))
+        .contains("4600/s failed, could not keep up");
   }
 
   @Test
@@ -37,13 +47,15 @@ class CapacityPageTest {
     assertThat(page)
         .contains(
             "<strong>PRELIMINARY</strong>",
-            "Writes to the leader: 7 members sustained 2,100/s, 50% less than 3 members (4,200/s).");
+            "Writes to the leader: 7 members can sustain about 2,200/s, 50% less than 3 members (4,400/s).");
   }
 
   @Test
   void saysThatNothingHoldsWithoutADrawingOfIt() throws IOException {
     BenchResult none = result(noneHolds(3, 500));
 
-    assertThat(page(none)).contains("<strong>NONE</strong>").doesNotContain("sustained requests/s");
+    assertThat(page(none))
+        .contains("<strong>NONE</strong>")
+        .doesNotContain("capacity (requests/s)");
   }
 }

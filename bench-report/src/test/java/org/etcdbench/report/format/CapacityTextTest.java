@@ -4,27 +4,62 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.etcdbench.report.summary.CapacitySamples.result;
 import static org.etcdbench.report.summary.CapacitySamples.search;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
 import org.etcdbench.report.summary.CapacityChange;
+import org.etcdbench.report.summary.CapacitySamples;
 import org.junit.jupiter.api.Test;
 
 class CapacityTextTest {
   @Test
-  void beginsWithTheAnswerAndThenShowsEachTrial() throws IOException {
+  void givesTheEstimateItsIntervalAndAPlanningRateAndThenTheTrialsByRate() throws IOException {
     StringBuilder out = new StringBuilder();
+
+    new CapacityText(result(CapacitySamples.fitted()), 80, false).write(out);
+
+    assertThat(out.toString().replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "PRELIMINARY 3 members can sustain about 5,300 writes/s to the leader with p99 < 20 ms (90% interval: 4,750 to 5,900). Plan for up to 3,800/s.",
+            "4,700/s passed for 40 s with a p99 of 15.8 ms, which is too short",
+            "Steal time varied from 0% to 12%",
+            "40 s passed",
+            "10 s ignored (generator)",
+            "10 s passed",
+            "10 s failed");
+  }
+
+  @Test
+  void anOlderResultGetsItsEstimateFromThePassingAndFailingRates() throws IOException {
+    StringBuilder out = new StringBuilder();
+
     new CapacityText(result(search(3, 4200, 4600, 600)), 80, false).write(out);
 
-    assertThat(out.toString().lines().toList())
-        .contains(
-            "RESULT        3 members sustained 4,200 writes/s to the leader with p99 < 20 ms",
-            "              and errors < 0.1%; 4,600/s failed.",
-            "              The test ran at 4,200/s for 10 min with a p99 of at most 15.8 ms.",
-            "              After the overload at 4,600/s, latency recovered in 4 s.")
-        .anyMatch(
-            line -> line.matches(" +4,600 +19\\.7 +61\\.0 +71% +6 s +failed \\(overloaded\\)"));
+    assertThat(out.toString().replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "RESULT 3 members can sustain about 4,400 writes/s",
+            "4,200 to 4,600). Plan for up to 3,300/s.",
+            "4,200/s passed for 10 min with a p99 of 15.8 ms.",
+            "After the overload at 4,600/s, latency recovered in 4 s.",
+            "4,600 19.7 61.0 71% 6 s failed (overloaded)");
+  }
+
+  @Test
+  void jsonHasTheFiguresOfTheHeadline() throws IOException {
+    StringBuilder out = new StringBuilder();
+
+    CapacityJson.write(result(CapacitySamples.fitted()), out);
+
+    JsonNode answer = new ObjectMapper().readTree(out.toString()).at("/capacities/0");
+    assertThat(
+            Stream.of("estimate", "low", "high", "planning")
+                .map(name -> answer.get(name + "_per_sec").asDouble()))
+        .containsExactly(5300.0, 4750.0, 5900.0, 3800.0);
+    assertThat(answer.at("/searches/0/trials/2/excluded").asText()).isEqualTo("generator");
   }
 
   @Test
@@ -34,7 +69,7 @@ class CapacityTextTest {
 
     assertThat(out.toString())
         .containsPattern(
-            "4,600 +19\\.7 +61\\.0 +71% +1 +6 s +failed \\(overloaded\\) +because the last rate");
+            "4,600 +19\\.7 +61\\.0 +71% +1 +6 s +failed \\(overloaded\\) +because all lower rates");
   }
 
   @Test
@@ -53,7 +88,7 @@ class CapacityTextTest {
             CapacityChange.bySize(result(search(3, 4000, 4200, 600), search(7, 2000, 2100, 600))))
         .extracting(CapacityChange::sentence)
         .containsExactly(
-            "writes to the leader: 7 members sustained 2,000/s, 50% less than 3 members (4,000/s).");
+            "writes to the leader: 7 members can sustain about 2,050/s, 50% less than 3 members (4,100/s).");
     assertThat(
             CapacityChange.bySize(result(search(3, 4000, 4200, 600), search(7, 4100, 4300, 600))))
         .extracting(CapacityChange::sentence)

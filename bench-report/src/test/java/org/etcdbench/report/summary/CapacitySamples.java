@@ -3,10 +3,12 @@ package org.etcdbench.report.summary;
 import java.time.Duration;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityResult.End;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.TrialExclusion;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.scenario.Arrival;
@@ -16,6 +18,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.jspecify.annotations.Nullable;
 
 /** Made-up searches for the capacity. */
 public final class CapacitySamples {
@@ -75,6 +78,50 @@ public final class CapacitySamples {
                 19.7,
                 61.0,
                 4.0)));
+  }
+
+  /** A search with a fitted estimate, on a machine whose speed varied, with one ignored trial. */
+  public static CapacityResult fitted() {
+    CapacityResult plain = search(3, 4700, 5800, 40);
+    return new CapacityResult(
+        plain.scenario(),
+        1,
+        List.of(Slo.parse("put.p99<20ms")),
+        null,
+        5000.0,
+        5800.0,
+        false,
+        End.COMPLETE,
+        "",
+        List.of(
+            trial(5800, TrialVerdict.FAILS, 10, null, 12),
+            trial(5000, TrialVerdict.HOLDS, 10, null, 0),
+            trial(4900, TrialVerdict.UNDECIDED, 10, TrialExclusion.GENERATOR, 1),
+            trial(4700, TrialVerdict.HOLDS, 40, null, 1)),
+        new CapacityEstimate(5300, 4750, 5900));
+  }
+
+  private static CapacityTrial trial(
+      double perSec,
+      TrialVerdict verdict,
+      double seconds,
+      @Nullable TrialExclusion excluded,
+      double stealPct) {
+    boolean holds = verdict == TrialVerdict.HOLDS;
+    return new CapacityTrial(
+        perSec,
+        1,
+        TrialReason.BETWEEN,
+        verdict,
+        false,
+        seconds,
+        holds ? 0.1 : 6,
+        2,
+        6.0,
+        holds ? 15.8 : 61.0,
+        null,
+        excluded,
+        stealPct);
   }
 
   /** A search in which even this rate failed. */

@@ -1,0 +1,202 @@
+package org.etcdbench.report.summary;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.etcdbench.core.result.CapacityEstimate;
+import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.summary.CapacityAnswer.Standing;
+
+/** Puts a capacity answer into words. */
+record CapacitySentences(CapacityAnswer answer) {
+  private static final int SECONDS_PER_MINUTE = 60;
+
+  /** Steal time arrives in pauses, so a few points of it already make requests late. */
+  private static final double NOTABLE_STEAL_POINTS = 5;
+
+  String headline() {
+    CapacityResult first = answer.searches().get(0);
+    if (first.asked().isPresent()) {
+      return asked(first, first.asked().get());
+    }
+    return capacity()
+        + answer
+            .planningPerSec()
+            .map(perSec -> " Plan for up to " + Amounts.number(perSec) + "/s.")
+            .orElse("");
+  }
+
+  private String capacity() {
+    String who = Decimals.count(answer.members(), "member");
+    Optional<CapacityEstimate> estimate = answer.estimate();
+    if (estimate.isPresent()) {
+      return who
+          + " can sustain about "
+          + rate(estimate.get().perSec())
+          + " with "
+          + targets()
+          + (answer.searches().get(0).estimate() == null ? " (range: " : " (90% interval: ")
+          + Amounts.number(estimate.get().lowPerSec())
+          + " to "
+          + Amounts.number(estimate.get().highPerSec())
+          + ").";
+    }
+    return answer
+        .holds()
+        .map(perSec -> who + " sustained at least " + rate(perSec) + " with " + targets() + ".")
+        .or(
+            () ->
+                answer
+                    .fails()
+                    .map(
+                        perSec ->
+                            who + " did not meet " + targets() + " even at " + rate(perSec) + "."))
+        .orElse(
+            "No tested rate was shown to meet "
+                + targets()
+                + " with "
+                + who
+                + " ("
+                + answer.test()
+                + ").");
+  }
+
+  private String rate(double perSec) {
+    return Amounts.number(perSec) + " " + RowWords.perSecond(answer.test());
+  }
+
+  private String asked(CapacityResult search, double perSec) {
+    String who = Decimals.count(answer.members(), "member");
+    String what = rate(perSec) + " with " + targets() + ".";
+    return switch (search.askedVerdict()) {
+      case HOLDS -> who + " sustained " + what;
+      case FAILS -> who + " did not sustain " + what;
+      case UNDECIDED ->
+          "There is not enough data to decide whether " + who + " can sustain " + what;
+    };
+  }
+
+  private String targets() {
+    boolean several = answer.searches().get(0).scenario().operations().size() > 1;
+    return answer.searches().get(0).targets().stream()
+        .map(
+            slo ->
+                slo.only().filter(one -> several).map(one -> one.label() + " ").orElse("")
+                    + slo.figure().label()
+                    + slo.text().replaceFirst("^[^<>]*([<>])", " $1 ").replace("ms", " ms"))
+        .collect(Collectors.joining(" and "));
+  }
+
+  List<String> remarks() {
+    List<CapacityResult> searches = answer.searches();
+    CapacityResult last = searches.get(searches.size() - 1);
+    List<String> remarks = new ArrayList<>();
+    searches.stream()
+        .map(CapacityResult::why)
+        .filter(why -> !why.isEmpty())
+        .forEach(why -> remarks.add(RowWords.capitalized(sentence(why))));
+    last.longestHeld().ifPresent(perSec -> remarks.add(held(last, perSec)));
+    List<CapacityEstimate> estimates = answer.estimates();
+    if (estimates.size() > 1) {
+      remarks.add(
+          "This is the median of "
+              + estimates.size()
+              + " searches, which ranged from "
+              + Amounts.number(estimates.get(0).perSec())
+              + " to "
+              + Amounts.number(estimates.get(estimates.size() - 1).perSec())
+              + "/s.");
+    }
+    advice(last).ifPresent(remarks::add);
+    steal(last).ifPresent(remarks::add);
+    if (answer.throttled()) {
+      remarks.add(Mark.THROTTLED.explanation());
+    }
+    if (!answer.bottleneck().isEmpty()) {
+      remarks.add("Bottleneck: " + sentence(answer.bottleneck()));
+    }
+    recovery(last).ifPresent(remarks::add);
+    return remarks;
+  }
+
+  private static String sentence(String text) {
+    return text.endsWith(".") ? text : text + ".";
+  }
+
+  private Optional<String> advice(CapacityResult search) {
+    if (search.asked().isPresent()) {
+      return Optional.empty();
+    }
+    if (search.end() == CapacityResult.End.HIGHEST_ALLOWED) {
+      return Optional.of("The search reached its maximum rate without finding the limit.");
+    }
+    return answer.standing() == Standing.UNDECIDED && answer.estimate().isPresent()
+        ? Optional.of(
+            "Stalls delayed requests at low rates too, so the limit is not sharp. Search for longer or relax the target.")
+        : Optional.empty();
+  }
+
+  private static Optional<String> steal(CapacityResult search) {
+    DoubleSummaryStatistics pct =
+        search.trials().stream()
+            .flatMap(trial -> trial.steal().stream())
+            .mapToDouble(it -> it)
+            .summaryStatistics();
+    return pct.getMax() - pct.getMin() >= NOTABLE_STEAL_POINTS
+        ? Optional.of(
+            String.format(
+                Locale.ROOT,
+                "Steal time varied from %.0f%% to %.0f%% between trials, so another search may find a different capacity.",
+                pct.getMin(),
+                pct.getMax()))
+        : Optional.empty();
+  }
+
+  private static String held(CapacityResult search, double perSec) {
+    double seconds = search.heldSeconds(perSec);
+    String time =
+        seconds >= 2 * SECONDS_PER_MINUTE
+            ? String.format(Locale.ROOT, "%.0f min", seconds / SECONDS_PER_MINUTE)
+            : String.format(Locale.ROOT, "%.0f s", seconds);
+    List<Double> p99 =
+        search.trialsAt(perSec).stream()
+            .filter(trial -> !trial.overloaded() && trial.exclusion().isEmpty())
+            .flatMap(trial -> trial.p99().stream())
+            .sorted()
+            .toList();
+    String latency =
+        p99.isEmpty()
+            ? ""
+            : " with a p99 of "
+                + (p99.size() > 1 ? "at most " : "")
+                + Amounts.time(p99.get(p99.size() - 1));
+    return Amounts.number(perSec)
+        + "/s passed for "
+        + time
+        + latency
+        + (seconds >= CapacityAnswer.CONFIRMED_SECONDS
+            ? "."
+            : ", which is too short to catch rare stalls.");
+  }
+
+  private static Optional<String> recovery(CapacityResult search) {
+    return search.trials().stream()
+        .filter(trial -> trial.recovery().isPresent())
+        .max(Comparator.comparing(trial -> trial.recovery().orElse(0.0)))
+        .map(
+            trial -> {
+              long seconds = Math.round(trial.recovery().orElse(0.0));
+              return "After the overload at "
+                  + Amounts.number(trial.perSec())
+                  + "/s, latency recovered "
+                  + (seconds == 0 ? "at once." : "in " + seconds + " s.");
+            });
+  }
+}
