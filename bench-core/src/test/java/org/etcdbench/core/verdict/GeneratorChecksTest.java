@@ -47,6 +47,7 @@ class GeneratorChecksTest {
   private static final ScheduleResult IN_TIME = new ScheduleResult(REQUESTS, REQUESTS, 2, 2, 0, 3);
 
   private double busiestPct = 20;
+  private long serviceNs = SERVICE_NS;
   private long startDelayNs = 50_000;
   private List<String> membersHere = List.of();
   private int requests = REQUESTS;
@@ -97,8 +98,8 @@ class GeneratorChecksTest {
     OutcomeResult ok =
         new OutcomeResult(
             Outcome.OK,
-            latency(SERVICE_NS + startDelayNs),
-            latency(SERVICE_NS),
+            latency(serviceNs + startDelayNs),
+            latency(serviceNs),
             latency(startDelayNs));
     GeneratorResult generator =
         new GeneratorResult(WINDOW_NS, WINDOW_NS / 4, busiestPct, REQUESTS, inFlight, of);
@@ -198,6 +199,16 @@ class GeneratorChecksTest {
                 Code.GENERATOR_LIMITED,
                 "requests were sent late: start delay p99.9 is 1.500 ms (limit 1.000 ms); response times include this delay"));
     assertThat(findings(4).get(0).message()).endsWith(" (in 4 of 4 iterations; worst shown)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8, SENT_LATE", "12, GENERATOR_LIMITED"})
+  void aStartDelayInvalidatesARowOnlyIfItRaisesALatencyByATenth(long delayMs, Code code) {
+    serviceNs = 100_000_000;
+    startDelayNs = delayMs * 1_000_000;
+    inFlight = null;
+
+    assertThat(findings(1)).extracting(Finding::code).containsExactly(code);
   }
 
   @Test
