@@ -40,7 +40,7 @@ public record RateChart(
   public enum Outcome {
     HOLDS("passed", Ink.BETTER, Marker.CIRCLE),
     FAILS("failed", Ink.WORSE, Marker.CROSS),
-    UNDECIDED("borderline", Ink.UNSURE, Marker.DIAMOND);
+    UNDECIDED("undecided", Ink.UNSURE, Marker.DIAMOND);
 
     private final String word;
     private final Ink ink;
@@ -164,7 +164,10 @@ public record RateChart(
     axes.left(ys, Unit.MS, figure + " response time" + (ys.logarithmic() ? " (log)" : ""));
     axes.bottom(xs, Unit.PER_SEC.ticks(xs), "offered request rate");
     marks(svg, frame, xs);
-    line(svg, xs, ys);
+    // the trials behind an estimate lie close together, where a line would only zigzag
+    if (marks.isEmpty()) {
+      line(svg, xs, ys);
+    }
     for (Trial trial : trials) {
       svg.path(trial.outcome().marker.path(xs.at(trial.perSec()), place(ys, trial), 4.5))
           .ink(trial.outcome().ink)
@@ -208,13 +211,14 @@ public record RateChart(
     for (int i = 0; i < marks.size(); i++) {
       Mark mark = marks.get(i);
       double x = xs.at(mark.perSec());
+      double y = frame.top() + MARK_LINE_HEIGHT * (marks.size() - i);
       svg.group().ink(Ink.LABEL);
       svg.path(
               "M%s %sV%s"
-                  .formatted(Svg.number(x), Svg.number(frame.top()), Svg.number(frame.bottom())))
+                  .formatted(Svg.number(x), Svg.number(y - Svg.FONT), Svg.number(frame.bottom())))
           .stroked(1)
           .end();
-      double y = frame.top() + MARK_LINE_HEIGHT * (marks.size() - i);
+      
       svg.label(
           Math.max(frame.left(), x - TextWidth.of(mark.text(), Svg.FONT) - 4), y, mark.text());
       svg.end();

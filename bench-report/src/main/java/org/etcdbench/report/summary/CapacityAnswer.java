@@ -1,5 +1,7 @@
 package org.etcdbench.report.summary;
 
+import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.core.result.CapacityTrial;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -110,12 +112,19 @@ public record CapacityAnswer(
   /** Of the lowest rate that fails, or else the highest that holds. */
   private static String bottleneck(BenchResult result, List<CapacityResult> searches) {
     CapacityResult search = searches.get(searches.size() - 1);
-    return Stream.of(search.fails(), search.holds())
-        .flatMap(Optional::stream)
+    Stream<Double> failing =
+        search.trials().stream()
+            .filter(trial -> trial.verdict() == TrialVerdict.FAILS)
+            .map(CapacityTrial::perSec)
+            .filter(perSec -> search.fails().filter(lowest -> perSec >= lowest).isPresent())
+            .sorted();
+    return Stream.concat(failing, search.holds().stream())
         .flatMap(perSec -> cause(result, search, perSec).stream())
         .filter(cause -> cause.kind() != Cause.Kind.NONE && cause.kind() != Cause.Kind.UNKNOWN)
-        .findFirst()
-        .map(Cause::text)
+        // otherwise the search found that the generator decided no trial that counts
+.filter(cause -> cause.kind() != Cause.Kind.GENERATOR || search.end() == End.GENERATOR)
+.findFirst()
+.map(Cause::text)
         .orElse("");
   }
 

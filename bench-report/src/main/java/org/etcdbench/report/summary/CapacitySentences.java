@@ -139,7 +139,7 @@ record CapacitySentences(CapacityAnswer answer) {
     }
     return answer.standing() == Standing.UNDECIDED && answer.estimate().isPresent()
         ? Optional.of(
-            "Stalls delayed requests at low rates too, so the limit is not sharp. Search for longer or relax the target.")
+            "The interval is too wide to rely on. Search for longer, or relax the target if low rates miss it too.")
         : Optional.empty();
   }
 

@@ -24,7 +24,7 @@ public final class CapacityWords {
     return switch (trial.verdict()) {
       case HOLDS -> "passed";
       case FAILS -> "failed";
-      case UNDECIDED -> "borderline";
+      case UNDECIDED -> "undecided";
     };
   }
 
