@@ -36,6 +36,7 @@ public record Fingerprint(Map<String, String> items) {
   private static final int HASH_CHARS = 16;
 
   private static final String ABSENT = "none";
+  private static final String DRIVER_DETAIL = "driver_detail";
 
   /** Copies the map. */
   public Fingerprint {
@@ -76,7 +77,7 @@ public record Fingerprint(Map<String, String> items) {
    */
   public static Fingerprint of(BenchResult result, ScenarioResult row) {
     Map<String, String> items = environment(result.environment());
-    items.put("driver_detail", driverDetail(result.environment(), row.scenario().driver()));
+    items.put(DRIVER_DETAIL, driverDetail(result.environment(), row.scenario().driver()));
     items.putAll(rest(row));
     return new Fingerprint(items);
   }
@@ -88,7 +89,7 @@ public record Fingerprint(Map<String, String> items) {
     return new Fingerprint(fewer);
   }
 
-  /** What the two differ in, in the items' order. */
+  /** What the two differ in, in the items' order, apart from their {@link #libraryPatches}. */
   public List<Mismatch> mismatches(Fingerprint other) {
     Set<String> names = new LinkedHashSet<>(items.keySet());
     names.addAll(other.items.keySet());
@@ -98,7 +99,15 @@ public record Fingerprint(Map<String, String> items) {
                 new Mismatch(
                     name, items.getOrDefault(name, ABSENT), other.items.getOrDefault(name, ABSENT)))
         .filter(mismatch -> !mismatch.value().equals(mismatch.other()))
+        .filter(
+            mismatch -> !mismatch.name().equals(DRIVER_DETAIL) || libraryPatches(other).isEmpty())
         .toList();
+  }
+
+  /** The client libraries of two rows that differ in their patch version only. */
+  public List<Mismatch> libraryPatches(Fingerprint other) {
+    return ClientLibraries.patchChanges(
+        items.getOrDefault(DRIVER_DETAIL, ABSENT), other.items.getOrDefault(DRIVER_DETAIL, ABSENT));
   }
 
   private static Map<String, String> environment(Environment environment) {
@@ -168,7 +177,7 @@ public record Fingerprint(Map<String, String> items) {
     List<String> rows = new ArrayList<>();
     for (ScenarioResult row : result.scenarios()) {
       String driver = driverDetail(result.environment(), row.scenario().driver());
-      rows.add(name(row) + "\n" + driver + "\n" + rest(row));
+      rows.add(name(row) + "\n" + ClientLibraries.canonical(driver) + "\n" + rest(row));
     }
     Collections.sort(rows);
     return hash(String.join("\n", rows));

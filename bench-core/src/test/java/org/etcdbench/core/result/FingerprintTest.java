@@ -6,12 +6,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
+import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FingerprintTest {
   private static final BenchResult RESULT = result("3.6.4", ResultSamples.put(3));
@@ -64,6 +67,58 @@ class FingerprintTest {
         .isEqualTo(List.of("timeout: 5000ms against 9000ms"));
     assertThat(Fingerprint.of(RESULT).mismatches(Fingerprint.of(result("3.6.4", patient))))
         .hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "netty 4.2.17.Final, epoll | netty 4.2.21.Final, epoll | netty: 4.2.17.Final against 4.2.21.Final",
+        "netty 4.3.1.Final | netty 4.3.0.Final | netty: 4.3.1.Final against 4.3.0.Final",
+        "jetcd-core 0.8.7, grpc-java 1.84.0 | jetcd-core 0.8.7, grpc-java 1.84.2 | grpc-java: 1.84.0 against 1.84.2",
+      })
+  void aPatchReleaseOfAClientLibraryIsNoMismatch(String before, String after, String patch) {
+    assertThat(Fingerprint.of(sentBy(before))).isEqualTo(Fingerprint.of(sentBy(after)));
+    assertThat(rowSentBy(before).mismatches(rowSentBy(after))).isEmpty();
+    assertThat(rowSentBy(before).libraryPatches(rowSentBy(after)))
+        .extracting(Mismatch::text)
+        .containsExactly(patch);
+    assertThat(rowSentBy(after).items()).containsEntry("driver_detail", after);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"netty 4.3.17.Final, epoll", "netty 4.2.17.RC1, epoll", "netty 4.2.21.Final, nio"})
+  void anyOtherChangeOfTheDriverIsAMismatch(String after) {
+    String before = "netty 4.2.17.Final, epoll";
+
+    assertThat(Fingerprint.of(sentBy(before))).isNotEqualTo(Fingerprint.of(sentBy(after)));
+    assertThat(rowSentBy(before).mismatches(rowSentBy(after)))
+        .containsExactly(new Mismatch("driver_detail", before, after));
+    assertThat(rowSentBy(before).libraryPatches(rowSentBy(after))).isEmpty();
+  }
+
+  /** If this fails, every user's baseline becomes not comparable with the next release. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "LEAN | own HTTP/2 and gRPC on netty 4.2.17.Final, | , no retries, PINGs answered with the next request",
+        "JETCD | jetcd-core 0.8.7, grpc-java 1.84.0, | , no retries but gRPC's own of what no member began",
+      })
+  void theDriversAreComparableWithThoseOfTheRelease(DriverKind driver, String start, String end) {
+    assertThat(ClientLibraries.canonical(Drivers.detail(driver))).startsWith(start).endsWith(end);
+  }
+
+  private static BenchResult sentBy(String driverDetail) {
+    return new ResultSamples()
+        .environment(ResultSamples.withDriverDetail(driverDetail))
+        .row(ResultSamples.put(3), 1, 1)
+        .build();
+  }
+
+  private static Fingerprint rowSentBy(String driverDetail) {
+    return Fingerprint.of(sentBy(driverDetail), row(ResultSamples.put(3)));
   }
 
   private static ImportedFigures qps(double perSec) {

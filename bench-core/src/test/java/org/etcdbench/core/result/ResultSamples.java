@@ -183,12 +183,21 @@ public final class ResultSamples {
         rows);
   }
 
+  /** The made-up machine with other client libraries or driver settings. */
+  public static Environment withDriverDetail(String detail) {
+    return environment("3.6.4", detail);
+  }
+
   /** A made-up machine. */
   public static Environment environment(String etcdVersion) {
+    return environment(etcdVersion, "grpc-java 1.84.0, netty 4.2.17");
+  }
+
+  private static Environment environment(String etcdVersion, String driverDetail) {
     return new Environment(
         "0.1.0",
         "lean",
-        "grpc-java 1.84.0, netty 4.2.17",
+        driverDetail,
         "local: 3, 7 members",
         etcdVersion,
         "etcd on the PATH",

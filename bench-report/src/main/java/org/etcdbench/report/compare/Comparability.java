@@ -123,6 +123,7 @@ public final class Comparability {
         notes.add(result.id() + " is not complete");
       }
     }
+    notes.addAll(libraryPatches());
     runs().forEach(notes::add);
     return List.copyOf(notes);
   }
@@ -151,6 +152,17 @@ public final class Comparability {
     if (!one.equals(other)) {
       notes.add(new Mismatch(name, one, other).text());
     }
+  }
+
+  private List<String> libraryPatches() {
+    List<String> notes = new ArrayList<>();
+    for (Comparison.Group group : comparison.groups()) {
+      Fingerprint base = fingerprint(group.rows().get(0));
+      for (Comparison.Row row : group.rows()) {
+        base.libraryPatches(fingerprint(row)).forEach(patch -> notes.add(patch.text()));
+      }
+    }
+    return notes;
   }
 
   private List<String> runs() {

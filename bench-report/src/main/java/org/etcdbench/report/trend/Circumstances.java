@@ -5,8 +5,10 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.result.ClientLibraries;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.EnvironmentKey;
+import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Scenario;
@@ -17,12 +19,14 @@ import org.etcdbench.core.scenario.Scenario;
  * @param facts what each is called, and what it was
  */
 record Circumstances(Map<String, String> facts) {
+  private static final String DRIVER = "driver";
+
   static Circumstances of(Environment environment, Scenario scenario) {
     Map<String, String> facts = new LinkedHashMap<>();
     Arrays.stream(EnvironmentKey.values())
         .filter(key -> !TestBed.has(key))
         .forEach(key -> facts.put(name(key), key.of(environment)));
-    facts.put("driver", environment.driverDetail());
+    facts.put(DRIVER, environment.driverDetail());
     facts.put("warm-up", iterations(scenario.warmup()));
     facts.put("measurement", iterations(scenario.measurement()));
     facts.put("timeout", Durations.format(scenario.timeout()));
@@ -58,11 +62,18 @@ record Circumstances(Map<String, String> facts) {
     facts.forEach(
         (name, before) -> {
           String after = now.facts.getOrDefault(name, "");
-          if (!after.equals(before)) {
-            changes.add(name + " " + shown(before) + " -> " + shown(after));
+          List<Mismatch> patches =
+              name.equals(DRIVER) ? ClientLibraries.patchChanges(before, after) : List.of();
+          patches.forEach(patch -> changes.add(change(patch.name(), patch.value(), patch.other())));
+          if (patches.isEmpty() && !after.equals(before)) {
+            changes.add(change(name, before, after));
           }
         });
     return changes;
+  }
+
+  private static String change(String name, String before, String after) {
+    return name + " " + shown(before) + " -> " + shown(after);
   }
 
   private static String shown(String fact) {

@@ -35,6 +35,17 @@ class ComparabilityTest {
   }
 
   @Test
+  void aPatchReleaseOfAClientLibraryIsANote() {
+    BenchResult before = result(HERE, put(DriverKind.LEAN));
+    BenchResult after =
+        result(withDriver("lean", "grpc-java 1.84.0, netty 4.2.21"), put(DriverKind.LEAN));
+
+    assertThat(of(BY_RESULT, before, after).mismatches()).isEmpty();
+    assertThat(of(BY_RESULT, before, after).notes())
+        .containsExactly("netty: 4.2.17 against 4.2.21");
+  }
+
+  @Test
   void loadsMayDifferInWhatBelongsToThem() {
     Scenario slow = open(new Rate.Constant(100), 100);
     Scenario fast = open(new Rate.Constant(200), 1000);

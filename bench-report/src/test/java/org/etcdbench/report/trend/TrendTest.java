@@ -155,6 +155,21 @@ class TrendTest {
   }
 
   @Test
+  void aPatchReleaseOfAClientLibraryIsAnEventInTheSameSeries() {
+    Trend trend =
+        trend(
+            new Nights(0.01)
+                .environment(ResultSamples.withDriverDetail("netty 4.2.17, epoll"))
+                .add(10, PUT, 10)
+                .environment(ResultSamples.withDriverDetail("netty 4.2.21, epoll"))
+                .add(10, PUT, 10));
+
+    assertThat(trend.series()).hasSize(3);
+    assertThat(trend.series().get(0).events())
+        .containsExactly(new TrendEvent(10, "netty 4.2.17 -> 4.2.21"));
+  }
+
+  @Test
   void memoryAndFileSystemAreAnotherPlace() {
     Trend trend =
         trend(
