@@ -7,7 +7,7 @@ RUN apt-get update \
  && rm -rf /tmp/*.deb /var/lib/apt/lists/* \
  && useradd --uid 10001 --gid 0 --no-create-home --home-dir /work bench \
  && install -d -o bench -g 0 -m 775 /work
-ENV LANG=C.UTF-8 HOME=/work ETCD_BENCH_ETCD=/usr/bin/etcd ETCD_BENCH_ARCHIVE=/var/cache/etcd-bench
+ENV LANG=C.UTF-8 HOME=/work ETCD_BENCH_ARCHIVE=/var/cache/etcd-bench
 # Creates the class archive now, so that containers start faster.
 RUN etcd-bench --version
 USER 10001

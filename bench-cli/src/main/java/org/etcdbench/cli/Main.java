@@ -25,6 +25,8 @@ public final class Main {
   /** Runs a command and ends with its exit code. */
   public static void main(String[] args) {
     shortenStart();
+    // by default, Java does not send the credentials in https_proxy to the proxy
+    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     StandardStreams streams = StandardStreams.ofProcess(args);
     // libraries print there
     System.setErr(streams.errStream());

@@ -37,9 +37,7 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
       EtcdBinary etcd =
           EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress)
               .resolve(new BinaryRequest(binary, version == null ? otherwise : version));
-      Optional.ofNullable(etcd.notice()).ifPresent(progress);
-      progress.accept("etcd " + etcd.version() + ", " + etcd.origin() + ": " + etcd.path());
-      return etcd;
+      return announced(etcd, progress);
     } catch (EtcdNotFoundException e) {
       if (binary != null) {
         throw RunRefusedException.because(e);
@@ -48,6 +46,28 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
     } catch (IllegalArgumentException e) {
       throw RunRefusedException.because(e);
     }
+  }
+
+  /** Finds the binary for an {@code upgrade} event, whatever binary the members start with. */
+  static EtcdBinary upgradeTarget(
+      String version, Map<String, String> environment, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    try {
+      return announced(
+          EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress)
+              .resolveUpgrade(version),
+          progress);
+    } catch (EtcdNotFoundException e) {
+      throw new ClusterException(String.valueOf(e.getMessage()), e);
+    } catch (IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  private static EtcdBinary announced(EtcdBinary etcd, Consumer<String> progress) {
+    Optional.ofNullable(etcd.notice()).ifPresent(progress);
+    progress.accept("etcd " + etcd.version() + ", " + etcd.origin() + ": " + etcd.path());
+    return etcd;
   }
 
   /** The directory under which members store their data. */

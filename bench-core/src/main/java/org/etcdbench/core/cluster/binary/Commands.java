@@ -86,13 +86,18 @@ final class Commands {
     }
   }
 
-  private static Output judge(String name, Duration limit, Optional<Integer> exit, Output output)
+  private Output judge(String name, Duration limit, Optional<Integer> exit, Output output)
       throws UnavailableException {
     if (exit.isEmpty()) {
       throw new UnavailableException(name + " did not finish within " + limit.toSeconds() + " s");
     }
     if (exit.get() != 0) {
-      String said = line(output.stderr()).or(() -> line(output.stdout())).orElse("no output");
+      String said =
+          Stream.of(output.stderr(), output.stdout())
+              .map(text -> ProxyVariable.withoutPasswords(text, environment))
+              .flatMap(text -> line(text).stream())
+              .findFirst()
+              .orElse("no output");
       throw new UnavailableException(name + " failed (exit " + exit.get() + "): " + said);
     }
     return output;

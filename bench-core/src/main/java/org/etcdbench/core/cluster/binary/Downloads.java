@@ -19,11 +19,11 @@ final class Downloads {
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(15);
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
 
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          .followRedirects(HttpClient.Redirect.NORMAL)
-          .connectTimeout(CONNECT_LIMIT)
-          .build();
+  private final DownloadProxies proxies;
+
+  Downloads(DownloadProxies proxies) {
+    this.proxies = proxies;
+  }
 
   /** Fetches a short text. */
   String text(URI uri, Duration limit) throws UnavailableException, InterruptedException {
@@ -38,22 +38,44 @@ final class Downloads {
 
   private <T> T fetch(URI uri, Duration limit, BodyHandler<T> handler)
       throws UnavailableException, InterruptedException {
+    String source = uri + route(uri);
+    HttpClient client =
+        HttpClient.newBuilder()
+            .followRedirects(HttpClient.Redirect.NORMAL)
+            .connectTimeout(CONNECT_LIMIT)
+            .proxy(proxies)
+            .authenticator(proxies.authenticator())
+            .build();
     HttpRequest request = HttpRequest.newBuilder(uri).timeout(ANSWER_LIMIT).build();
     // the request's own limit ends with the headers, so the body needs one too
     CompletableFuture<HttpResponse<T>> answer = client.sendAsync(request, handler);
     try {
       HttpResponse<T> response = answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      if (response.statusCode() == 407) {
+        throw new UnavailableException(
+            source
+                + " returned HTTP 407; only Basic proxy authentication is supported, and the Java"
+                + " property jdk.http.auth.tunneling.disabledSchemes must not list it");
+      }
       if (response.statusCode() != 200) {
-        throw new UnavailableException(uri + " returned HTTP " + response.statusCode());
+        throw new UnavailableException(source + " returned HTTP " + response.statusCode());
       }
       return response.body();
     } catch (ExecutionException e) {
-      throw new UnavailableException(uri + " cannot be fetched: " + e.getCause(), e);
+      throw new UnavailableException(source + " cannot be fetched: " + e.getCause(), e);
     } catch (TimeoutException e) {
       throw new UnavailableException(
-          uri + " could not be downloaded within " + limit.toSeconds() + " s", e);
+          source + " could not be downloaded within " + limit.toSeconds() + " s", e);
     } finally {
       answer.cancel(true);
+    }
+  }
+
+  private String route(URI uri) throws UnavailableException {
+    try {
+      return proxies.forUrl(uri).map(proxy -> " through " + proxy).orElse("");
+    } catch (IllegalArgumentException e) {
+      throw new UnavailableException(String.valueOf(e.getMessage()), e);
     }
   }
 }

@@ -48,8 +48,8 @@ public final class EtcdBinaries {
   /**
    * The usual sources.
    *
-   * @param environment the environment variables: ETCD_BENCH_ETCD and PATH are read, and every
-   *     program that is run sees exactly these
+   * @param environment the environment variables: ETCD_BENCH_ETCD, PATH and the proxy variables are
+   *     read, and every program that is run sees exactly these
    * @param cacheDir where fetched binaries are kept; need not exist
    * @param progress told, on one line, before each step that may take seconds; called by the thread
    *     that resolves
@@ -70,6 +70,7 @@ public final class EtcdBinaries {
     VersionProbe probe = new VersionProbe(commands);
     BinaryCache cache = new BinaryCache(cacheDir, probe);
     Path named = value(environment, VARIABLE).map(Path::of).orElse(null);
+    Downloads downloads = new Downloads(new DownloadProxies(environment, System.getProperties()));
     Optional<Platform> platform =
         Platform.of(System.getProperty("os.name"), System.getProperty("os.arch"));
     return new EtcdBinaries(
@@ -80,7 +81,7 @@ public final class EtcdBinaries {
         new Sources(
             List.of(
                 new DistributionSource(commands, new AptMachine(machineRoot), cache, progress),
-                new ReleaseSource(releases, platform, commands, cache, progress))),
+                new ReleaseSource(releases, platform, commands, downloads, cache, progress))),
         time);
   }
 
@@ -124,8 +125,28 @@ public final class EtcdBinaries {
     if (found.isEmpty()) {
       found = wanted.isAny() ? defaultSearch().find(reasons) : search(wanted, reasons);
     }
-    return found.orElseThrow(
-        () -> new EtcdNotFoundException(NotFoundMessage.text(wanted, reasons, cache.root())));
+    return found.orElseThrow(() -> notFound(wanted, reasons));
+  }
+
+  /**
+   * Finds the version to upgrade running members to. ETCD_BENCH_ETCD usually names the binary that
+   * they started with, so it is skipped if it has another version.
+   *
+   * @throws EtcdNotFoundException if no source has that version
+   */
+  public EtcdBinary resolveUpgrade(String version)
+      throws EtcdNotFoundException, InterruptedException {
+    VersionPrefix wanted = VersionPrefix.parse(version);
+    List<String> reasons = new ArrayList<>();
+    try {
+      return variable.find(wanted);
+    } catch (UnavailableException | EtcdNotFoundException e) {
+      return search(wanted, reasons).orElseThrow(() -> notFound(wanted, reasons));
+    }
+  }
+
+  private EtcdNotFoundException notFound(VersionPrefix wanted, List<String> reasons) {
+    return new EtcdNotFoundException(NotFoundMessage.text(wanted, reasons, cache.root()));
   }
 
   /** Why a binary does not accept these command-line arguments; empty if it does. */

@@ -30,7 +30,7 @@ final class ReleaseSource implements EtcdSource {
   private final Commands commands;
   private final BinaryCache cache;
   private final Consumer<String> progress;
-  private final Downloads downloads = new Downloads();
+  private final Downloads downloads;
 
   /**
    * Releases.
@@ -42,11 +42,13 @@ final class ReleaseSource implements EtcdSource {
       URI base,
       Optional<Platform> platform,
       Commands commands,
+      Downloads downloads,
       BinaryCache cache,
       Consumer<String> progress) {
     this.base = base;
     this.platform = platform;
     this.commands = commands;
+    this.downloads = downloads;
     this.cache = cache;
     this.progress = progress;
   }

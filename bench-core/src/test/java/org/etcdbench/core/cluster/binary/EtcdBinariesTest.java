@@ -38,6 +38,20 @@ class EtcdBinariesTest {
   }
 
   @Test
+  void theVariableIsBindingExceptForAnUpgradeToAnotherVersion(@TempDir Path dir) throws Exception {
+    Path variable = Scripts.etcd(dir.resolve("variable"), "9.0.2");
+    Path cached = Scripts.etcd(dir.resolve("cache/etcd/9.1.0/etcd"), "9.1.0");
+    EtcdBinaries binaries = binaries(Map.of("ETCD_BENCH_ETCD", variable.toString()), dir);
+
+    assertThat(binaries.resolveUpgrade("9.1").path()).isEqualTo(cached);
+    assertThat(binaries.resolveUpgrade("9.0.2").path()).isEqualTo(variable);
+    assertThatThrownBy(() -> binaries.resolveUpgrade("9.2"))
+        .hasMessageStartingWith("no etcd binary found for version 9.2");
+    assertThatThrownBy(() -> binaries.resolve(new BinaryRequest(null, "9.1")))
+        .hasMessageContaining("is etcd 9.0.2, but etcd 9.1 was requested");
+  }
+
+  @Test
   void takesTheDefaultVersionBeforeAnyOther(@TempDir Path dir) throws Exception {
     Scripts.etcd(dir.resolve("bin/etcd"), "3.6.4");
     Scripts.etcd(dir.resolve("cache/etcd/3.5.99/etcd"), "3.5.99");

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -161,6 +162,7 @@ class ReleaseSourceTest {
   private ReleaseSource source(Path dir) {
     BinaryCache cache = new BinaryCache(dir.resolve("cache"), new VersionProbe(COMMANDS));
     Optional<Platform> platform = Optional.of(new Platform("linux", "amd64"));
-    return new ReleaseSource(base(), platform, COMMANDS, cache, step -> {});
+    Downloads downloads = new Downloads(new DownloadProxies(Map.of(), new Properties()));
+    return new ReleaseSource(base(), platform, COMMANDS, downloads, cache, step -> {});
   }
 }

@@ -1,0 +1,136 @@
+package org.etcdbench.core.cluster.binary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Downloads from a server on loopback, with and without a proxy on loopback. */
+class DownloadsTest {
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
+
+  private HttpServer server;
+  private HttpServer proxy;
+  private URI file;
+
+  @BeforeEach
+  void start() throws IOException {
+    server = HttpServer.create(ANY_PORT, 0);
+    server.createContext("/", exchange -> answer(exchange, 200, "direct"));
+    server.start();
+    file = URI.create("http://" + address(server) + "/file");
+    proxy = HttpServer.create(ANY_PORT, 0);
+    proxy.createContext("/", DownloadsTest::answerAsProxy);
+    proxy.start();
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+    proxy.stop(0);
+  }
+
+  @Test
+  void logsInToTheProxyWithTheDecodedCredentials() throws Exception {
+    assertThat(fetch(file, Map.of("http_proxy", "http://me:s%40cret+@" + address(proxy))))
+        .isEqualTo("proxied " + file);
+  }
+
+  @Test
+  void goesDirectlyToAHostInNoProxy() throws Exception {
+    assertThat(fetch(file, Map.of("http_proxy", address(proxy), "no_proxy", "127.0.0.1")))
+        .isEqualTo("direct");
+  }
+
+  @Test
+  void namesTheProxyButNotTheCredentialsThatItRejects() {
+    assertThatThrownBy(() -> fetch(file, Map.of("http_proxy", "alice:wrong@" + address(proxy))))
+        .isInstanceOf(UnavailableException.class)
+        .hasMessageContaining(" through the proxy " + address(proxy) + " (http_proxy) ")
+        .hasMessageContaining("authentication")
+        .hasMessageNotContainingAny("alice", "wrong");
+  }
+
+  @Test
+  void aMalformedVariableFailsTheDownload() {
+    assertThatThrownBy(() -> fetch(file, Map.of("http_proxy", "socks5://" + address(proxy))))
+        .isInstanceOf(UnavailableException.class)
+        .hasMessageStartingWith("http_proxy must have the form");
+  }
+
+  @Test
+  void asksTheProxyForATunnelToAnHttpsServer() throws Exception {
+    try (ServerSocket tunnel = new ServerSocket(0, 1, ANY_PORT.getAddress())) {
+      CompletableFuture<String> request = CompletableFuture.supplyAsync(() -> refuse(tunnel));
+      URI secure = URI.create("https://" + address(server) + "/file");
+
+      assertThatThrownBy(
+              () -> fetch(secure, Map.of("HTTPS_PROXY", "127.0.0.1:" + tunnel.getLocalPort())))
+          .hasMessageContainingAll("(HTTPS_PROXY)", "403");
+      assertThat(request.get()).isEqualTo("CONNECT " + address(server) + " HTTP/1.1");
+    }
+  }
+
+  /** Answers one request with 403, and returns its first line. */
+  private static String refuse(ServerSocket tunnel) {
+    try (Socket client = tunnel.accept()) {
+      List<String> head =
+          new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))
+              .lines()
+              .takeWhile(line -> !line.isEmpty())
+              .toList();
+      client.getOutputStream().write(bytes("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n"));
+      return head.get(0);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void answerAsProxy(HttpExchange exchange) throws IOException {
+    String expected = "Basic " + Base64.getEncoder().encodeToString(bytes("me:s@cret+"));
+    if (expected.equals(exchange.getRequestHeaders().getFirst("Proxy-Authorization"))) {
+      answer(exchange, 200, "proxied " + exchange.getRequestURI());
+    } else {
+      exchange.getResponseHeaders().set("Proxy-Authenticate", "Basic realm=\"test\"");
+      answer(exchange, 407, "log in");
+    }
+  }
+
+  private static void answer(HttpExchange exchange, int status, String text) throws IOException {
+    exchange.sendResponseHeaders(status, bytes(text).length);
+    exchange.getResponseBody().write(bytes(text));
+    exchange.close();
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static String address(HttpServer server) {
+    return "127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  private static String fetch(URI url, Map<String, String> environment) throws Exception {
+    return new Downloads(new DownloadProxies(environment, new Properties())).text(url, LIMIT);
+  }
+}
