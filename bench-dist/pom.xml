@@ -116,7 +116,7 @@
                 <data>
                   <type>directory</type>
                   <src>${project.build.directory}/program</src>
-                  <excludes>etcd-bench,man/**</excludes>
+                  <excludes>etcd-bench,**/*.sh,man/**,COPYRIGHT</excludes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/etcd-bench</prefix>
@@ -125,7 +125,7 @@
                 <data>
                   <type>directory</type>
                   <src>${project.build.directory}/program</src>
-                  <includes>etcd-bench</includes>
+                  <includes>etcd-bench,**/*.sh</includes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/etcd-bench</prefix>
@@ -134,7 +134,7 @@
                 </data>
                 <data>
                   <type>directory</type>
-                  <src>${project.build.directory}/debian</src>
+                  <src>${project.build.directory}/debian/etcd-bench</src>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share</prefix>
@@ -162,9 +162,18 @@
                 <data>
                   <type>directory</type>
                   <src>${project.build.directory}/containers</src>
+                  <excludes>COPYRIGHT-containers</excludes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/etcd-bench</prefix>
+                  </mapper>
+                </data>
+                <data>
+                  <type>directory</type>
+                  <src>${project.build.directory}/debian/etcd-bench-containers</src>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/usr/share</prefix>
                   </mapper>
                 </data>
               </dataSet>

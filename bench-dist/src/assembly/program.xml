@@ -10,6 +10,7 @@
       <outputDirectory/>
       <excludes>
         <exclude>etcd-bench</exclude>
+        <exclude>**/*.sh</exclude>
       </excludes>
       <fileMode>0644</fileMode>
     </fileSet>
@@ -18,6 +19,7 @@
       <outputDirectory/>
       <includes>
         <include>etcd-bench</include>
+        <include>**/*.sh</include>
       </includes>
       <fileMode>0755</fileMode>
     </fileSet>

@@ -67,6 +67,11 @@ class ArchiveIT {
   }
 
   @Test
+  void cronCanExecuteTheNightlyScript() throws Exception {
+    assertThat(sh("stat -c %a \"$home/docs/nightly/nightly.sh\"")).isEqualTo("755\n");
+  }
+
+  @Test
   void takesAtMostThirtyMegabytes() throws Exception {
     assertThat(Long.parseLong(sh("du -sb \"$home\" | cut -f 1").strip())).isLessThan(30_000_000);
   }
