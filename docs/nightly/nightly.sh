@@ -5,7 +5,9 @@
 #   30 2 * * *  MAIL_TO=team@example.org /opt/etcd-bench/docs/nightly/nightly.sh
 set -u
 
-BENCH=${BENCH:-$(dirname "$0")/../../etcd-bench}
+# Service managers may not set HOME.
+export HOME="${HOME:-$(getent passwd "$(id -u)" | cut -d : -f 6)}"
+BENCH=${BENCH:-$(dirname "$(readlink -f "$0")")/../../etcd-bench}
 PROFILE=${PROFILE:-cluster-size}
 RESULTS=${RESULTS:-$HOME/etcd-bench/results}
 REPORTS=${REPORTS:-$HOME/etcd-bench/reports}
@@ -26,11 +28,18 @@ fi
 rm -f "$REPORTS/gate.xml"
 
 notify() {
-  echo "$1" >&2
+  echo "$1; see $REPORTS/last.txt" >&2
   if [ -n "$MAIL_TO" ]; then
     mail -s "etcd-bench: $1" "$MAIL_TO" <"$REPORTS/last.txt"
   fi
 }
+
+# Some tools copy a link as a directory. Runs cannot move that, so gate would check an old result.
+if [ -e "$RESULTS/latest" ] && [ ! -L "$RESULTS/latest" ]; then
+  echo "Remove $RESULTS/latest, so that the next run can create it as a link." >"$REPORTS/last.txt"
+  notify "$RESULTS/latest is not a link"
+  exit 1
+fi
 
 # The options are unquoted so that they split into words.
 # shellcheck disable=SC2086
@@ -42,7 +51,7 @@ case $code in
   *) cat "$REPORTS/last.err" >>"$REPORTS/last.txt"; notify "the run failed with exit code $code"; exit $code ;;
 esac
 
-nights=$(find "$RESULTS" -mindepth 2 -maxdepth 2 -name run.json | wc -l)
+nights=$(find -H "$RESULTS" -mindepth 2 -maxdepth 2 -name run.json | wc -l)
 if [ "$nights" -le 5 ]; then
   echo "collected $nights of 5 baseline results"
   exit 0
@@ -56,7 +65,7 @@ cat "$REPORTS/last.err" >>"$REPORTS/last.txt"
 case $code in
   0) head -n 1 "$REPORTS/last.txt" ;;
   10) notify "performance regression or too many errors" ;;
-  11) notify "inconclusive: see the report for details" ;;
+  11) notify "inconclusive" ;;
   12) notify "not comparable with the baseline" ;;
   13) notify "the result is invalid" ;;
   *) notify "gate failed with exit code $code" ;;

@@ -131,6 +131,55 @@ class GateCommandTest {
   }
 
   @Test
+  void baselinesRemainUsableAfterAPatchReleaseOfAClientLibrary() throws IOException {
+    Path before = keep(1, put(5, 1.6));
+    CliRun.runBare("gate", "--pin", "release", before.toString()).endsWith(ExitCode.OK);
+    Path after =
+        keep(
+            2,
+            new ResultSamples()
+                .environment(ResultSamples.withDriverDetail("grpc-java 1.84.0, netty 4.2.21"))
+                .row(ResultSamples.put(3), 5, 1.6)
+                .build());
+
+    for (Path baseline : List.of(before, results, Path.of("release"))) {
+      assertThat(gate(baseline, after).endsWith(ExitCode.OK).err())
+          .contains("netty: 4.2.17 against 4.2.21");
+    }
+  }
+
+  @Test
+  void warnsThatLatestIsOlderThanARunThatDidNotComplete() throws IOException {
+    keep(1, put(5, 1.6));
+    LatestLink.pointTo(keep(2, put(5, 1.6)));
+    Path latest = results.resolve("latest");
+    assertThat(gate(results, latest).err()).doesNotContain("is newer");
+
+    keep(
+        3,
+        new ResultSamples()
+            .status(BenchResult.Status.INTERRUPTED)
+            .row(ResultSamples.put(3), 1, 1.6)
+            .build());
+
+    assertThat(gate(results, latest).endsWith(ExitCode.OK).err())
+        .contains(
+            "latest is 20260102T000000Z-quick, but 20260103T000000Z-quick is newer and did not complete");
+  }
+
+  @Test
+  void warnsThatACopyOfLatestHidesNewerResults() throws IOException {
+    keep(1, put(5, 1.6));
+    Path second = keep(2, put(5, 1.6));
+    Path latest = Files.createDirectory(results.resolve("latest"));
+    Files.copy(second.resolve("run.json"), latest.resolve("run.json"));
+    keep(3, put(5, 1.6));
+
+    assertThat(gate(results, latest).endsWith(ExitCode.OK).err())
+        .contains("20260103T000000Z-quick is newer; remove it");
+  }
+
+  @Test
   void endsWithThirteenWhenTheResultMustNotBeUsed() throws IOException {
     Path good = keep(1, put(5, 1.6));
     Path bad = keep(2, invalid());

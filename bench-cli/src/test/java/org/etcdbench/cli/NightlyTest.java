@@ -196,6 +196,14 @@ class NightlyTest {
     assertThat(directory.resolve("reports/last.txt")).doesNotExist();
   }
 
+  @Test
+  void aCopyOfLatestIsRefusedBeforeAnythingIsMeasured() throws Exception {
+    Files.createDirectories(directory.resolve("results/latest"));
+
+    assertThat(night()).isEqualTo(1);
+    assertThat(directory.resolve("reports/last.txt")).content().startsWith("Remove ");
+  }
+
   /** The launcher, of this build. */
   private Path bench() throws IOException {
     Path bench = directory.resolve("etcd-bench");

@@ -80,9 +80,16 @@ public record GateRunner(
     reasons.add(
         baseline
             + " is not a result, a directory with a usable earlier result, or a pinned name of an existing result");
-    return found
-        .map(known -> judge(result, known))
-        .orElseGet(() -> refuse(result, Kind.NOT_COMPARABLE, "no baseline", reasons));
+    Answer answer =
+        found
+            .map(known -> judge(result, known))
+            .orElseGet(() -> refuse(result, Kind.NOT_COMPARABLE, "no baseline", reasons));
+    if (answer instanceof Answer.Decided decided) {
+      Stream<String> stale = StaleLatest.warning(resultsFolder, result).stream();
+      return new Answer.Decided(
+          decided.report(), Stream.concat(stale, decided.warnings().stream()).toList());
+    }
+    return answer;
   }
 
   /** Compares the result with a baseline that is already loaded. */

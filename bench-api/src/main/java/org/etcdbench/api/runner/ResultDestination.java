@@ -2,6 +2,7 @@ package org.etcdbench.api.runner;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,11 @@ final class ResultDestination implements Closeable {
     }
     try {
       List<String> errors = ResultFiles.write(end.result(), store.get(), warnings);
-      LatestLink.pointTo(directory);
+      Path latest = directory.resolveSibling(LatestLink.NAME);
+      if (!LatestLink.pointTo(directory) && Files.exists(latest)) {
+        warnings.accept(
+            latest + " still names an earlier result; remove it, so that runs can create the link");
+      }
       return new RunOutcome(end.result(), end.failed(), Optional.of(directory), errors);
     } catch (IOException e) {
       return new RunOutcome(
