@@ -8,6 +8,7 @@
 # scheduled at a fixed rate whether or not earlier ones have completed, so a stall shows up in the
 # latency of every request that it delayed. etcdctl passes a cluster that reaches 90% of the rate
 # with no request slower than 0.5 s.
+# On an existing cluster there is no verdict without --saturate, because the load is reduced.
 # All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 

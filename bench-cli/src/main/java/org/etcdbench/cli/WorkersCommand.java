@@ -19,6 +19,7 @@ import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.workers.Crew;
+import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -200,10 +201,6 @@ final class WorkersCommand implements Runnable {
         name,
         nodes,
         cpus,
-        words
-            .map(
-                word ->
-                    word.matches("[\\w./:=,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-            .collect(Collectors.joining(" ")));
+        words.map(ResultCommand::quoted).collect(Collectors.joining(" ")));
   }
 }

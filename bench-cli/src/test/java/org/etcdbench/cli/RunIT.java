@@ -97,6 +97,28 @@ class RunIT {
   }
 
   @Test
+  void printsTwoSettingsSideBySideAndSuggestsEnoughRuns() {
+    CliRun run =
+        CliRun.run(
+            "run",
+            profile.toString(),
+            "--out",
+            results.toString(),
+            "--work-dir",
+            work.toString(),
+            "-p",
+            "members=1",
+            "--against",
+            "etcd.args=--snapshot-count=5000");
+
+    assertThat(run.code()).as(run.err()).isIn(ExitCode.INCONCLUSIVE, ExitCode.INVALID);
+    assertThat(run.out())
+        .containsPattern(" a +b +a +b +change +95% interval")
+        .contains(" --work-dir " + work + " -p members=1 --against etcd.args=--snapshot-count=5000")
+        .contains("b: like a, with etcd.args=--snapshot-count=5000");
+  }
+
+  @Test
   void measuresMembersThatAreThereAndDeletesItsKeysAndNoOthers() throws Exception {
     try (LocalMember member = LocalMember.start(work)) {
       member.put(THEIRS);

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.BenchResult;
@@ -38,6 +39,7 @@ final class ResultCheckpointer implements RunListener {
   private final Time time;
   private final ResultStore store;
   private final Consumer<String> warnings;
+  private final UnaryOperator<BenchResult> complete;
   private long nextNs;
   private int checkpoints;
 
@@ -45,8 +47,14 @@ final class ResultCheckpointer implements RunListener {
    * Keeps it there.
    *
    * @param warnings gets what could not be kept and is no result
+   * @param complete adds what only the caller knows to a result
    */
-  ResultCheckpointer(ResultStore store, Consumer<String> warnings, Time time) {
+  ResultCheckpointer(
+      ResultStore store,
+      Consumer<String> warnings,
+      Time time,
+      UnaryOperator<BenchResult> complete) {
+    this.complete = complete;
     this.time = time;
     this.nextNs = time.nanoTime();
     this.store = store;
@@ -139,7 +147,7 @@ final class ResultCheckpointer implements RunListener {
       return;
     }
     try {
-      store.checkpoint(soFar);
+      store.checkpoint(complete.apply(soFar));
       long tookNs = time.nanoTime() - beganNs;
       // the first are slow as Java has yet to load and compile what they need
       if (++checkpoints > FIRST && tookNs > CHEAP.toNanos()) {

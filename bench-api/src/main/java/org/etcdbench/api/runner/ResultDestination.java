@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.Benchmark;
@@ -20,13 +21,14 @@ final class ResultDestination implements Closeable {
   private final String id;
   private final Path directory;
   private final Optional<ResultStore> store;
-  private final Time time;
+  private final RunOptions options;
 
-  private ResultDestination(String id, Path directory, Optional<ResultStore> store, Time time) {
+  private ResultDestination(
+      String id, Path directory, Optional<ResultStore> store, RunOptions options) {
     this.id = id;
     this.directory = directory;
     this.store = store;
-    this.time = time;
+    this.options = options;
   }
 
   static ResultDestination open(Optional<Path> folder, String name, RunOptions options)
@@ -34,14 +36,14 @@ final class ResultDestination implements Closeable {
     Time time = options.time();
     if (folder.isPresent()) {
       ResultStore store = ResultStore.create(folder.get(), time.now(), name);
-      return new ResultDestination(store.id(), store.directory(), Optional.of(store), time);
+      return new ResultDestination(store.id(), store.directory(), Optional.of(store), options);
     }
     String id = ResultStore.id(time.now(), name);
     Path scratch =
         EtcdBinaries.defaultCacheDir(options.environment())
             .resolve("library")
             .resolve(id + "-" + Long.toHexString(time.nanoTime()));
-    return new ResultDestination(id, scratch, Optional.empty(), time);
+    return new ResultDestination(id, scratch, Optional.empty(), options);
   }
 
   String id() {
@@ -59,27 +61,29 @@ final class ResultDestination implements Closeable {
 
   RunListener checkpointer(Consumer<String> warnings) {
     return store
-        .<RunListener>map(open -> new ResultCheckpointer(open, warnings, time))
+        .<RunListener>map(
+            open -> new ResultCheckpointer(open, warnings, options.time(), options::withInvocation))
         .orElseGet(() -> new RunListener() {});
   }
 
   /** Saves a result with its reports, and points {@code latest} to it. */
   RunOutcome save(Benchmark.End end, Consumer<String> warnings) {
-    RunOutcome unsaved = new RunOutcome(end.result(), end.failed(), Optional.empty(), List.of());
+    BenchResult result = options.withInvocation(end.result());
+    RunOutcome unsaved = new RunOutcome(result, end.failed(), Optional.empty(), List.of());
     if (store.isEmpty() || !unsaved.measured()) {
       return unsaved;
     }
     try {
-      List<String> errors = ResultFiles.write(end.result(), store.get(), warnings);
+      List<String> errors = ResultFiles.write(result, store.get(), warnings);
       Path latest = directory.resolveSibling(LatestLink.NAME);
       if (!LatestLink.pointTo(directory) && Files.exists(latest)) {
         warnings.accept(
             latest + " still names an earlier result; remove it, so that runs can create the link");
       }
-      return new RunOutcome(end.result(), end.failed(), Optional.of(directory), errors);
+      return new RunOutcome(result, end.failed(), Optional.of(directory), errors);
     } catch (IOException e) {
       return new RunOutcome(
-          end.result(), end.failed(), Optional.empty(), List.of(ResultFiles.notSaved(e)));
+          result, end.failed(), Optional.empty(), List.of(ResultFiles.notSaved(e)));
     }
   }
 

@@ -101,7 +101,8 @@ public final class Resumption {
         asked.ownTests(),
         asked.forkCommand(),
         asked.environment(),
-        asked.time());
+        asked.time(),
+        asked.invocation());
   }
 
   RunProfile withStoredOverrides(RunProfile asked) {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -17,6 +19,7 @@ import org.etcdbench.core.time.Time;
  * @param ownTests tests of the calling program's code; empty if there are none
  * @param forkCommand starts this program again with the same request; empty if that is impossible
  * @param environment environment variables
+ * @param invocation the command line to store in results; empty for the library
  */
 public record RunOptions(
     RunProfile profile,
@@ -26,7 +29,26 @@ public record RunOptions(
     Optional<OwnTests> ownTests,
     List<String> forkCommand,
     Map<String, String> environment,
-    Time time) {
+    Time time,
+    Optional<Invocation> invocation) {
+
+  /** Without a command line. */
+  public RunOptions(
+      RunProfile profile,
+      Site site,
+      Optional<Path> results,
+      Optional<WorkerSeat> worker,
+      Optional<OwnTests> ownTests,
+      List<String> forkCommand,
+      Map<String, String> environment,
+      Time time) {
+    this(
+        profile, site, results, worker, ownTests, forkCommand, environment, time, Optional.empty());
+  }
+
+  BenchResult withInvocation(BenchResult result) {
+    return invocation.map(result::withInvocation).orElse(result);
+  }
 
   /** Tests whose requests the calling program sends. */
   public interface OwnTests {

@@ -41,7 +41,8 @@ class ResultCheckpointerTest {
     List<String> warnings = new ArrayList<>();
     try (ResultStore store =
         ResultStore.create(directory, Instant.parse("2026-01-31T12:00:00Z"), "it")) {
-      RunListener.both(new ResultCheckpointer(store, warnings::add, Time.SYSTEM), next)
+      RunListener.both(
+              new ResultCheckpointer(store, warnings::add, Time.SYSTEM, result -> result), next)
           .runWentWrong(Scenarios.put(3, 1), 2, cluster);
     }
 
@@ -66,7 +67,8 @@ class ResultCheckpointerTest {
     List<Integer> kept = new ArrayList<>();
 
     try (ResultStore store = ResultStore.create(directory, sample.startedAt(), "it")) {
-      ResultCheckpointer keeper = new ResultCheckpointer(store, warning -> {}, slow);
+      ResultCheckpointer keeper =
+          new ResultCheckpointer(store, warning -> {}, slow, result -> result);
       BenchResult soFar =
           new BenchResult(
               BenchResult.SCHEMA_VERSION,

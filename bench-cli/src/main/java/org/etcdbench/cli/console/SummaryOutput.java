@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.digits.Decimals;
@@ -13,9 +12,10 @@ import org.etcdbench.report.format.CapacityText;
 import org.etcdbench.report.format.DisturbText;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.TextSummary;
+import org.etcdbench.report.format.TurnsText;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.DisturbAnswer;
-import org.etcdbench.report.summary.ResumeCommand;
+import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 
 /** Prints summaries for whoever looks. */
@@ -28,24 +28,37 @@ public final class SummaryOutput {
     this.out = out;
   }
 
-  /** Prints a summary. */
+  /** Prints a summary of results that have no directory. */
   public void print(Summary summary) {
-    print(summary, Optional.empty());
+    print(summary, List.of(), List.of());
   }
 
-  /** Prints a summary whose suggested command names the directory that holds the result. */
-  public void print(Summary summary, Optional<Path> directory) {
+  /** Prints a summary whose suggested command fits these results in these directories. */
+  public void print(Summary summary, List<BenchResult> results, List<Path> directories) {
     PrintWriter coloured = screen.coloured();
     PrintWriter to = coloured == null ? out : coloured;
     out.flush();
     try {
-      StringBuilder text = new StringBuilder();
-      new TextSummary(summary, screen.width(), coloured != null).write(text);
-      String located =
-          directory
-              .map(saved -> ResumeCommand.locate(text.toString(), saved))
-              .orElseGet(text::toString);
-      to.print(located.replace(Screen.IN_CHECKOUT + " ", screen.program() + " "));
+      new TextSummary(
+              Invocations.runnable(summary, results, directories, screen.program()),
+              screen.width(),
+              coloured != null)
+          .write(to);
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    to.flush();
+  }
+
+  /** Prints how the second of two results that alternated compares with the first. */
+  public void print(TurnsText turns, List<BenchResult> results) {
+    PrintWriter coloured = screen.coloured();
+    PrintWriter to = coloured == null ? out : coloured;
+    out.flush();
+    Summary summary = Invocations.runnable(turns.summary(), results, List.of(), screen.program());
+    try {
+      new TurnsText(summary, turns.decision(), turns.allUsable())
+          .write(screen.width(), coloured != null, to);
     } catch (IOException e) {
       throw new FailedException("cannot print: " + e.getMessage(), e);
     }
@@ -105,9 +118,9 @@ public final class SummaryOutput {
     }
     out.println(
         "Details: "
-            + screen.program()
+            + ResultCommand.quoted(screen.program())
             + " report --full "
-            + directory
+            + ResultCommand.quoted(directory.toString())
             + (summary.notes() == 0 ? "" : "  (" + Decimals.count(summary.notes(), "note") + ")"));
     out.flush();
   }

@@ -46,8 +46,7 @@ record PrecisionText(RunOutcome outcome, Screen screen) {
                 Math.round(TIME_MARGIN * (status.runsNeeded().orElseThrow() - status.runs())));
     boolean longer = needed.compareTo(RunGoal.DEFAULT_MAX_TIME) > 0;
     long minutes = Math.min(needed.toMinutes() + 1, Durations.LONGEST.toMinutes());
-    return ResumeCommand.locate(ResumeCommand.of(outcome.result()), saved)
-            .replace(Screen.IN_CHECKOUT + " ", screen.program() + " ")
+    return ResumeCommand.of(outcome.result(), saved).text(screen.program())
         + " --precision "
         + status.target()
         + (longer ? " --max-time " + minutes + "m" : "");

@@ -40,6 +40,7 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.report.format.KeptResultJson;
+import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -159,7 +160,8 @@ public final class RunCommand implements Callable<Integer> {
             LiveMetrics.OPTION
                 + " and --worker cannot be used when comparing etcd versions or settings");
       }
-      return new TurnsRun(session, json.asked()).run(variants, this::profile, dryRun);
+      return new TurnsRun(session, json.asked(), detail.full())
+          .run(variants, this::profile, dryRun);
     }
     Runner runner = prepare(session);
     if (comparesDrivers(runner.preview().plan())) {
@@ -332,12 +334,17 @@ public final class RunCommand implements Callable<Integer> {
         precision.print(out);
       } else {
         SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
-        output.print(summary, directory);
+        output.print(summary, List.of(outcome.result()), directory.stream().toList());
         precision.print(out);
         directory.ifPresent(saved -> output.printPlaces(summary, saved));
       }
     } catch (IOException e) {
       throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    if ((json.asked() || detail.full())
+        && summary.objectives().stream().anyMatch(Objective::loadReduced)) {
+      err.println(
+          "# WARNING: The profile's targets were not checked, because its load was reduced; add --saturate");
     }
     if (directory.isPresent() && (detail.full() || surroundings.screen().live() == null)) {
       err.println("# Result: " + directory.get());

@@ -16,6 +16,7 @@ import org.etcdbench.api.runner.Runner;
 import org.etcdbench.api.runner.RunnerListener;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.Invocations;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.options.EtcdOptions;
@@ -45,7 +46,8 @@ record RunSession(
                 Optional.empty(),
                 thisCommand(),
                 surroundings.environment(),
-                surroundings.time()),
+                surroundings.time(),
+                Optional.of(Invocations.of(command))),
             experiment,
             this::say);
     for (Plan plan : runner.preview().plans()) {

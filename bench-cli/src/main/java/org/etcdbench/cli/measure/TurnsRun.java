@@ -5,7 +5,9 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.GateRunner;
@@ -14,17 +16,25 @@ import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.results.GateCommand;
+import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.format.ComparisonText;
 import org.etcdbench.report.format.GateText;
 import org.etcdbench.report.format.TurnsJson;
+import org.etcdbench.report.format.TurnsText;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
+import org.etcdbench.report.summary.ResultCommand;
+import org.etcdbench.report.summary.Summary;
 
 /**
  * Runs a profile on several clusters that take turns, keeps a result of each, and says whether the
@@ -34,6 +44,7 @@ final class TurnsRun {
   private final RunSession session;
   private final Surroundings surroundings;
   private final boolean json;
+  private final boolean full;
   private final PrintWriter out;
   private final PrintWriter err;
 
@@ -41,11 +52,13 @@ final class TurnsRun {
    * A comparison that has not started.
    *
    * @param json whether the decision is printed for scripts
+   * @param full whether to print the full comparison instead of the summary
    */
-  TurnsRun(RunSession session, boolean json) {
+  TurnsRun(RunSession session, boolean json, boolean full) {
     this.session = session;
     this.surroundings = session.surroundings();
     this.json = json;
+    this.full = full;
     this.out = session.command().commandLine().getOut();
     this.err = session.err();
   }
@@ -91,13 +104,13 @@ final class TurnsRun {
         session.run(runner, new CommandListener(session::say, surroundings.leftovers(), lines));
     lines.forEach(ProgressLine::erase);
     try {
-      return finish(outcomes);
+      return finish(variants, outcomes);
     } catch (IOException e) {
       throw new FailedException("cannot print: " + e.getMessage(), e);
     }
   }
 
-  private int finish(List<RunOutcome> outcomes) throws IOException {
+  private int finish(List<Variant> variants, List<RunOutcome> outcomes) throws IOException {
     int code = ExitCode.OK;
     List<BenchResult> results = new ArrayList<>();
     List<Path> directories = new ArrayList<>();
@@ -120,13 +133,20 @@ final class TurnsRun {
             .distinct()
             .toList();
     if (!lacking.isEmpty()) {
-      err.println("cannot compare the results:");
+      err.println("cannot compare every test:");
       lacking.forEach(reason -> err.println("  " + reason));
       code = ExitCode.INVALID;
     }
     List<GateReport> decisions =
         lacking.isEmpty() ? gates.stream().map(Gate::judge).toList() : List.of();
-    print(results, directories, decisions);
+    if (json) {
+      TurnsJson.write(results, directories.stream().map(Path::toString).toList(), decisions, out);
+    } else {
+      for (int i = 1; i < results.size(); i++) {
+        print(List.of(results.get(0), results.get(i)));
+      }
+      printPlaces(variants, outcomes);
+    }
     return code == ExitCode.OK ? code(decisions) : code;
   }
 
@@ -146,26 +166,64 @@ final class TurnsRun {
     return code;
   }
 
-  private void print(List<BenchResult> results, List<Path> directories, List<GateReport> decisions)
-      throws IOException {
-    if (json) {
-      TurnsJson.write(results, directories.stream().map(Path::toString).toList(), decisions, out);
-      return;
+  /** Compares the second of two results with the first. */
+  private void print(List<BenchResult> pair) throws IOException {
+    Comparison comparison = Comparison.by(new ComparedKey.OfResult(), pair);
+    Gate gate = gates(pair).get(0);
+    boolean complete =
+        pair.stream().allMatch(result -> result.status() == BenchResult.Status.COMPLETE);
+    boolean allUsable = gate.invalid().isEmpty() && gate.invalidBaseline().isEmpty();
+    Optional<GateReport> decision = complete ? gate.judgeUsableTests() : Optional.empty();
+    if (full) {
+      if (allUsable && decision.isPresent()) {
+        GateText.write(decision.get(), out);
+        out.println();
+      }
+      new ComparisonText(pair).write(comparison, out);
+    } else {
+      new SummaryOutput(surroundings.screen(), out)
+          .print(new TurnsText(Summary.of(comparison, pair), decision, allUsable), pair);
     }
-    for (GateReport decision : decisions) {
-      GateText.writeSummary(decision, out);
-      out.println();
+    out.println();
+  }
+
+  private void printPlaces(List<Variant> variants, List<RunOutcome> outcomes) {
+    for (int i = 1; i < variants.size(); i++) {
+      legend(variants.get(0), variants.get(i), i == 1).forEach(out::println);
     }
+    List<String> directories =
+        outcomes.stream()
+            .flatMap(outcome -> outcome.directory().stream())
+            .map(Path::toString)
+            .toList();
     directories.forEach(directory -> out.println("Result:  " + directory));
-    if (directories.size() > 1) {
+    if (directories.size() > 1 && !full) {
       out.println(
           "Details: "
-              + surroundings.screen().program()
-              + " compare --ignore-fingerprint "
-              + directories.get(0)
-              + " "
-              + directories.get(1));
+              + ResultCommand.quoted(surroundings.screen().program())
+              + " compare --full --ignore-fingerprint "
+              + directories.stream().map(ResultCommand::quoted).collect(Collectors.joining(" ")));
     }
     out.flush();
+  }
+
+  /** Says what the letters stand for; a variant that is named after its version needs no line. */
+  private static List<String> legend(Variant base, Variant other, boolean withBase) {
+    if (!base.etcd().etcd().equals(other.etcd().etcd())) {
+      return (withBase ? Stream.of(base, other) : Stream.of(other))
+          .map(variant -> variant.suffix() + ": " + variant.etcd().etcd().orElseThrow())
+          .toList();
+    }
+    List<String> changes = new ArrayList<>(other.overrides());
+    changes.removeAll(base.overrides());
+    changes.remove(TurnOptions.VERSION + other.suffix());
+    return changes.isEmpty()
+        ? List.of()
+        : List.of(
+            other.suffix()
+                + ": like "
+                + base.suffix()
+                + ", with "
+                + Secrets.UNKNOWN.hidden(String.join(" ", changes)));
   }
 }

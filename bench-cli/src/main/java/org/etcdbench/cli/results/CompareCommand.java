@@ -151,7 +151,7 @@ public final class CompareCommand implements Callable<Integer> {
     boolean several = results.size() > 1;
     PrintWriter out = spec.commandLine().getOut();
     new SummaryOutput(surroundings.screen(), out)
-        .print(Summary.of(several ? comparison.shared() : comparison, results));
+        .print(Summary.of(several ? comparison.shared() : comparison, results), results, paths);
     int alone = several ? comparison.alone().size() : 0;
     out.println();
     if (alone > 0) {

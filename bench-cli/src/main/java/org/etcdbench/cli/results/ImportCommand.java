@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.Invocations;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
@@ -104,7 +105,8 @@ public final class ImportCommand implements Callable<Integer> {
     try (ResultStore store = ResultStore.create(folder.path(), surroundings.time().now(), name())) {
       return keep(
           ImportedResult.of(
-              store.id(), surroundings.time().now(), Version.text(), imported, settings, given),
+                  store.id(), surroundings.time().now(), Version.text(), imported, settings, given)
+              .withInvocation(Invocations.of(spec)),
           store);
     } catch (IOException e) {
       throw new FailedException(ResultFiles.notSaved(e), e);

@@ -137,17 +137,17 @@ public final class ReportCommand implements Callable<Integer> {
       if (i > 0) {
         to.println();
       }
+      Path path = results.get(i);
+      Path directory = Files.isDirectory(path) ? path : path.resolveSibling("");
       Optional<DisturbAnswer> disturbed = DisturbAnswer.of(loaded.get(i));
       if (disturbed.isPresent()) {
         output.print(disturbed.get());
       } else if (loaded.get(i).searches().isEmpty()) {
-        output.print(summaries.get(i));
+        output.print(summaries.get(i), List.of(loaded.get(i)), List.of(path));
       } else {
         output.print(loaded.get(i));
       }
-      Path path = results.get(i);
-      output.printPlaces(
-          summaries.get(i), Files.isDirectory(path) ? path : path.resolveSibling(""));
+      output.printPlaces(summaries.get(i), directory);
     }
     return slos.isEmpty() ? ExitCode.OK : SloOption.code(summaries);
   }

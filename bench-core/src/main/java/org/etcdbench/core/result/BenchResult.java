@@ -1,9 +1,12 @@
 package org.etcdbench.core.result;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +113,7 @@ public record BenchResult(
    *     #script()}
    * @param goal when to stop adding runs; null if their number was fixed
    * @param resumes ids of the results that this one continues, oldest first; null if there are none
+   * @param invocation the command line; null if the library or an earlier release ran it
    */
   public record ProfileSource(
       String name,
@@ -118,7 +122,8 @@ public record BenchResult(
       @Nullable List<Slo> slo,
       @Nullable List<String> events,
       @Nullable RunGoal goal,
-      @Nullable List<String> resumes) {
+      @Nullable List<String> resumes,
+      @Nullable Invocation invocation) {
     /** Copies the lists. */
     public ProfileSource {
       Objects.requireNonNull(name, "name is null");
@@ -127,6 +132,18 @@ public record BenchResult(
       slo = slo == null || slo.isEmpty() ? null : List.copyOf(slo);
       events = events == null || events.isEmpty() ? null : List.copyOf(events);
       resumes = resumes == null || resumes.isEmpty() ? null : List.copyOf(resumes);
+    }
+
+    /** Without a command line. */
+    public ProfileSource(
+        String name,
+        String text,
+        List<String> overrides,
+        @Nullable List<Slo> slo,
+        @Nullable List<String> events,
+        @Nullable RunGoal goal,
+        @Nullable List<String> resumes) {
+      this(name, text, overrides, slo, events, goal, resumes, null);
     }
 
     /** With a fixed number of runs, all from one invocation. */
@@ -171,19 +188,29 @@ public record BenchResult(
     }
   }
 
-  /** The same result with other targets. */
+  /** The same result with other targets, which override those of its profile. */
   public BenchResult withObjectives(List<Slo> objectives) {
-    return with(
-        new ProfileSource(
-            profile.name(),
-            profile.text(),
-            profile.overrides(),
-            objectives,
-            profile.events(),
-            profile.goal(),
-            profile.resumes()),
-        capacities,
-        disturbance);
+    List<String> overrides = new ArrayList<>(profile.overrides());
+    overrides.removeIf(override -> override.startsWith("slo="));
+    if (!objectives.isEmpty()) {
+      overrides.add("slo=" + String.join(",", objectives.stream().map(Slo::text).toList()));
+    }
+    return with(overrides, objectives, profile.invocation());
+  }
+
+  /** The same result with the command line that produced it. */
+  public BenchResult withInvocation(Invocation invocation) {
+    return with(profile.overrides(), profile.objectives(), invocation);
+  }
+
+  /** Its name among results that alternated, such as {@code 3.5.16}; empty if it ran alone. */
+  public Optional<String> variant() {
+    // a plain number at the end only makes an id unique
+    Matcher matcher =
+        Pattern.compile("\\w+-" + Pattern.quote(profile.name()) + "-(?!\\d+$)(.+)").matcher(id);
+    return kind() == ResultKind.RUN && !imported() && matcher.matches()
+        ? Optional.of(matcher.group(1))
+        : Optional.empty();
   }
 
   /** The same result with its first repetitions only. Rows keep their verdicts. */
@@ -216,6 +243,22 @@ public record BenchResult(
   /** The same result with what was done to the cluster under load. */
   public BenchResult withDisturbance(DisturbResult disturbed) {
     return with(profile, capacities, disturbed);
+  }
+
+  private BenchResult with(
+      List<String> overrides, List<Slo> objectives, @Nullable Invocation invocation) {
+    return with(
+        new ProfileSource(
+            profile.name(),
+            profile.text(),
+            overrides,
+            objectives,
+            profile.events(),
+            profile.goal(),
+            profile.resumes(),
+            invocation),
+        capacities,
+        disturbance);
   }
 
   private BenchResult with(

@@ -30,9 +30,8 @@ public final class ResumeLimits {
         .anyMatch(text -> FORKS.matcher(text).find())) {
       return Optional.of("it was measured with forks");
     }
-    // the id of such a result ends with its variant; a plain number only makes an id unique
-    return result.id().matches("\\w+-" + Pattern.quote(profile.name()) + "-(?!\\d+$).+")
-        ? Optional.of("its runs alternated with those of another etcd version or setting")
-        : Optional.empty();
+    return result
+        .variant()
+        .map(name -> "its runs alternated with those of another etcd version or setting");
   }
 }

@@ -12,6 +12,9 @@ public final class Growth {
    * not tell it, or the mean did not grow.
    */
   public static Optional<String> of(ScenarioResult base, ScenarioResult other) {
+    if (!base.verdict().valid() || !other.verdict().valid()) {
+      return Optional.empty();
+    }
     return TimeParts.of(other).growthSince(TimeParts.of(base));
   }
 }

@@ -12,11 +12,16 @@ public final class ResultNames {
   private ResultNames() {}
 
   /**
-   * When each began, where that tells them apart and they are of one profile; else their ids; with
-   * {@code #2} and so on behind those that stand there twice.
+   * The names of their variants if they alternated; else when each began, where that tells them
+   * apart and they are of one profile; else their ids; with {@code #2} and so on behind those that
+   * stand there twice.
    */
   public static List<String> of(List<BenchResult> results) {
     boolean oneProfile = results.stream().map(r -> r.profile().name()).distinct().count() == 1;
+    List<String> variants = results.stream().flatMap(result -> result.variant().stream()).toList();
+    if (oneProfile && variants.size() == results.size() && distinct(variants)) {
+      return variants;
+    }
     List<String> stamps = results.stream().map(ResultNames::stamp).toList();
     if (oneProfile && distinct(stamps)) {
       return stamps;

@@ -98,6 +98,9 @@ public final class SizeSentences {
     if (!base.result().measuredAnything() || !other.result().measuredAnything()) {
       return "nothing was measured";
     }
+    if (!base.result().verdict().valid() || !other.result().verdict().valid()) {
+      return "not compared";
+    }
     // an open load gets what it asks for at any size; what changes is how long that takes
     boolean open = other.result().scenario().load() instanceof OpenLoad;
     Metric first = open ? Metrics.LATENCY_P50 : Metrics.QPS;

@@ -140,13 +140,13 @@ final class ComparisonTable {
     return new Column(
         column.name(),
         digits(column)::cell,
-        pair -> DifferenceText.cell(pair.by(column.metric())),
-        pair -> DifferenceText.interval(pair.by(column.metric()), "-"));
+        pair -> pair.valid() ? DifferenceText.cell(pair.by(column.metric())) : "",
+        pair -> pair.valid() ? DifferenceText.interval(pair.by(column.metric()), "-") : "");
   }
 
   private static String remark(Pair pair) {
     if (!pair.valid()) {
-      return "(invalid)";
+      return "(not compared)";
     }
     return pair.printed().stream().anyMatch(of -> of.has(RatioEstimate.Design.WITHIN_RUN))
         ? "(within-run only)"
@@ -156,6 +156,7 @@ final class ComparisonTable {
   private Stream<Difference> differences() {
     return groups.stream()
         .flatMap(group -> group.pairs().stream())
+        .filter(Pair::valid)
         .flatMap(pair -> pair.printed().stream());
   }
 

@@ -97,7 +97,21 @@ final class GateCells {
   /** What is to be done for a better answer, and what none was asked of. */
   static List<String> toDo(GateReport report) {
     List<String> notes = new ArrayList<>();
-    report.advice().ifPresent(advice -> notes.add(RowWords.capitalized(advice) + "."));
+    advice(report).ifPresent(notes::add);
+    notes.addAll(notChecked(report));
+    if (report.figures().stream().anyMatch(GateCells::throttled)) {
+      notes.add("Latencies marked * include pauses imposed by a CPU quota.");
+    }
+    return notes;
+  }
+
+  static Optional<String> advice(GateReport report) {
+    return report.advice().map(advice -> RowWords.capitalized(advice) + ".");
+  }
+
+  /** The tests and metrics that were skipped, a sentence each. */
+  static List<String> notChecked(GateReport report) {
+    List<String> notes = new ArrayList<>();
     if (!report.notGated().isEmpty()) {
       notes.add(
           "Not checked (missing from the baseline): " + String.join(", ", report.notGated()) + ".");
@@ -113,9 +127,6 @@ final class GateCells {
                 + Decimals.count(tests, "test")
                 + ". To check it, increase measurement.time.");
       }
-    }
-    if (report.figures().stream().anyMatch(GateCells::throttled)) {
-      notes.add("Latencies marked * include pauses imposed by a CPU quota.");
     }
     return notes;
   }

@@ -85,8 +85,9 @@ final class JUnitFormat implements ReportFormat {
               new JUnitXml.Outcome.Skipped(
                   "PRELIMINARY: "
                       + standing.reason()
-                      + " For a reliable result, run: "
-                      + standing.command());
+                      + (standing.command().isEmpty()
+                          ? ""
+                          : " For a reliable result, run: " + standing.command()));
           case PARTIAL, INVALID ->
               new JUnitXml.Outcome.Skipped(standing.badge() + ": " + standing.reason());
         };

@@ -27,7 +27,9 @@ final class ObjectiveText {
             : summary.key().label().replace('_', ' ') + " " + outcome.value();
     String worst =
         outcome.skipped() > 0 ? "no unthrottled test measured it" : "no test measured it";
-    if (!Double.isNaN(outcome.worst())) {
+    if (objective.loadReduced()) {
+      worst = "not checked without --saturate";
+    } else if (!Double.isNaN(outcome.worst())) {
       worst = amount(objective.slo().figure(), outcome.worst()) + " (" + outcome.test() + ")";
     }
     return objective.slo().text() + " with " + value + ": " + worst;

@@ -313,6 +313,15 @@ final class SummaryTable {
           && Double.isFinite(figures.longestMs());
     }
 
+    /** Whether it has too few requests for a percentile, as one client has on a slow network. */
+    boolean hasOnlyMean() {
+      return !rare()
+          && figures.usable()
+          && Double.isFinite(figures.meanMs())
+          && Double.isNaN(figures.medianMs())
+          && Double.isNaN(figures.latencyMs());
+    }
+
     boolean phase() {
       return !test.figures().contains(figures);
     }
@@ -375,6 +384,10 @@ final class SummaryTable {
 
   private List<Column<Line>> latencies(List<Line> lines, String unit) {
     List<Column<Line>> columns = new ArrayList<>();
+    if (!summary.latency().equals(Metrics.LATENCY_MEAN)
+        && lines.stream().anyMatch(Line::hasOnlyMean)) {
+      columns.add(Column.figure("mean" + unit, line -> known(Amounts.ms(line.figures().meanMs()))));
+    }
     if (lines.stream().anyMatch(line -> Double.isFinite(line.figures().medianMs()))) {
       columns.add(
           Column.figure("median" + unit, line -> known(Amounts.ms(line.figures().medianMs()))));

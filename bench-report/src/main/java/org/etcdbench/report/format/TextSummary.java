@@ -3,6 +3,7 @@ package org.etcdbench.report.format;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.report.format.terminal.TextGrid;
@@ -41,6 +42,11 @@ public final class TextSummary {
    * @throws IOException if {@code out} does
    */
   public void write(Appendable out) throws IOException {
+    write(new SummaryTable(summary, width, colours)::lines, out);
+  }
+
+  /** Writes it with another table, which is told the length of the rest. */
+  void write(IntFunction<List<String>> table, Appendable out) throws IOException {
     SummaryPage page = new SummaryPage(width, colours);
     page.title(summary.title());
     page.blank();
@@ -55,7 +61,7 @@ public final class TextSummary {
     remarks.forEach(footer::paragraph);
     if (!summary.tests().isEmpty()) {
       page.blank();
-      page.add(new SummaryTable(summary, width, colours).lines(page.length() + footer.length()));
+      page.add(table.apply(page.length() + footer.length()));
     }
     page.write(out);
     footer.write(out);

@@ -3,6 +3,7 @@ package org.etcdbench.report.gate;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunResult;
@@ -34,11 +35,38 @@ public final class Gate {
    * @throws IllegalArgumentException if a pattern matches no row
    */
   public Gate(BenchResult baseline, BenchResult result, GateRules rules, List<RowPattern> rows) {
+    this(
+        baseline,
+        result,
+        rules,
+        Comparison.by(new ComparedKey.OfResult(), List.of(baseline, result)).withRows(rows));
+  }
+
+  private Gate(BenchResult baseline, BenchResult result, GateRules rules, Comparison comparison) {
     this.baseline = baseline;
     this.result = result;
     this.rules = rules;
-    this.comparison =
-        Comparison.by(new ComparedKey.OfResult(), List.of(baseline, result)).withRows(rows);
+    this.comparison = comparison;
+  }
+
+  /** The decision on the tests that are usable on both sides; empty if there are none. */
+  public Optional<GateReport> judgeUsableTests() {
+    List<Comparison.Group> usable =
+        comparison.shared().groups().stream()
+            .filter(
+                group ->
+                    group.rows().stream()
+                        .allMatch(row -> lacks(group.label(), row.result()).isEmpty()))
+            .toList();
+    return usable.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Gate(
+                    baseline,
+                    result,
+                    rules,
+                    new Comparison(comparison.key(), comparison.values(), usable))
+                .judge());
   }
 
   /** Whether the two may be held against each other, and what else differs. */

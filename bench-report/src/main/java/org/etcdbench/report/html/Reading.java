@@ -13,6 +13,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.summary.Mark;
+import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 import org.etcdbench.report.table.Pair;
@@ -95,7 +96,9 @@ record Reading(
 
   /** What the user asked of the requests of a row. */
   List<Slo> slos(Row row) {
-    return result.profile().objectives().stream()
+    return summary.objectives().stream()
+        .filter(objective -> !objective.loadReduced())
+        .map(Objective::slo)
         .filter(slo -> slo.only().filter(only -> only != row.scenario().operation()).isEmpty())
         .toList();
   }

@@ -144,16 +144,16 @@ final class SheetPart {
                 case MET -> goal(Tone.GOOD, "pass", objective, value + worst);
                 case MISSED -> goal(Tone.BAD, "fail", objective, value + worst + test);
                 case UNKNOWN ->
-                    goal(
-                        Tone.WARN,
-                        "unknown",
-                        objective,
-                        value
-                            + (outcome.skipped() > 0
-                                ? "not measured without throttling"
-                                : "too few requests"));
+                    goal(Tone.WARN, "unknown", objective, value + whyUnknown(objective, outcome));
               };
             });
+  }
+
+  private static String whyUnknown(Objective objective, Objective.Outcome outcome) {
+    if (objective.loadReduced()) {
+      return "not checked without --saturate";
+    }
+    return outcome.skipped() > 0 ? "not measured without throttling" : "too few requests";
   }
 
   private static Goal goal(Tone tone, String word, Objective objective, String text) {

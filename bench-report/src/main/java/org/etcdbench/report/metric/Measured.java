@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class Measured {
   private static final double NS_PER_S = 1e9;
 
+  /** The fastest requests met no queue. */
+  private static final double UNQUEUED_PERCENTILE = 1;
+
   /**
    * What runs and scenarios measured, as long as somebody has these: many figures are read off
    * each, and the histograms below them take long to decode.
@@ -120,6 +123,29 @@ public final class Measured {
     }
     long windowNs = windowNs();
     return windowNs == 0 ? Double.NaN : sum(IterationResult::okInWindow) / (windowNs / NS_PER_S);
+  }
+
+  /**
+   * Like {@link #okPerSec}, plus the requests of an open load that were due too late in a window to
+   * end in it. Time spent in a queue is no excuse, so only those count that were due in the last
+   * two unqueued response times: a follower takes two round trips to its peers, and a leader one.
+   */
+  public double servedPerSec() {
+    if (given != null || windowNs() == 0) {
+      return okPerSec();
+    }
+    return okPerSec()
+        + iterations.stream().mapToDouble(Measured::dueTooLate).sum() / (windowNs() / NS_PER_S);
+  }
+
+  private static double dueTooLate(IterationResult iteration) {
+    long late = iteration.ok().count() - iteration.okInWindow();
+    if (late <= 0 || iteration.windowNs() == 0) {
+      return 0;
+    }
+    double duePerNs =
+        iteration.schedule().map(ScheduleResult::due).orElse(0L) / (double) iteration.windowNs();
+    return Math.min((double) late, duePerNs * 2 * iteration.ok().percentileNs(UNQUEUED_PERCENTILE));
   }
 
   /** Requests per second that the schedule of an open load asked for. */

@@ -22,6 +22,7 @@ import org.etcdbench.core.result.Cause;
  * @param bottlenecks what limited the load, the first one first; empty where nobody looked
  * @param phases of a load that has them, each with figures of its own
  * @param meanMs mean response time
+ * @param servedPerSec {@code perSec}, plus requests that were due too late to end in the window
  */
 public record Figures(
     String value,
@@ -37,7 +38,8 @@ public record Figures(
     String problem,
     List<Cause.Kind> bottlenecks,
     List<Figures> phases,
-    double meanMs) {
+    double meanMs,
+    double servedPerSec) {
 
   /** The problem of a load that was too much, which still answers the question how much is. */
   static final String OVERLOADED = "overloaded";
@@ -84,7 +86,8 @@ public record Figures(
         problem,
         bottlenecks,
         phases,
-        Double.NaN);
+        Double.NaN,
+        perSec);
   }
 
   /** Whether they may be used. */
@@ -94,7 +97,7 @@ public record Figures(
 
   /** Whether the cluster did what a load at a rate asked for. */
   public boolean keptUp() {
-    return usable() && perSec >= KEPT_SHARE * offeredPerSec;
+    return usable() && servedPerSec >= KEPT_SHARE * offeredPerSec;
   }
 
   /** Whether the load at a rate was more than the cluster did. */

@@ -1,36 +1,26 @@
 package org.etcdbench.report.summary;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.EnvironmentKey;
+import org.etcdbench.core.result.ClusterKind;
+import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.text.BuiltInProfiles;
 
-/** The command that gets better figures than a result has. */
+/** The command that gets better figures than a result has; empty where none would run as it is. */
 final class NextRun {
-  /** What a shell takes for one word as it stands. */
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=,@%+-]+");
-
-  /** Overrides that say how often each test runs. */
-  private static final Pattern REPETITIONS = Pattern.compile("(runs|forks)=");
-
-  /** Overrides that ask for a process for each of these, which drivers are compared by. */
-  private static final Pattern FORKED = Pattern.compile("forks=|driver=.*,");
-
-  private static final String GENTLE_RATE = "rate=" + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC;
-
-  private static final Pattern URL = Pattern.compile("https?://[^, ]+");
-  static final String RUN = "./etcd-bench run ";
-
-  /** The profile for a first look, and the one that asks the same to decide by. */
+  /** The profile for a first look, and the one that asks the same question with enough runs. */
   private static final String FIRST_LOOK = "quick";
 
   private static final String DECISION = "cluster-size";
+
+  /** Settings that give each repetition its own process. */
+  private static final Pattern FORKED = Pattern.compile("(?m)^(forks\\s*[:=]|driver=.*,)");
+
+  private static final String ENOUGH = String.valueOf(Standings.LEAST_RUNS);
 
   private NextRun() {}
 
@@ -39,79 +29,94 @@ final class NextRun {
     boolean stopped =
         result.status() == BenchResult.Status.INTERRUPTED
             || result.status() == BenchResult.Status.PARTIAL;
-    if (stopped && ResumeLimits.obstacle(result).isEmpty()) {
-      return ResumeCommand.of(result);
-    }
-    return result.imported() ? "" : command(result, false);
+    return text(resume(result).filter(command -> stopped).or(() -> repeat(result)));
   }
 
   /** The same with enough runs. */
   static String toDecideBy(BenchResult result) {
-    boolean asItComes =
-        result.profile().name().equals(FIRST_LOOK)
-            && result.profile().overrides().isEmpty()
-            && kind(result).startsWith("local");
-    return result.imported() || asItComes ? RUN + DECISION : command(result, true);
-  }
-
-  private static String kind(BenchResult result) {
-    return EnvironmentKey.CLUSTER.of(result.environment());
-  }
-
-  private static String command(BenchResult result, boolean moreRuns) {
-    boolean existing = kind(result).startsWith("existing");
-    List<String> words = new ArrayList<>(List.of(RUN + quoted(profile(result))));
-    words.addAll(clusterOptions(result));
-    List<String> overrides = result.profile().overrides();
-    boolean gentle = existing && hasGentleOverrides(result);
-    boolean forked = !existing && overrides.stream().anyMatch(o -> FORKED.matcher(o).lookingAt());
-    overrides.stream()
-        .filter(override -> !(moreRuns && REPETITIONS.matcher(override).lookingAt()))
-        // an existing cluster has the size that it has
-        .filter(override -> !(existing && override.startsWith("members=")))
-        // a stated rate would turn off the gentle load, which is lower for locks
-        .filter(override -> !(gentle && override.equals(GENTLE_RATE)))
-        .map(override -> "-p " + quoted(override))
-        .forEach(words::add);
-    if (result.scenarios().stream()
-        .flatMap(row -> row.runs().stream())
-        .anyMatch(run -> run.byWorker().isPresent())) {
-      words.add("--worker auto");
+    if (result.kind() != ResultKind.RUN) {
+      return "";
     }
-    if (moreRuns) {
-      words.add((forked ? "--forks " : "--runs ") + Standings.LEAST_RUNS);
+    return text(
+        repeat(result)
+            .map(command -> withEnoughRuns(command.without("--precision", "--max-time"), result))
+            .or(() -> resume(result).map(command -> command.with("--runs", ENOUGH))));
+  }
+
+  /** The same under the profile's own load. */
+  static String saturated(BenchResult result) {
+    return text(
+        repeat(result)
+            .map(
+                command ->
+                    command
+                        .withoutOverrides("rate", "conns", "measurement.time")
+                        .with("--saturate")));
+  }
+
+  /** Whether several processes sent the load, each of which needs its own command. */
+  static boolean hadWorkers(BenchResult result) {
+    return ResultCommand.clusterOf(result).has("--worker")
+        || result.scenarios().stream()
+            .flatMap(row -> row.runs().stream())
+            .anyMatch(run -> run.byWorker().isPresent());
+  }
+
+  private static ResultCommand withEnoughRuns(ResultCommand command, BenchResult result) {
+    BenchResult.ProfileSource profile = result.profile();
+    boolean alone = result.variant().isEmpty();
+    boolean edited =
+        ResultCommand.isRecorded(result)
+            && !BuiltInProfiles.text(FIRST_LOOK).equals(Optional.of(profile.text()));
+    if (alone
+        && !edited
+        && profile.name().equals(FIRST_LOOK)
+        && profile.overrides().isEmpty()
+        && result
+            .environment()
+            .kindOfCluster()
+            .filter(kind -> kind.site() == ClusterKind.Site.LOCAL)
+            .isPresent()) {
+      return command.withOperands(List.of(DECISION));
     }
-    return String.join(" ", words);
+    boolean forked =
+        alone
+            && !result.environment().existingCluster()
+            && Stream.concat(Stream.of(profile.text()), profile.overrides().stream())
+                .anyMatch(text -> FORKED.matcher(text).find());
+    return command
+        .without("--runs", "--forks")
+        .withoutOverrides("runs", "forks")
+        .with(forked ? "--forks" : "--runs", ENOUGH);
   }
 
-  /** The options that select the result's cluster; none for local members. */
-  static List<String> clusterOptions(BenchResult result) {
-    if (kind(result).startsWith("existing")) {
-      List<String> urls =
-          URL.matcher(result.environment().cluster()).results().map(url -> url.group()).toList();
-      return List.of("--endpoints " + quoted(String.join(",", urls)));
-    }
-    return kind(result).startsWith("docker") ? List.of("--cluster docker") : List.of();
+  /** Only a recorded command line says where the file of a user's own profile is. */
+  private static Optional<ResultCommand> repeat(BenchResult result) {
+    boolean known =
+        ResultCommand.isRecorded(result)
+            || (BuiltInProfiles.names().contains(result.profile().name())
+                && result.kind() == ResultKind.RUN
+                && result.variant().isEmpty());
+    return known && knowsCluster(result) && !result.imported() && !hadWorkers(result)
+        ? Optional.of(ResultCommand.of(result))
+        : Optional.empty();
   }
 
-  /** Whether the gentle load, with the other overrides, is the load that this result had. */
-  private static boolean hasGentleOverrides(BenchResult result) {
-    Set<String> keys =
-        result.profile().overrides().stream()
-            .map(override -> override.split("=", 2)[0])
-            .collect(Collectors.toSet());
-    return BuiltInProfiles.names().contains(result.profile().name())
-        && keys.containsAll(Set.of("conns", "measurement.time"))
-        && Collections.disjoint(keys, Set.of("load", "clients", "measurement.requests"));
+  private static Optional<ResultCommand> resume(BenchResult result) {
+    return ResumeLimits.obstacle(result).isEmpty() && knowsCluster(result) && !hadWorkers(result)
+        ? Optional.of(ResumeCommand.command(result))
+        : Optional.empty();
   }
 
-  /** Where its own file lies is not known, only what it is called. */
-  private static String profile(BenchResult result) {
-    String name = result.profile().name();
-    return BuiltInProfiles.names().contains(name) ? name : name + ".yaml";
+  /** Only a recorded command line names the certificates of an existing cluster. */
+  private static boolean knowsCluster(BenchResult result) {
+    return result.profile().invocation() != null
+        || !result.environment().existingCluster()
+        || (!ResultCommand.endpoints(result).isEmpty()
+            && result.environment().kindOfCluster().filter(ClusterKind::tls).isEmpty());
   }
 
-  static String quoted(String word) {
-    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+  private static String text(Optional<ResultCommand> command) {
+    return command.map(ResultCommand::text).orElse("");
   }
 }

@@ -9,13 +9,19 @@ import org.etcdbench.core.scenario.Slo;
  *
  * @param slo the target; a chart draws its {@link Slo#limit} where it shows {@link Slo#figure}
  * @param outcomes one for each value of the compared key
+ * @param loadReduced whether it has no verdict because the load that it applies to did not run
  */
-public record Objective(Slo slo, List<Outcome> outcomes) {
+public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
 
   /** Copies the list. */
   public Objective {
     Objects.requireNonNull(slo, "slo is null");
     outcomes = List.copyOf(outcomes);
+  }
+
+  /** Under the load that it applies to. */
+  public Objective(Slo slo, List<Outcome> outcomes) {
+    this(slo, outcomes, false);
   }
 
   /** Whether it was missed for any value. */

@@ -20,6 +20,17 @@ final class Objectives {
 
   /** What became of a target, for each value of the compared key. */
   static Objective of(Slo slo, List<BenchResult> results, Comparison comparison, RowWords words) {
+    if (results.stream()
+        .anyMatch(
+            result ->
+                GentleRun.skipsTargets(result) && result.profile().objectives().contains(slo))) {
+      return new Objective(
+          slo,
+          comparison.values().stream()
+              .map(value -> new Outcome(value, Verdict.UNKNOWN, Double.NaN, ""))
+              .toList(),
+          true);
+    }
     List<Outcome> outcomes = new ArrayList<>();
     for (String value : comparison.values()) {
       List<Comparison.Row> rows =

@@ -1,35 +1,56 @@
 package org.etcdbench.report.summary;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 
 /** The command that continues a result. */
 public final class ResumeCommand {
-
-  private static final String OPTION = "--resume ";
-
-  /** A result does not record its directory, so commands assume the default folder. */
-  private static final String DEFAULT_FOLDER = "results/";
+  private static final String OPTION = "--resume";
+  private static final String DEFAULT_FOLDER = "results";
 
   private ResumeCommand() {}
 
-  /** The command for a result in the default folder. */
+  /** The command for a result that is still where it was saved. */
   public static String of(BenchResult result) {
-    List<String> words = new ArrayList<>(List.of(NextRun.RUN + inDefaultFolder(result.id())));
-    words.addAll(NextRun.clusterOptions(result));
-    return String.join(" ", words);
+    return command(result).text();
   }
 
-  /** Replaces the default folder with a result's real directory, in a text with such commands. */
-  public static String locate(String text, Path directory) {
-    return text.replace(
-        inDefaultFolder(String.valueOf(directory.getFileName())),
-        OPTION + NextRun.quoted(directory.toString()));
+  /** The command for a result in this directory. */
+  public static ResultCommand of(BenchResult result, Path directory) {
+    return command(result, directory.toString());
   }
 
-  private static String inDefaultFolder(String id) {
-    return OPTION + NextRun.quoted(DEFAULT_FOLDER + id);
+  /** Replaces the directory in which a result was saved, in a text with such commands. */
+  public static String locate(String text, BenchResult result, Path directory) {
+    return text.replace(of(result), of(result, directory).text());
+  }
+
+  static ResultCommand command(BenchResult result) {
+    return command(result, folder(result) + result.id());
+  }
+
+  /** The new result is saved beside the original, so {@code --out} is not needed. */
+  private static ResultCommand command(BenchResult result, String directory) {
+    ResultCommand cluster = ResultCommand.clusterOf(result).without("--out");
+    return cluster.bare().with(OPTION, directory).followedBy(cluster);
+  }
+
+  /** With a slash at the end. */
+  private static String folder(BenchResult result) {
+    Optional<String> besideResumed =
+        Stream.ofNullable(result.profile().invocation())
+            .flatMap(invocation -> invocation.arguments().stream())
+            .filter(argument -> OPTION.equals(argument.option()))
+            .map(
+                argument ->
+                    String.valueOf(argument.value()).replaceFirst("[^/]+(/run\\.json)?/*$", ""))
+            .findFirst();
+    return ResultCommand.clusterOf(result)
+        .value("--out")
+        .map(out -> out.endsWith("/") ? out : out + "/")
+        .or(() -> besideResumed)
+        .orElse(DEFAULT_FOLDER + "/");
   }
 }

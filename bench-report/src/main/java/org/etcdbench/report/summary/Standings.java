@@ -1,8 +1,12 @@
 package org.etcdbench.report.summary;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.Standing.Badge;
 
@@ -34,20 +38,62 @@ final class Standings {
       return new Standing(Badge.PARTIAL, partial(partial, measured), NextRun.again(partial));
     }
     if (measured.isEmpty()) {
-      return new Standing(Badge.INVALID, "Nothing was measured.", NextRun.again(last));
+      return nothingMeasured(results);
     }
     List<Figures> bad = tests.stream().flatMap(test -> bad(test).stream()).toList();
     if (!bad.isEmpty()) {
-      return new Standing(Badge.INVALID, invalid(bad, tests), NextRun.again(last));
+      return new Standing(Badge.INVALID, invalid(bad, tests), common(results, NextRun::again));
+    }
+    if (results.size() == 1 && GentleRun.skipsTargets(last)) {
+      return new Standing(
+          Badge.PRELIMINARY,
+          "The load was reduced to protect the cluster, so the profile's targets were not checked. To run its own load, add --saturate.",
+          NextRun.saturated(last));
     }
     int fewest = measured.stream().mapToInt(Figures::runs).min().orElse(0);
+    String workers =
+        NextRun.hadWorkers(last) ? " Use --runs " + LEAST_RUNS + " on every worker." : "";
     String runs = runs(measured, fewest);
     return fewest < LEAST_RUNS
         ? new Standing(
             Badge.PRELIMINARY,
-            runs + "; a reliable result needs at least " + LEAST_RUNS + ".",
-            NextRun.toDecideBy(last))
+            runs + "; a reliable result needs at least " + LEAST_RUNS + "." + workers,
+            common(results, NextRun::toDecideBy))
         : new Standing(Badge.RESULT, runs + ".", "");
+  }
+
+  /** Empty unless one command repeats all of the results. */
+  private static String common(List<BenchResult> results, Function<BenchResult, String> command) {
+    List<String> commands = results.stream().map(command).distinct().toList();
+    return commands.size() == 1 ? commands.get(0) : "";
+  }
+
+  private static Standing nothingMeasured(List<BenchResult> results) {
+    Optional<Finding> cause =
+        results.stream()
+            .flatMap(result -> result.scenarios().stream())
+            .flatMap(
+                row ->
+                    Stream.concat(
+                        row.runs().stream().flatMap(run -> run.findings().stream()),
+                        row.verdict().findings().stream()))
+            .filter(Finding::invalidates)
+            .findFirst();
+    if (cause.filter(finding -> finding.code() == Finding.Code.OVERLOADED).isPresent()) {
+      // the same command would overload the cluster again
+      return new Standing(
+          Badge.INVALID,
+          "Nothing was measured, because the cluster was overloaded ("
+              + cause.get().message()
+              + "). Set a lower rate with -p rate=N.",
+          "");
+    }
+    return new Standing(
+        Badge.INVALID,
+        "Nothing was measured"
+            + cause.map(finding -> " (" + finding.message() + ")").orElse("")
+            + ".",
+        common(results, NextRun::again));
   }
 
   private static String runs(List<Figures> measured, int fewest) {

@@ -20,6 +20,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
@@ -86,7 +87,7 @@ final class Summarizer {
     return new Summary(
         Title.of(results, comparison),
         Standings.of(results, wholes),
-        headline.isEmpty() ? answer.text() : headline.text(),
+        headline.isEmpty() ? text(answer) : headline.text(),
         headline.isEmpty() ? answer.certainty() : headlines.certainty(),
         comparison.key(),
         comparison.values(),
@@ -98,6 +99,13 @@ final class Summarizer {
         Caveats.of(results, comparison, OwnMachines.estimate(keyFigures, figures)),
         notes(),
         headline);
+  }
+
+  /** Between results, a sentence about one cluster would not say which of them it describes. */
+  private String text(Answer answer) {
+    return comparison.key() instanceof ComparedKey.OfResult && results.size() > 1
+        ? ""
+        : answer.text();
   }
 
   /** Events have nothing to be compared with if the base has no watchers. */
@@ -136,12 +144,13 @@ final class Summarizer {
         KeyFigures.timed(first.scenario()),
         first.scenario().partOfMix(),
         RowWords.times(first.scenario()),
-        group.rows().stream().map(this::figures).toList(),
+        group.rows().stream().map(row -> figures(row, group.rows().get(0))).toList(),
         effects.marks(group));
   }
 
-  private Figures figures(Comparison.Row row) {
+  private Figures figures(Comparison.Row row, Comparison.Row base) {
     ScenarioResult result = row.result();
+    boolean valid = result.verdict().valid() && base.result().verdict().valid();
     Measured measured = Measured.of(result);
     return new Figures(
         row.value(),
@@ -152,12 +161,13 @@ final class Summarizer {
         ms(Metrics.LATENCY_P50, measured),
         ms(Metrics.LATENCY_MAX, measured),
         ms(latency, measured),
-        change(row, Metrics.QPS),
-        change(row, latency),
+        valid ? change(row, Metrics.QPS) : Change.NONE,
+        valid ? change(row, latency) : Change.NONE,
         problem(result),
         result.foundCause().map(Summarizer::bottlenecks).orElse(List.of()),
         phases(result),
-        ms(Metrics.LATENCY_MEAN, measured));
+        ms(Metrics.LATENCY_MEAN, measured),
+        measured.servedPerSec());
   }
 
   private static double ms(Metric metric, Measured measured) {
@@ -226,7 +236,8 @@ final class Summarizer {
               "",
               List.of(),
               List.of(),
-              ms(Metrics.LATENCY_MEAN, measured)));
+              ms(Metrics.LATENCY_MEAN, measured),
+              measured.servedPerSec()));
     }
     return figures;
   }

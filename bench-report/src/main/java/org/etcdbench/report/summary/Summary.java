@@ -127,21 +127,30 @@ public record Summary(
   public static Summary soFar(BenchResult result, int done, int all) {
     Summary now = of(result);
     String reason = done + " of " + all + " runs per test so far.";
+    return now.with(new Standing(Standing.Badge.PRELIMINARY, reason, ""));
+  }
+
+  /** The same with another suggested command; empty for none. */
+  public Summary withCommand(String command) {
+    return with(new Standing(standing.badge(), standing.reason(), command));
+  }
+
+  private Summary with(Standing other) {
     return new Summary(
-        now.title,
-        new Standing(Standing.Badge.PRELIMINARY, reason, ""),
-        now.answer,
-        now.certainty,
-        now.key,
-        now.values,
-        now.latency,
-        now.tests,
-        now.objectives,
-        now.faultTolerance,
-        now.bottleneck,
-        now.caveats,
-        now.notes,
-        now.headline);
+        title,
+        other,
+        answer,
+        certainty,
+        key,
+        values,
+        latency,
+        tests,
+        objectives,
+        faultTolerance,
+        bottleneck,
+        caveats,
+        notes,
+        headline);
   }
 
   /** Whether there is anything to compare. */

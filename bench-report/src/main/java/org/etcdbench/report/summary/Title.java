@@ -58,7 +58,25 @@ final class Title {
             .toList();
     String members =
         sizes.size() == 1 ? ", " + Decimals.count(Long.parseLong(sizes.get(0)), "member") : "";
-    return etcd + members + mix(comparison) + (imported ? ", imported results" : "");
+    return etcd
+        + members
+        + peerDelay(results)
+        + mix(comparison)
+        + (imported ? ", imported results" : "");
+  }
+
+  /** The delay that was added between members, if all results have the same. */
+  private static String peerDelay(List<BenchResult> results) {
+    List<String> delays =
+        results.stream()
+            .map(
+                result ->
+                    Optional.ofNullable(result.environment().peerDelay())
+                        .map(delay -> ", peer delay " + delay.asked())
+                        .orElse(""))
+            .distinct()
+            .toList();
+    return delays.size() == 1 ? delays.get(0) : "";
   }
 
   /** The name of the mix, if all tests are of one that has a name. */

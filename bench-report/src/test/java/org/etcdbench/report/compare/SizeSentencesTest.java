@@ -88,7 +88,8 @@ class SizeSentencesTest {
     assertThat(texts(withCause(result, cpu)).get(0))
         .endsWith(
             "; bottleneck: CPU on a shared host and WAL fsync (leader CPU 97%, mean sync 1.23 ms);"
-                + " mean latency +1.6 ms, of which 1.6 ms queueing; the results for 7 members are invalid (LEADER_CHANGED).");
+                + " the results for 7 members are invalid (LEADER_CHANGED).")
+        .contains(": not compared; ");
   }
 
   @Test
@@ -213,6 +214,25 @@ class SizeSentencesTest {
         of.warmup(),
         of.measurement(),
         of.timeout());
+  }
+
+  @Test
+  void saysWhereTheAddedLatencyOfValidFiguresComesFrom() {
+    BenchResult result =
+        new ResultSamples()
+            .row(ResultSamples.put(3), 4, 1.6)
+            .row(ResultSamples.put(7), 4, 3.2)
+            .build();
+    Cause cpu =
+        new Cause(
+            Cause.Kind.CPU,
+            List.of(),
+            "CPU-bound",
+            "",
+            Map.of(Indicator.LEADER_CPU_PCT, 97.4, Indicator.FSYNC_MEAN_MS, 1.234));
+
+    assertThat(texts(withCause(result, cpu)).get(0))
+        .endsWith("; mean latency +1.6 ms, of which 1.6 ms queueing.");
   }
 
   private static BenchResult withCause(BenchResult result, Cause cause) {

@@ -68,11 +68,11 @@ class ComparisonTableTest {
     String table = table(ScenarioKey.MEMBERS, result);
 
     assertThat(table).containsPattern("(?m)^ +7 +no data$");
-    assertThat(table).containsPattern("(?m)^ +7 vs 3 +\\(invalid\\)$");
+    assertThat(table).containsPattern("(?m)^ +7 vs 3 +\\(not compared\\)$");
   }
 
   @Test
-  void keepsTheNumbersOfAnInvalidRowAndMarksItsRatio() throws IOException {
+  void keepsTheNumbersOfAnInvalidRowButDoesNotCompareThem() throws IOException {
     ResultSamples samples = new ResultSamples();
     Scenario seven = ResultSamples.put(7);
     BenchResult result =
@@ -88,7 +88,7 @@ class ComparisonTableTest {
 
     assertThat(table).containsPattern("(?m)^ +7 +\\d+\\.\\d .*  LEADER_CHANGED\\+$");
     assertThat(table).containsPattern("(?m)^ +ERRORS$");
-    assertThat(table).containsPattern("(?m)^ +7 vs 3 +0\\.\\d\\dx .*x +\\(invalid\\)$");
+    assertThat(table).containsPattern("(?m)^ +7 vs 3 +\\(not compared\\)$");
   }
 
   @Test

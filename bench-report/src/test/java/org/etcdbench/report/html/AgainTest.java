@@ -1,170 +1,131 @@
 package org.etcdbench.report.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.etcdbench.report.summary.CommandSamples.existing;
+import static org.etcdbench.report.summary.CommandSamples.local;
+import static org.etcdbench.report.summary.CommandSamples.on;
+import static org.etcdbench.report.summary.CommandSamples.profile;
+import static org.etcdbench.report.summary.CommandSamples.run;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
-import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.ClusterKind;
+import org.etcdbench.core.result.ClusterKind.Site;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.ImportedRow;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
 
 class AgainTest {
-  private static final String PROFILE = "name: quick\n";
 
   @Test
-  void pinsVersionAndDriverOfLocalMembers() {
-    Again again = of("local members on loopback", "found on the PATH", "members=3", "runs=3");
-
-    assertThat(again.command())
-        .isEqualTo(
-            "./etcd-bench run quick.yaml --etcd-version 3.6.4 --driver lean -p members=3 -p runs=3");
-    assertThat(again.remarks())
-        .singleElement()
-        .asString()
-        .startsWith("Save the profile below as quick.yaml first.");
-  }
-
-  @Test
-  void keepsADriverThatTheCommandLineNamed() {
-    assertThat(of("local members on loopback", "found on the PATH", "driver=lean").command())
-        .endsWith(" --etcd-version 3.6.4 -p driver=lean");
-  }
-
-  @Test
-  void securesMembersAsTheyWere() {
-    String cluster = "local members on loopback, TLS with client certificates, users and passwords";
-
-    assertThat(of(cluster, "found on the PATH").command())
-        .contains(" --etcd-version 3.6.4 --tls --auth --driver lean");
-  }
-
-  @Test
-  void saysThatThePathOfABinaryIsNotKept() {
-    Again again = of("local members on loopback", "named by --etcd");
-
-    assertThat(again.command()).doesNotContain("--etcd");
-    assertThat(again.remarks())
-        .contains(
-            "The etcd binary was named by --etcd. Its path is not saved, so set --etcd again.");
-  }
-
-  @Test
-  void namesTheImageOfContainers() {
+  void repeatsTheRecordedCommandWithTheVersionPinned() {
     Again again =
-        of(
-            "containers of Docker 27.3.1, ports published on loopback",
-            "image quay.io/coreos/etcd:v3.5.21, sha256:abc",
-            "runs=3",
-            "members=3,7");
+        Again.of(
+            local(profile("mine"))
+                .withInvocation(run("tests/mine.yaml", "--auth", "--work-dir /mnt/ssd")));
 
     assertThat(again.command())
         .isEqualTo(
-            "./etcd-bench run quick.yaml --cluster docker:3,7 --image quay.io/coreos/etcd:v3.5.21"
-                + " --driver lean -p runs=3");
+            "./etcd-bench run tests/mine.yaml --auth --work-dir /mnt/ssd --etcd-version 3.6.4");
+    assertThat(again.remarks()).isEmpty();
+  }
+
+  @Test
+  void keepsABinaryThatTheCommandLineNamed() {
+    assertThat(
+            Again.of(local(profile("quick")).withInvocation(run("quick", "--etcd /opt/etcd")))
+                .command())
+        .isEqualTo("./etcd-bench run quick --etcd /opt/etcd");
+  }
+
+  @Test
+  void startsAResumedResultFromItsProfile() {
+    assertThat(
+            Again.of(
+                    local(profile("quick", "runs=9"))
+                        .withInvocation(
+                            run("--resume results/latest", "--runs 9", "--etcd /opt/etcd")))
+                .command())
+        .isEqualTo("./etcd-bench run quick --etcd /opt/etcd -p runs=9");
+  }
+
+  @Test
+  void pinsVersionAndDriverOfAResultWithoutCommandLine() {
+    Again again = Again.of(local(profile("mine", "members=3", "runs=3")));
+
+    assertThat(again.command())
+        .isEqualTo(
+            "./etcd-bench run mine.yaml -p members=3 -p runs=3 --etcd-version 3.6.4 --driver lean");
+    assertThat(again.remarks())
+        .containsExactly(
+            "Save the profile below as mine.yaml first.",
+            "This result does not record its command line. Add --etcd, --image and --work-dir if the original command had them.");
+  }
+
+  @Test
+  void keepsADriverThatAnOverrideNamed() {
+    assertThat(Again.of(local(profile("quick", "driver=lean"))).command())
+        .isEqualTo("./etcd-bench run quick -p driver=lean --etcd-version 3.6.4");
+  }
+
+  @Test
+  void startsAndSecuresMembersAsTheyWere() {
+    assertThat(Again.of(on(new ClusterKind(Site.DOCKER, true, true), profile("quick"))).command())
+        .isEqualTo(
+            "./etcd-bench run quick --cluster docker --tls --auth --etcd-version 3.6.4 --driver lean");
   }
 
   @Test
   void leavesTheSizeOfExistingMembersToThem() {
-    Again again =
-        of(
-            "existing members at https://a:2379, https://b:2379, whose certificates were not"
-                + " checked",
-            "",
-            "members=2",
-            "runs=3");
+    Again again = Again.of(existing(profile("quick", "members=1", "runs=3")));
 
     assertThat(again.command())
-        .isEqualTo(
-            "./etcd-bench run quick.yaml --endpoints https://a:2379,https://b:2379"
-                + " --insecure-skip-tls-verify --driver lean -p runs=3");
-    assertThat(again.remarks()).anyMatch(remark -> remark.contains("--password-file"));
+        .isEqualTo("./etcd-bench run quick --endpoints http://a:2379 -p runs=3 --driver lean");
+    assertThat(again.remarks()).singleElement().asString().contains("TLS, user");
   }
 
   @Test
   void asksForNoMembersWhereThereWereNone() {
-    assertThat(of("no members: requests end in the generator", "").command())
-        .isEqualTo("./etcd-bench run quick.yaml --driver lean");
+    assertThat(Again.of(on(new ClusterKind(Site.NONE, false, false), profile("quick"))).command())
+        .isEqualTo("./etcd-bench run quick --driver lean");
   }
 
   @Test
-  void importsAgainWhatWasImported() {
+  void importsAgainWhatWasImportedAndSuggestsNoRun() {
     ImportedRow row =
         new ImportedRow(
             "put.txt, line 9",
             Set.of(),
             new ImportedFigures(null, 1443.0, null, null, 4.5e6, null, null, Map.of(), 0));
+    BenchResult of = new ResultSamples().build();
     BenchResult result =
-        result(
+        new BenchResult(
+            of.schemaVersion(),
+            of.id(),
+            of.status(),
+            of.startedAt(),
+            of.endedAt(),
             new ProfileSource("tables/by hand.md, put.txt", "| qps |", List.of("members=3")),
-            "",
-            "",
+            of.environment(),
             List.of(ScenarioResult.of(ResultSamples.put(3), row, new Verdict(List.of()))));
     Again again = Again.of(result);
 
     assertThat(again.command())
         .isEqualTo("./etcd-bench import 'tables/by hand.md' put.txt -p members=3");
     assertThat(again.remarks()).noneMatch(remark -> remark.contains("profile"));
+    assertThat(Summary.of(result).standing().command()).isEmpty();
   }
 
   @Test
   void aHostileNameIsOneWordOfTheShell() {
-    BenchResult result =
-        result(
-            new ProfileSource("-x'; rm y", PROFILE, List.of("a=$(b)")),
-            "local members",
-            "",
-            rows());
-
-    assertThat(Again.of(result).command())
-        .startsWith("./etcd-bench run './-x'\\''; rm y.yaml' ")
-        .endsWith(" -p 'a=$(b)'");
-  }
-
-  private static List<ScenarioResult> rows() {
-    return ResultSamples.twoSizes().scenarios();
-  }
-
-  private static Again of(String cluster, String origin, String... overrides) {
-    return Again.of(
-        result(new ProfileSource("quick", PROFILE, List.of(overrides)), cluster, origin, rows()));
-  }
-
-  private static BenchResult result(
-      ProfileSource profile, String cluster, String origin, List<ScenarioResult> rows) {
-    BenchResult of = new ResultSamples().build();
-    Environment one = of.environment();
-    Environment environment =
-        new Environment(
-            one.toolVersion(),
-            one.driver(),
-            one.driverDetail(),
-            cluster,
-            one.etcdVersion(),
-            origin,
-            one.osName(),
-            one.osVersion(),
-            one.arch(),
-            one.cpuModel(),
-            one.cpus(),
-            one.memoryBytes(),
-            one.jvm(),
-            one.jvmArgs(),
-            one.dataFileSystem());
-    return new BenchResult(
-        of.schemaVersion(),
-        of.id(),
-        of.status(),
-        of.startedAt(),
-        of.endedAt(),
-        profile,
-        environment,
-        rows);
+    assertThat(Again.of(local(profile("-x'; rm y", "a=$(b)"))).command())
+        .startsWith("./etcd-bench run './-x'\\''; rm y.yaml' -p 'a=$(b)' ");
   }
 }

@@ -1,80 +1,157 @@
 package org.etcdbench.report.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.etcdbench.report.summary.CommandSamples.as;
+import static org.etcdbench.report.summary.CommandSamples.existing;
+import static org.etcdbench.report.summary.CommandSamples.local;
+import static org.etcdbench.report.summary.CommandSamples.on;
+import static org.etcdbench.report.summary.CommandSamples.profile;
+import static org.etcdbench.report.summary.CommandSamples.run;
 
 import java.nio.file.Path;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
-import org.etcdbench.core.result.Environment;
-import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.ClusterKind;
+import org.etcdbench.core.result.ClusterKind.Site;
 import org.junit.jupiter.api.Test;
 
 class NextRunTest {
+  private static final String[] GENTLE = {
+    "members=1", "rate=50", "conns=1", "measurement.time=10s"
+  };
+
+  @Test
+  void keepsTheOptionsOfTheCommandLineAndQuotesThem() {
+    BenchResult result =
+        existing(profile("mine", "runs=3"))
+            .withInvocation(
+                run(
+                    "my tests/mine.yaml",
+                    "--endpoints https://a:2379",
+                    "--cacert ca.pem",
+                    "--user bench",
+                    "--saturate",
+                    "--slo put.p99<50ms",
+                    "--runs 3"));
+
+    assertThat(NextRun.toDecideBy(result))
+        .isEqualTo(
+            "./etcd-bench run 'my tests/mine.yaml' --endpoints https://a:2379 --cacert ca.pem --user bench --saturate --slo 'put.p99<50ms' --runs 5");
+  }
+
+  @Test
+  void suggestsTheLongerProfileOnTheSameMembersAfterAnUnchangedQuickRun() {
+    assertThat(
+            NextRun.toDecideBy(
+                local(profile("quick"))
+                    .withInvocation(
+                        run("quick", "--tls", "--etcd /opt/etcd", "--work-dir /mnt/ssd"))))
+        .isEqualTo("./etcd-bench run cluster-size --tls --etcd /opt/etcd --work-dir /mnt/ssd");
+  }
+
+  @Test
+  void keepsAnEditedProfileThatIsNamedQuick() {
+    ProfileSource edited = new ProfileSource("quick", "members: 1", List.of());
+
+    assertThat(NextRun.toDecideBy(local(edited).withInvocation(run("quick.yaml"))))
+        .isEqualTo("./etcd-bench run quick.yaml --runs 5");
+  }
+
+  @Test
+  void repeatsAComparisonOfVersionsAsAWhole() {
+    BenchResult result =
+        local(profile("quick")).withInvocation(run("quick", "--etcd-version 3.4,3.5"));
+
+    assertThat(NextRun.toDecideBy(as(result.id() + "-3.5", result.status(), result)))
+        .isEqualTo("./etcd-bench run quick --etcd-version 3.4,3.5 --runs 5");
+  }
+
+  @Test
+  void replacesTheNumberOfForksAndATimeLimit() {
+    assertThat(
+            NextRun.toDecideBy(
+                local(profile("locks", "forks=2")).withInvocation(run("locks", "-p forks=2"))))
+        .isEqualTo("./etcd-bench run locks --forks 5");
+    assertThat(
+            NextRun.toDecideBy(
+                local(profile("locks")).withInvocation(run("locks", "--max-time 1m"))))
+        .isEqualTo("./etcd-bench run locks --runs 5");
+  }
+
+  @Test
+  void hasNoCommandForOneOfSeveralWorkers() {
+    Standing standing =
+        Summary.of(existing(profile("quick")).withInvocation(run("quick", "--worker 1/2")))
+            .standing();
+
+    assertThat(standing.command()).isEmpty();
+    assertThat(standing.reason()).endsWith("Use --runs 5 on every worker.");
+  }
+
+  @Test
+  void resumesAStoredResultWhoseProfileFileIsUnknown() {
+    assertThat(NextRun.toDecideBy(local(profile("mine"))))
+        .isEqualTo("./etcd-bench run --resume results/20260131T120000Z-mine --runs 5");
+  }
+
+  @Test
+  void hasNoCommandForAStoredResultWhoseCertificatesAreUnknown() {
+    assertThat(
+            NextRun.toDecideBy(on(new ClusterKind(Site.EXISTING, true, false), profile("quick"))))
+        .isEmpty();
+  }
 
   @Test
   void leavesTheRateOfAGentleRunToTheGentleLoad() {
-    assertThat(NextRun.again(existing("locks", "rate=50", "conns=3", "measurement.time=10s")))
+    assertThat(NextRun.again(existing(profile("locks", GENTLE))))
         .isEqualTo(
-            "./etcd-bench run locks --endpoints http://a:2379 -p conns=3 -p measurement.time=10s");
+            "./etcd-bench run locks --endpoints http://a:2379 -p conns=1 -p measurement.time=10s");
   }
 
   @Test
   void repeatsARateThatTheGentleLoadWouldNotReproduce() {
-    assertThat(NextRun.again(existing("locks", "rate=50"))).endsWith(" -p rate=50");
-    assertThat(NextRun.again(existing("mine", "rate=50", "conns=3", "measurement.time=10s")))
-        .contains(" -p rate=50 ");
-    assertThat(NextRun.again(existing("locks", "rate=60", "conns=3", "measurement.time=10s")))
+    assertThat(NextRun.again(existing(profile("locks", "rate=50")))).endsWith(" -p rate=50");
+    assertThat(
+            NextRun.again(existing(profile("locks", "rate=60", "conns=3", "measurement.time=10s"))))
         .contains(" -p rate=60 ");
   }
 
   @Test
-  void resumesAnInterruptedResult() {
-    BenchResult interrupted =
-        new ResultSamples()
-            .row(ResultSamples.put(3), 1, 1.6)
-            .status(BenchResult.Status.INTERRUPTED)
-            .build();
+  void resumesAnInterruptedResultWhereItIsWithItsAccessOptions() {
+    BenchResult result =
+        existing(profile("quick", "conns=3"))
+            .withInvocation(
+                run("quick", "--endpoints a:2379", "-p conns=3", "--user bench", "--out nightly"));
+    BenchResult interrupted = as(result.id(), BenchResult.Status.INTERRUPTED, result);
 
     assertThat(NextRun.again(interrupted))
-        .isEqualTo("./etcd-bench run --resume results/20260131T120000Z-quick");
+        .isEqualTo(
+            "./etcd-bench run --resume nightly/20260131T120000Z-quick --endpoints a:2379 --user bench");
     assertThat(
-            ResumeCommand.locate(NextRun.again(interrupted), Path.of("my runs", interrupted.id())))
-        .isEqualTo("./etcd-bench run --resume 'my runs/20260131T120000Z-quick'");
+            ResumeCommand.locate(
+                NextRun.again(interrupted), interrupted, Path.of("my runs", "latest")))
+        .isEqualTo("./etcd-bench run --resume 'my runs/latest' --endpoints a:2379 --user bench");
   }
 
   @Test
-  void namesTheEndpointsOfAResultToResume() {
-    assertThat(ResumeCommand.of(existing("locks", "rate=50")))
-        .endsWith("-quick --endpoints http://a:2379");
+  void findsAResumedResultBesideItsOriginal() {
+    assertThat(
+            ResumeCommand.of(
+                local(profile("mine")).withInvocation(run("--resume nightly/latest/", "--runs 3"))))
+        .isEqualTo("./etcd-bench run --resume nightly/20260131T120000Z-mine");
   }
 
-  private static BenchResult existing(String profile, String... overrides) {
-    BenchResult sample = ResultSamples.twoSizes();
-    Environment local = sample.environment();
-    return new BenchResult(
-        sample.schemaVersion(),
-        sample.id(),
-        sample.status(),
-        sample.startedAt(),
-        sample.endedAt(),
-        new ProfileSource(profile, "", List.of(overrides)),
-        new Environment(
-            local.toolVersion(),
-            local.driver(),
-            local.driverDetail(),
-            "existing members at http://a:2379",
-            local.etcdVersion(),
-            "",
-            local.osName(),
-            local.osVersion(),
-            local.arch(),
-            local.cpuModel(),
-            local.cpus(),
-            local.memoryBytes(),
-            local.jvm(),
-            local.jvmArgs(),
-            local.dataFileSystem()),
-        sample.scenarios());
+  @Test
+  void namesTheEndpointsOfAStoredResultToResume() {
+    assertThat(ResumeCommand.of(existing(profile("locks"))))
+        .endsWith("-locks --endpoints http://a:2379");
+  }
+
+  @Test
+  void attachesAValueThatLooksLikeAnOption() {
+    assertThat(
+            NextRun.again(local(profile("quick")).withInvocation(run("quick", "--work-dir -disk"))))
+        .isEqualTo("./etcd-bench run quick --work-dir=-disk");
   }
 }

@@ -1,0 +1,110 @@
+package org.etcdbench.cli.console;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.etcdbench.core.access.Secrets;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Invocation;
+import org.etcdbench.core.result.Invocation.Argument;
+import org.etcdbench.report.summary.ResultCommand;
+import org.etcdbench.report.summary.ResumeCommand;
+import org.etcdbench.report.summary.Summary;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Records a command line for a result, and adapts suggested commands to this terminal. */
+public final class Invocations {
+  /** A password, a confirmation, and options that only change what is printed. */
+  private static final Set<String> OMITTED =
+      Set.of(
+          "--password",
+          "--yes",
+          "--dry-run",
+          "--output",
+          "--json",
+          "--full",
+          "--quiet",
+          "--verbose");
+
+  private static final Set<String> READING_FILES =
+      Set.of("--cacert", "--cert", "--key", "--password-file", "--etcd");
+
+  private Invocations() {}
+
+  /** The arguments that a command was given, without secrets. */
+  public static Invocation of(CommandSpec command) {
+    ParseResult parsed = command.commandLine().getParseResult();
+    List<Argument> arguments = new ArrayList<>();
+    parsed.matchedPositionalsSet().stream()
+        .flatMap(operand -> operand.originalStringValues().stream())
+        .forEach(value -> arguments.add(new Argument(null, Secrets.UNKNOWN.hidden(value))));
+    parsed.matchedOptionsSet().stream()
+        .filter(option -> !OMITTED.contains(option.longestName()))
+        .flatMap(Invocations::arguments)
+        .forEach(arguments::add);
+    return new Invocation(
+        command.name(),
+        arguments,
+        arguments.stream().flatMap(Invocations::inputFiles).distinct().toList());
+  }
+
+  private static Stream<Argument> arguments(OptionSpec option) {
+    String name = option.longestName();
+    if (option.arity().max() == 0) {
+      return Boolean.FALSE.equals(option.getValue())
+          ? Stream.empty()
+          : Stream.of(new Argument(name, null));
+    }
+    return option.originalStringValues().stream()
+        // etcdctl accepts --user name:password
+        .map(
+            value -> name.equals("--user") ? value.split(":", 2)[0] : Secrets.UNKNOWN.hidden(value))
+        .map(value -> new Argument(name, value));
+  }
+
+  /** A profile may be named without its extension, and {@code --etcd} may name several files. */
+  private static Stream<String> inputFiles(Argument argument) {
+    String option = argument.option();
+    String value = String.valueOf(argument.value());
+    if (option != null && !READING_FILES.contains(option)) {
+      return Stream.empty();
+    }
+    if (exists(value)) {
+      return Stream.of(value);
+    }
+    return (option == null ? Stream.of(value + ".yaml") : Stream.of(value.split(",", -1)))
+        .filter(Invocations::exists);
+  }
+
+  private static boolean exists(String file) {
+    return !file.isEmpty() && new File(file).exists();
+  }
+
+  /**
+   * The summary with a command that runs here, or without one if a file that it reads is missing or
+   * is a pipe.
+   *
+   * @param directories where each of the results is now; may be shorter than {@code results}
+   */
+  static Summary runnable(
+      Summary summary, List<BenchResult> results, List<Path> directories, String program) {
+    boolean readable =
+        results.stream()
+            .flatMap(result -> Stream.ofNullable(result.profile().invocation()))
+            .flatMap(invocation -> invocation.inputFiles().stream())
+            .allMatch(file -> new File(file).isFile());
+    String command = readable ? summary.standing().command() : "";
+    for (int i = 0; i < directories.size(); i++) {
+      command = ResumeCommand.locate(command, results.get(i), directories.get(i));
+    }
+    return summary.withCommand(
+        command.isEmpty()
+            ? ""
+            : ResultCommand.quoted(program) + command.substring(Screen.IN_CHECKOUT.length()));
+  }
+}

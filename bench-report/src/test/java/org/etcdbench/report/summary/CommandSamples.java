@@ -1,0 +1,139 @@
+package org.etcdbench.report.summary;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.ClusterKind;
+import org.etcdbench.core.result.ClusterKind.Site;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.Invocation;
+import org.etcdbench.core.result.Invocation.Argument;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.PeerDelayResult;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.text.BuiltInProfiles;
+import org.jspecify.annotations.Nullable;
+
+/** Results with a command line, or with the cluster that an earlier release stored instead. */
+public final class CommandSamples {
+  private CommandSamples() {}
+
+  /** Each argument is an operand, an option, or an option and its value after a space. */
+  public static Invocation run(String... arguments) {
+    return new Invocation(
+        "run", Stream.of(arguments).map(CommandSamples::argument).toList(), List.of());
+  }
+
+  private static Argument argument(String text) {
+    String[] parts = text.split(" ", 2);
+    return text.startsWith("-")
+        ? new Argument(parts[0], parts.length > 1 ? parts[1] : null)
+        : new Argument(null, text);
+  }
+
+  /** A profile with its built-in text, if it has one. */
+  public static ProfileSource profile(String name, String... overrides) {
+    return new ProfileSource(
+        name, BuiltInProfiles.text(name).orElse("members: 3"), List.of(overrides));
+  }
+
+  /** Three runs on local members. */
+  public static BenchResult local(ProfileSource profile) {
+    return on(new ClusterKind(Site.LOCAL, false, false), profile);
+  }
+
+  /** Three runs on the member at {@code http://a:2379}. */
+  public static BenchResult existing(ProfileSource profile) {
+    return on(new ClusterKind(Site.EXISTING, false, false), profile);
+  }
+
+  /** Three runs on this kind of cluster. */
+  public static BenchResult on(ClusterKind kind, ProfileSource profile) {
+    return on(kind, profile, null);
+  }
+
+  /** The same with a delay between the members. */
+  public static BenchResult on(
+      ClusterKind kind, ProfileSource profile, @Nullable PeerDelayResult delay) {
+    BenchResult sample = new ResultSamples().row(ResultSamples.put(3), 3, 1.6).build();
+    ScenarioResult row = sample.scenarios().get(0);
+    ClusterSnapshot members =
+        ClusterSnapshot.of(
+            List.of(
+                new MemberStatus(
+                    "m1",
+                    (kind.tls() ? "https" : "http") + "://a:2379",
+                    "1",
+                    "3.6.4",
+                    true,
+                    false,
+                    1,
+                    1,
+                    1,
+                    1,
+                    1,
+                    List.of())));
+    List<RunResult> runs =
+        row.runs().stream()
+            .map(
+                run ->
+                    new RunResult(
+                        run.run(),
+                        run.position(),
+                        run.startedAt(),
+                        "",
+                        run.pinned(),
+                        members,
+                        members,
+                        run.iterations(),
+                        null,
+                        List.of()))
+            .toList();
+    Environment one = sample.environment();
+    return new BenchResult(
+        sample.schemaVersion(),
+        "20260131T120000Z-" + profile.name(),
+        sample.status(),
+        sample.startedAt(),
+        sample.endedAt(),
+        profile,
+        new Environment(
+            one.toolVersion(),
+            one.driver(),
+            one.driverDetail(),
+            "any description",
+            one.etcdVersion(),
+            "any origin",
+            one.osName(),
+            one.osVersion(),
+            one.arch(),
+            one.cpuModel(),
+            one.cpus(),
+            one.memoryBytes(),
+            one.jvm(),
+            one.jvmArgs(),
+            one.dataFileSystem(),
+            null,
+            null,
+            delay,
+            kind),
+        List.of(new ScenarioResult(row.scenario(), runs, row.verdict())));
+  }
+
+  /** The same result with another id and status. */
+  public static BenchResult as(String id, BenchResult.Status status, BenchResult result) {
+    return new BenchResult(
+        result.schemaVersion(),
+        id,
+        status,
+        result.startedAt(),
+        result.endedAt(),
+        result.profile(),
+        result.environment(),
+        result.scenarios());
+  }
+}

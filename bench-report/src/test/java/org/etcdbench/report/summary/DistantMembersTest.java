@@ -1,0 +1,76 @@
+package org.etcdbench.report.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.etcdbench.report.summary.CommandSamples.on;
+import static org.etcdbench.report.summary.CommandSamples.profile;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ClusterKind;
+import org.etcdbench.core.result.ClusterKind.Site;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.OpenSamples;
+import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.PeerDelayResult;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.ScheduleResult;
+import org.etcdbench.core.scenario.Arrival;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Outcome;
+import org.junit.jupiter.api.Test;
+
+class DistantMembersTest {
+  private static final long WINDOW_NS = 2_000_000_000L;
+  private static final int DUE = 400;
+
+  @Test
+  void theTitleStatesTheDelay() {
+    BenchResult result =
+        on(
+            new ClusterKind(Site.LOCAL, false, false),
+            profile("zones"),
+            new PeerDelayResult(100, 0, 100.1, 1));
+
+    assertThat(Summary.of(result).title()).isEqualTo("etcd 3.6.4, 3 members, peer delay 100ms");
+  }
+
+  @Test
+  void requestsStillInFlightAfterTheWindowAreNoBacklog() {
+    assertThat(answer(200, 40)).contains("kept up with 200 writes/s");
+  }
+
+  @Test
+  void moreLateRequestsThanTheirLatencyExplainsAreABacklog() {
+    assertThat(answer(5, 40)).contains("did not keep up with 200 writes/s");
+  }
+
+  /** Of two seconds at 200 requests per second, of which some ended after the window. */
+  private static String answer(double meanMs, int late) {
+    ResultSamples samples = new ResultSamples();
+    Histogram histogram = Latency.newHistogram();
+    long ns = (long) (meanMs * 1e6);
+    histogram.recordValueWithCount(ns, DUE);
+    Latency latency = Latency.of(histogram, ns * DUE, ns, ns);
+    IterationResult iteration =
+        new IterationResult(
+            IterationResult.Kind.MEASUREMENT,
+            1,
+            Instant.EPOCH,
+            WINDOW_NS,
+            List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
+            Map.of(),
+            0,
+            OpenSamples.generator(WINDOW_NS, DUE, new ScheduleResult(DUE, DUE, late, late, 0, 1)));
+    return Summary.of(
+            samples
+                .row(
+                    OpenSamples.put(DriverKind.LEAN, 200, Arrival.CONSTANT),
+                    List.of(samples.run(1, List.of(iteration))))
+                .build())
+        .answer();
+  }
+}
