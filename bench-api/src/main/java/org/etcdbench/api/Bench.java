@@ -291,7 +291,7 @@ public final class Bench {
 
   /**
    * Applies events to local members while all tests run at their rates, and audits the writes. See
-   * {@link Result#lostWrites}.
+   * {@link Result#lostWrites}. The events run once, or {@link #runs} times on new members.
    *
    * @param events such as {@code kill-leader@30s}; if empty, the profile's events are used
    * @throws IllegalArgumentException if a setting is invalid, or an event would cause quorum loss

@@ -34,6 +34,11 @@ class DisturbCommandTest {
         "disturb failures -p target=leader | set target: all",
         "disturb open-load -p rate=100 -p target=all | specify at least one event, such as --event kill-leader@30s",
         "disturb failures --cluster docker:3 | remove --cluster docker",
+        "disturb failures --runs 0 | runs must be 1..1000",
+        "disturb failures --runs 2 -p runs=3 | use only one of them",
+        "disturb observe --observe --runs 3 | an observation cannot be repeated",
+        "disturb observe --observe --against rate=10 | cannot compare etcd versions or settings",
+        "disturb failures --etcd-version 3.4,3.5 --against rate=10 | compare one thing at a time",
         "disturb none | No profile or file \"none\""
       })
   void refusesWhatCannotBeAndStartsNothing(String line, String why) {

@@ -49,4 +49,31 @@ class DisturbIT {
     assertThat(CliRun.run("report", saved.toString()).endsWith(ExitCode.OK).out())
         .startsWith(run.out());
   }
+
+  private CliRun dryRun(String options) {
+    return CliRun.run(("disturb failures --dry-run --out " + directory + " " + options).split(" "));
+  }
+
+  @Test
+  void aDryRunPrintsTheEventsTheLoadAndTheDurationAndStartsNothing() {
+    CliRun run =
+        dryRun("--event kill-leader@30s --event restart@+15s --runs 3 --against rate=100")
+            .endsWith(ExitCode.OK);
+
+    assertThat(run.out())
+        .contains(
+            "2 events x 3 runs x 2 configurations on 3 members, about 00:08:00",
+            "Load of b:",
+            "for the audit",
+            "0:30  kill-leader@30s",
+            "0:45  restart@+15s",
+            "1:05  the load ends");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void comparedConfigurationsMustHaveTheSameEvents() {
+    assertThat(dryRun("--against events=compact@5s").endsWith(ExitCode.USAGE).err())
+        .contains("must have the same events");
+  }
 }

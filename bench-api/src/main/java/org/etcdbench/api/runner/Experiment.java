@@ -38,8 +38,24 @@ public sealed interface Experiment {
   record Capacity(Effort effort, @Nullable Double atLeastPerSec, @Nullable Double maxPerSec)
       implements Experiment {}
 
-  /** Applies the profile's events to managed members under load. */
-  record Disturb(boolean allowQuorumLoss) implements Experiment {}
+  /**
+   * Applies the profile's events to managed members under load.
+   *
+   * @param variants configurations that take turns, each with its own result; empty for only the
+   *     profile
+   */
+  record Disturb(boolean allowQuorumLoss, List<Compare.Variant> variants) implements Experiment {
+
+    /** Copies the list. */
+    public Disturb {
+      variants = List.copyOf(variants);
+    }
+
+    /** Without a comparison. */
+    public Disturb(boolean allowQuorumLoss) {
+      this(allowQuorumLoss, List.of());
+    }
+  }
 
   /** Puts a load on an existing cluster while its operator changes it. */
   record Observe(Duration length) implements Experiment {}

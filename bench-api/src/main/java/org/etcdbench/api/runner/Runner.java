@@ -52,13 +52,20 @@ public final class Runner {
 
   private static Runner plan(RunOptions options, Experiment experiment, Consumer<String> progress)
       throws ClusterException, InterruptedException {
+    if (experiment instanceof Experiment.Observe && options.profile().sets("runs")) {
+      throw new RunRefusedException(
+          "an observation cannot be repeated, because you make the changes; remove runs, and observe for longer instead");
+    }
     Optional<ExistingMembers> existing =
         options.site() instanceof Site.Existing site
             ? Optional.of(ExistingMembers.ask(site, experiment, options))
             : Optional.empty();
     ClusterFactory clusters = new ClusterFactory(options, existing);
-    return new Runner(
-        options, new Planner(options, existing, clusters, progress).plan(experiment), clusters);
+    Planner.Planned planned =
+        experiment instanceof Experiment.Disturb disturb && !disturb.variants().isEmpty()
+            ? new DisturbVariants(options, clusters, progress).plan(disturb)
+            : new Planner(options, existing, clusters, progress).plan(experiment);
+    return new Runner(options, planned, clusters);
   }
 
   /** The version of etcd-bench that results record. */

@@ -5,11 +5,15 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
@@ -28,9 +32,12 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.format.DisturbComparisonText;
 import org.etcdbench.report.format.DisturbJson;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.Summary;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,18 +61,22 @@ import picocli.CommandLine.Spec;
       "  etcd-bench disturb failures --event kill-leader@30s --event restart@+20s",
       "  etcd-bench disturb observe --endpoints http://10.0.0.1:2379 --observe",
       "  etcd-bench disturb failures --etcd-version 3.4.23 --event upgrade=3.5.16@30s",
+      "  etcd-bench disturb failures --etcd-version 3.5.16,3.5.30 --runs 6 --dry-run",
       "",
       "Exit codes: 0 completed, and no acknowledged write was lost; 1 the run, an event or the audit failed; 2 usage error; 10 a write was lost or a target was missed; 11 a target could not be evaluated; 13 invalid result; 130 interrupted."
     })
 public final class DisturbCommand implements Callable<Integer> {
   private static final String EVENT = "--event";
   private static final String TIME = "--time";
+  private static final String RUNS = "--runs";
 
   private final Surroundings surroundings;
 
   @Spec private CommandSpec spec;
   @Mixin private ProfileOptions options;
   @Mixin private ClusterOptions cluster;
+
+  @Mixin private TurnOptions turns;
 
   @Parameters(
       paramLabel = "PROFILE",
@@ -104,6 +115,19 @@ public final class DisturbCommand implements Callable<Integer> {
           "Target for the whole run, such as 'put.p99<500ms'. Exit with 10 if it is missed. May be repeated.")
   private List<String> slo = new ArrayList<>();
 
+  @Option(
+      names = RUNS,
+      paramLabel = "N",
+      description =
+          "Apply the events N times, each time to new members, and report the median and range. Cannot be used with --observe. Default: 1.")
+  private @Nullable Integer runs;
+
+  @Option(
+      names = "--dry-run",
+      description =
+          "Print the events, the load and the estimated duration without sending any load.")
+  private boolean dryRun;
+
   @Mixin private JsonOption json;
   @Mixin private Detail detail;
 
@@ -118,21 +142,60 @@ public final class DisturbCommand implements Callable<Integer> {
       throw new UsageException("--observe does not apply events; remove " + EVENT);
     }
     Duration watched = Options.read(TIME, () -> Durations.parse(length));
-    ChosenProfile chosen =
-        new ChosenProfile(
-            new ShippedProfiles(surroundings.home()).find(profile), options.overrides());
-    chosen.set("slo", SloOption.NAME, slo);
     events.forEach(event -> Options.read(EVENT, () -> DisturbEvent.parse(event)));
-    chosen.set("events", EVENT, events);
-    chosen.set(cluster);
+    List<Variant> variants = turns.variants(options.overrides(), cluster.etcd());
+    if (observe && variants.size() > 1) {
+      throw new UsageException(
+          "--observe measures one existing cluster, so it cannot compare etcd versions or settings");
+    }
     RunSession session = new RunSession(surroundings, cluster, spec, options.out());
     Runner runner =
         session.prepare(
-            chosen.read(),
-            observe ? new Experiment.Observe(watched) : new Experiment.Disturb(allowQuorumLoss),
-            cluster.etcd(),
+            profile(variants.get(0)),
+            observe
+                ? new Experiment.Observe(watched)
+                : new Experiment.Disturb(allowQuorumLoss, compared(variants)),
+            variants.get(0).etcd(),
             false);
     session.announce(runner);
+    List<String> names = variants.stream().map(Variant::suffix).toList();
+    if (!dryRun) {
+      return run(session, runner, names);
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    if (observe) {
+      DisturbDryRun.printObservation(runner.preview(), watched, out);
+    } else {
+      DisturbDryRun.printScript(runner.preview(), names, out);
+    }
+    out.flush();
+    return ExitCode.OK;
+  }
+
+  private RunProfile profile(Variant variant) {
+    ChosenProfile chosen =
+        new ChosenProfile(
+            new ShippedProfiles(surroundings.home()).find(profile), variant.overrides());
+    chosen.set("slo", SloOption.NAME, slo);
+    chosen.set("events", EVENT, events);
+    chosen.set("runs", RUNS, Optional.ofNullable(runs).stream().toList());
+    chosen.set(cluster);
+    return chosen.read();
+  }
+
+  private List<Experiment.Compare.Variant> compared(List<Variant> variants) {
+    return variants.size() == 1
+        ? List.of()
+        : variants.stream()
+            .map(
+                one ->
+                    new Experiment.Compare.Variant(
+                        one.suffix(), profile(one), cluster.site(one.etcd(), false, surroundings)))
+            .toList();
+  }
+
+  private int run(RunSession session, Runner runner, List<String> names)
+      throws ClusterException, InterruptedException {
     if (!observe) {
       session.say(
           Decimals.count(runner.preview().plan().source().script().size(), "event")
@@ -141,17 +204,61 @@ public final class DisturbCommand implements Callable<Integer> {
               + " in total");
     }
     session.confirm(runner);
-    DisturbProgress progress = new DisturbProgress(session);
+    DisturbProgress progress = new DisturbProgress(session, names);
     List<RunOutcome> outcomes =
         session.run(
             runner,
             new CommandListener(
                 session::say,
                 surroundings.leftovers(),
-                List.of(progress),
+                Collections.nCopies(names.size(), progress),
                 new CapacityListener() {},
                 progress));
+    if (outcomes.size() > 1) {
+      return finishComparison(session, names, outcomes);
+    }
     return outcomes.isEmpty() ? ExitCode.OK : finish(session, outcomes.get(0));
+  }
+
+  /** A difference does not change the exit code. A lost write on any side decides it. */
+  private int finishComparison(RunSession session, List<String> names, List<RunOutcome> outcomes) {
+    printComparison(
+        new DisturbComparison(
+            IntStream.range(0, names.size())
+                .mapToObj(i -> new DisturbComparison.Side(names.get(i), outcomes.get(i).result()))
+                .toList()),
+        outcomes.stream().filter(RunOutcome::measured).map(RunOutcome::result).toList());
+    int code = ExitCode.OK;
+    for (RunOutcome outcome : outcomes) {
+      outcome.directory().ifPresent(directory -> session.say("Result: " + directory));
+      DisturbAnswer answer = DisturbAnswer.of(outcome.result()).orElseThrow();
+      int own = code(outcome.result(), answer);
+      if (outcome.measured() || outcome.failure().isPresent()) {
+        own = session.end(outcome, own);
+      }
+      code = code == ExitCode.OK || answer.standing() == DisturbAnswer.Standing.LOST ? own : code;
+    }
+    return code;
+  }
+
+  private void printComparison(DisturbComparison comparison, List<BenchResult> measured) {
+    PrintWriter out = spec.commandLine().getOut();
+    try {
+      if (json.asked()) {
+        DisturbJson.write(comparison, out);
+      } else if (!measured.isEmpty()) {
+        DisturbComparisonText.write(comparison, surroundings.screen().width(), out);
+      }
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    if (detail.full() && !json.asked()) {
+      for (BenchResult result : measured) {
+        out.println();
+        new SummaryOutput(surroundings.screen(), out).printFull(result);
+      }
+    }
+    out.flush();
   }
 
   private int finish(RunSession session, RunOutcome outcome) {
@@ -189,7 +296,7 @@ public final class DisturbCommand implements Callable<Integer> {
               ? ExitCode.INTERRUPTED
               : ExitCode.FAILED;
       case INVALID -> ExitCode.INVALID;
-      case RESULT -> SloOption.code(Summary.of(result));
+      case RESULT, NOISY -> SloOption.code(Summary.of(result));
     };
   }
 }

@@ -1,6 +1,7 @@
 package org.etcdbench.cli.measure;
 
 import java.time.Duration;
+import java.util.List;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
@@ -8,8 +9,21 @@ import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.report.summary.DisturbAnswer;
 
-/** Prints the events of a disturbed or observed cluster as they happen. */
-record DisturbProgress(RunSession session) implements DisturbListener, RunListener {
+/**
+ * Prints the events of a disturbed or observed cluster as they happen.
+ *
+ * @param variants the name of each compared configuration
+ */
+record DisturbProgress(RunSession session, List<String> variants)
+    implements DisturbListener, RunListener {
+
+  @Override
+  public void runStarted(int variant, int run, int runs) {
+    if (runs > 1 || variants.size() > 1) {
+      session.say(
+          "Run " + run + " of " + runs + (variants.size() > 1 ? ": " + variants.get(variant) : ""));
+    }
+  }
 
   @Override
   public void loadStarted() {

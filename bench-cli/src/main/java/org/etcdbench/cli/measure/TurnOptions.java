@@ -20,7 +20,7 @@ final class TurnOptions {
       names = AGAINST,
       paramLabel = "NAME=VALUE,...",
       description =
-          "Also run the tests with this profile key changed, alternating between the two configurations, and report whether the change is a regression. If repeated, all changes apply together.")
+          "Also run the tests with this profile key changed, alternating between the two configurations, and compare them. If repeated, all changes apply together.")
   private List<String> against = new ArrayList<>();
 
   /**

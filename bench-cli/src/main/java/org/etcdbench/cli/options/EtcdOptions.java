@@ -20,14 +20,14 @@ public final class EtcdOptions {
       names = "--etcd",
       paramLabel = "PATH",
       description =
-          "Path of the etcd binary for local members. The run command accepts several paths (A,B), alternates between them and compares them with the first.")
+          "Path of the etcd binary for local members. run and disturb accept several paths (A,B), alternate between them and compare them with the first.")
   private @Nullable Path etcd;
 
   @Option(
       names = "--etcd-version",
       paramLabel = "VERSION",
       description =
-          "Version of etcd, such as 3.5 or 3.5.16. It is downloaded if necessary. The run command accepts several versions (3.4.23,3.5.16), alternates between them and compares them with the first.")
+          "Version of etcd, such as 3.5 or 3.5.16. It is downloaded if necessary. run and disturb accept several versions (3.4.23,3.5.16), alternate between them and compare them with the first.")
   private @Nullable String etcdVersion;
 
   @Option(
@@ -64,7 +64,7 @@ public final class EtcdOptions {
   public LocalEtcd local() {
     if (each().size() > 1) {
       throw new UsageException(
-          "only the run command accepts several values for --etcd or --etcd-version");
+          "only run and disturb accept several values for --etcd or --etcd-version");
     }
     return new LocalEtcd(etcd, etcdVersion().orElse(null), workDir);
   }

@@ -31,17 +31,13 @@ public record Impacts(Operation operation, RequestLog log) {
   /** A 99th percentile with fewer than ten requests beyond it is one of these. */
   private static final int LEAST_FOR_P99 = 1000;
 
+  /** The share of undisturbed seconds whose median latency counts as usual. */
+  private static final double USUAL_SECONDS = 0.9;
+
   private static final Duration LEAST_MEANWHILE = Duration.ofSeconds(10);
   private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
   private static final double NS_PER_MS = 1e6;
   private static final double NS_PER_S = 1e9;
-
-  /** A stretch of time without a success. */
-  private record Gap(long fromNs, long toNs) {
-    long lengthNs() {
-      return toNs - fromNs;
-    }
-  }
 
   /**
    * Of a step.
@@ -51,9 +47,26 @@ public record Impacts(Operation operation, RequestLog log) {
    * @param untilNs when the next one began, or the load ended
    */
   public RequestImpact of(long calmFromNs, long atNs, long untilNs) {
+    return of(new Span(calmFromNs, atNs), calmFromNs, atNs, untilNs);
+  }
+
+  /**
+   * Of a step that may follow others. Latency that was usual before the first step also counts as
+   * recovered.
+   *
+   * @param baseline the undisturbed period before the first step
+   */
+  public RequestImpact of(Span baseline, long calmFromNs, long atNs, long untilNs) {
     long[] before = responses(calmFromNs, atNs);
-    OptionalLong recoveredNs = recovered(median(before), atNs, untilNs);
-    Gap gap = longestGap("", atNs, untilNs);
+    long usualNs =
+        Math.max(
+            median(before),
+            Variation.quantile(
+                Arrays.stream(mediansNs(baseline.fromNs(), baseline.toNs()))
+                    .filter(ns -> ns < Long.MAX_VALUE),
+                USUAL_SECONDS));
+    OptionalLong recoveredNs = recovered(usualNs, atNs, untilNs);
+    Span gap = longestGap("", atNs, untilNs);
     Map<String, Double> ofMembers = new LinkedHashMap<>();
     for (String member : log.members()) {
       ofMembers.put(member, longestGap(member, atNs, untilNs).lengthNs() / NS_PER_MS);
@@ -125,8 +138,8 @@ public record Impacts(Operation operation, RequestLog log) {
   }
 
   /** The longest time without a success, of a member or of all; its ends count as successes. */
-  private Gap longestGap(String member, long fromNs, long toNs) {
-    Gap longest = new Gap(fromNs, fromNs);
+  private Span longestGap(String member, long fromNs, long toNs) {
+    Span longest = new Span(fromNs, fromNs);
     long lastNs = fromNs;
     long[] ascending =
         LongStream.concat(
@@ -136,7 +149,7 @@ public record Impacts(Operation operation, RequestLog log) {
             .toArray();
     for (long atNs : ascending) {
       if (atNs - lastNs > longest.lengthNs() && !log.wasPaused(lastNs, atNs)) {
-        longest = new Gap(lastNs, atNs);
+        longest = new Span(lastNs, atNs);
       }
       lastNs = atNs;
     }
@@ -147,31 +160,39 @@ public record Impacts(Operation operation, RequestLog log) {
     return Arrays.stream(log.successes(member, fromNs, toNs));
   }
 
-  /**
-   * The first second from which on requests take no longer than before. One that failed counts as
-   * endless, so a second in which most failed is none of these.
-   */
+  /** The first second from which on requests take no longer than before. */
   private OptionalLong recovered(long usualNs, long atNs, long untilNs) {
     long mostNs = Math.max(Math.round(TOLERANCE * usualNs), usualNs + NOISE_NS);
-    int seconds = (int) ((untilNs - atNs) / SECOND_NS);
-    List<LongStream.Builder> bySecond = new ArrayList<>();
-    for (int i = 0; i < seconds; i++) {
-      bySecond.add(LongStream.builder());
-    }
-    log.read(
-        atNs,
-        atNs + seconds * SECOND_NS,
-        (member, dueNs, ok, responseNs) ->
-            bySecond.get((int) ((dueNs - atNs) / SECOND_NS)).add(ok ? responseNs : Long.MAX_VALUE));
+    long[] mediansNs = mediansNs(atNs, untilNs);
     int inARow = 0;
-    for (int second = 0; second < seconds; second++) {
-      long[] ascending = bySecond.get(second).build().sorted().toArray();
-      boolean steady = ascending.length > 0 && median(ascending) <= mostNs;
-      inARow = steady ? inARow + 1 : 0;
+    for (int second = 0; second < mediansNs.length; second++) {
+      inARow = mediansNs[second] <= mostNs ? inARow + 1 : 0;
       if (inARow == STEADY_SECONDS) {
         return OptionalLong.of(atNs + (second + 1 - STEADY_SECONDS) * SECOND_NS);
       }
     }
     return OptionalLong.empty();
+  }
+
+  /**
+   * The median of each whole second. A failed request, or a second without any, counts as endless.
+   */
+  private long[] mediansNs(long fromNs, long toNs) {
+    int seconds = (int) Math.max(0, (toNs - fromNs) / SECOND_NS);
+    List<LongStream.Builder> bySecond = new ArrayList<>();
+    for (int i = 0; i < seconds; i++) {
+      bySecond.add(LongStream.builder());
+    }
+    log.read(
+        fromNs,
+        fromNs + seconds * SECOND_NS,
+        (member, dueNs, ok, responseNs) ->
+            bySecond
+                .get((int) ((dueNs - fromNs) / SECOND_NS))
+                .add(ok ? responseNs : Long.MAX_VALUE));
+    return bySecond.stream()
+        .map(second -> second.build().sorted().toArray())
+        .mapToLong(ascending -> ascending.length == 0 ? Long.MAX_VALUE : median(ascending))
+        .toArray();
   }
 }

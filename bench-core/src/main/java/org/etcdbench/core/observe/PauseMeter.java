@@ -2,6 +2,8 @@ package org.etcdbench.core.observe;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.etcdbench.core.result.GeneratorPauses.Hiccups;
 import org.etcdbench.core.time.Time;
 
@@ -11,7 +13,7 @@ import org.etcdbench.core.time.Time;
  * more of long pauses, and waking costs CPU time that members may need. Safe for use by several
  * threads.
  */
-final class PauseMeter implements AutoCloseable {
+public final class PauseMeter implements AutoCloseable {
   /** A hundred looks a second cost 0.2 to 0.3 % of a CPU. */
   static final Duration INTERVAL = Duration.ofMillis(10);
 
@@ -33,7 +35,7 @@ final class PauseMeter implements AutoCloseable {
   }
 
   /** Begins to look. */
-  static PauseMeter start(Time time) {
+  public static PauseMeter start(Time time) {
     PauseMeter meter = new PauseMeter(time);
     meter.thread.start();
     return meter;
@@ -78,6 +80,22 @@ final class PauseMeter implements AutoCloseable {
     long longest = recentNs;
     recentNs = 0;
     return longest;
+  }
+
+  /**
+   * The start and end of each delay of at least 1 ms so far, counted from a reading of the clock.
+   */
+  public synchronized NavigableMap<Long, Long> pausesNs(long originNs) {
+    NavigableMap<Long, Long> pausesNs = new TreeMap<>();
+    long lastEndNs = Long.MIN_VALUE;
+    for (int look = 0; look < looks; look++) {
+      long dueNs = startedNs - originNs + (look + 1) * INTERVAL.toNanos();
+      if (lateNs[look] >= NS_PER_MS && dueNs > lastEndNs) {
+        lastEndNs = dueNs + lateNs[look];
+        pausesNs.put(dueNs, lastEndNs);
+      }
+    }
+    return pausesNs;
   }
 
   /** All delays so far. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What was done to a cluster under load, and what its clients noticed.
  *
- * @param steps in the order of time
+ * @param steps of all runs, in the order of time
  * @param audit what became of the writes that members had acknowledged; null if nobody could ask,
  *     see {@link #audited}
  */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param impacts the impact on each operation of the load
  * @param seen changes that were observed in members during the step
  * @param joined the member that it added; null if none, and in results that predate this field
+ * @param run the repetition that it belongs to, from 1; null in results that predate this field
  */
 public record DisturbStep(
     String event,
@@ -26,7 +27,8 @@ public record DisturbStep(
     double tookSeconds,
     List<RequestImpact> impacts,
     List<SeenChange> seen,
-    @Nullable String joined) {
+    @Nullable String joined,
+    @Nullable Integer run) {
 
   /** Copies the lists. */
   public DisturbStep {
@@ -34,6 +36,19 @@ public record DisturbStep(
     Objects.requireNonNull(what, "what is null");
     impacts = List.copyOf(impacts);
     seen = List.copyOf(seen);
+  }
+
+  /** A step of the only run. */
+  public DisturbStep(
+      String event,
+      String what,
+      @Nullable String failure,
+      double atSeconds,
+      double tookSeconds,
+      List<RequestImpact> impacts,
+      List<SeenChange> seen,
+      @Nullable String joined) {
+    this(event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, null);
   }
 
   /** A step that added no member. */
@@ -46,6 +61,17 @@ public record DisturbStep(
       List<RequestImpact> impacts,
       List<SeenChange> seen) {
     this(event, what, failure, atSeconds, tookSeconds, impacts, seen, null);
+  }
+
+  /** The repetition that it belongs to, from 1. */
+  public int runNumber() {
+    return run == null ? 1 : run;
+  }
+
+  /** The same step in the given repetition. */
+  public DisturbStep inRun(int number) {
+    return new DisturbStep(
+        event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, number);
   }
 
   /** Why it failed; empty if it succeeded. */

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param p99AfterMs and from then until the next step
  * @param recoverySeconds until they were; null if they were not before the next step, see {@link
  *     #recovery}
+ * @param effect what is attributed to the step; null if the run had too little undisturbed load,
+ *     and in results that predate this field
  */
 public record RequestImpact(
     Operation operation,
@@ -41,12 +43,69 @@ public record RequestImpact(
     @Nullable Double p99BeforeMs,
     @Nullable Double p99MeanwhileMs,
     @Nullable Double p99AfterMs,
-    @Nullable Double recoverySeconds) {
+    @Nullable Double recoverySeconds,
+    @Nullable StepEffect effect) {
   /** Copies the maps. */
   public RequestImpact {
     Objects.requireNonNull(operation, "operation is null");
     memberGapsMs = Collections.unmodifiableMap(new LinkedHashMap<>(memberGapsMs));
     failedWhereDown = Collections.unmodifiableMap(new LinkedHashMap<>(failedWhereDown));
+  }
+
+  /** An impact that was not compared with the undisturbed variation. */
+  public RequestImpact(
+      Operation operation,
+      double gapMs,
+      Map<String, Double> memberGapsMs,
+      long dueInGap,
+      long failed,
+      Map<String, Long> failedWhereDown,
+      long requests,
+      double longestMs,
+      @Nullable Double p50BeforeMs,
+      @Nullable Double p99BeforeMs,
+      @Nullable Double p99MeanwhileMs,
+      @Nullable Double p99AfterMs,
+      @Nullable Double recoverySeconds) {
+    this(
+        operation,
+        gapMs,
+        memberGapsMs,
+        dueInGap,
+        failed,
+        failedWhereDown,
+        requests,
+        longestMs,
+        p50BeforeMs,
+        p99BeforeMs,
+        p99MeanwhileMs,
+        p99AfterMs,
+        recoverySeconds,
+        null);
+  }
+
+  /** The same impact, compared with the undisturbed variation. */
+  public RequestImpact with(StepEffect checked) {
+    return new RequestImpact(
+        operation,
+        gapMs,
+        memberGapsMs,
+        dueInGap,
+        failed,
+        failedWhereDown,
+        requests,
+        longestMs,
+        p50BeforeMs,
+        p99BeforeMs,
+        p99MeanwhileMs,
+        p99AfterMs,
+        recoverySeconds,
+        checked);
+  }
+
+  /** What is attributed to the step; empty if that was not checked. */
+  public Optional<StepEffect> checked() {
+    return Optional.ofNullable(effect);
   }
 
   /** Requests that failed at members which were there. */

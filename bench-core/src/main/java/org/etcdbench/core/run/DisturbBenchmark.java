@@ -13,7 +13,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.logs.ReceivedSnapshot;
-import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workers.Crew;
@@ -47,7 +47,37 @@ public final class DisturbBenchmark {
 
   /** Runs it. Interrupting the calling thread ends it with what was measured. */
   public Benchmark.End run() {
-    return new DisturbedRun(disturb.plan(), session, listener, new Scripted()).run("disturbed");
+    return inTurn(List.of(this)).get(0);
+  }
+
+  /**
+   * Runs several benchmarks with the same number of runs. They alternate as A B B A, so that a
+   * drift of the machine affects them alike. A failure or an interruption ends all of them.
+   *
+   * @return how each ended, in their order
+   */
+  public static List<Benchmark.End> inTurn(List<DisturbBenchmark> benchmarks) {
+    List<DisturbedRuns> results =
+        benchmarks.stream().map(one -> new DisturbedRuns(one.disturb, one.session)).toList();
+    int count = benchmarks.size();
+    int runs = benchmarks.get(0).disturb.runs();
+    Status status = Status.COMPLETE;
+    for (int turn = 0; turn < runs * count && status == Status.COMPLETE; turn++) {
+      int run = turn / count + 1;
+      int index = run % 2 == 1 ? turn % count : count - 1 - turn % count;
+      DisturbBenchmark next = benchmarks.get(index);
+      next.listener.runStarted(index, run, runs);
+      Benchmark.End end = next.runOnce(run);
+      results.get(index).add(end);
+      status = end.result().status();
+    }
+    Status last = status;
+    return results.stream().map(result -> result.end(last)).toList();
+  }
+
+  private Benchmark.End runOnce(int run) {
+    return new DisturbedRun(disturb.plan(), session, listener, new Scripted(), run)
+        .run(run == 1 ? "disturbed" : "disturbed.r" + run);
   }
 
   private final class Scripted implements DisturbedRun.Changes {
@@ -87,7 +117,7 @@ public final class DisturbBenchmark {
     }
 
     @Override
-    public List<DisturbStep> steps(DisturbedRun.Stage stage, long endNs) {
+    public StepImpacts steps(DisturbedRun.Stage stage, long endNs) {
       List<SeenChange> seen = new ArrayList<>(stage.timeline().seen());
       done.stream()
           .flatMap(step -> Stream.ofNullable(step.joined()))
@@ -102,7 +132,7 @@ public final class DisturbBenchmark {
       seen.sort(Comparator.comparingDouble(SeenChange::atSeconds));
       // a step after a guard has stopped the load has no impact to measure
       List<StepRecord> loaded = done.stream().filter(step -> step.fromNs() < endNs).toList();
-      return StepRecord.judged(loaded, endNs, stage.loads().logs(), seen);
+      return new StepImpacts(loaded, seen, endNs, Duration.ZERO);
     }
   }
 

@@ -6,6 +6,14 @@ import org.etcdbench.core.result.DisturbStep.SeenChange;
 
 /** Told how a cluster is disturbed, by the thread that does it. */
 public interface DisturbListener {
+  /**
+   * New members are about to start for a run of the script.
+   *
+   * @param variant the index of the compared configuration; 0 if there is only one
+   * @param run its number, from 1 to {@code runs}
+   */
+  default void runStarted(int variant, int run, int runs) {}
+
   /** All loads run. */
   default void loadStarted() {}
 

@@ -2,6 +2,8 @@ package org.etcdbench.core.run;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.etcdbench.core.disturb.DisturbEvent;
@@ -22,6 +24,9 @@ import org.etcdbench.core.scenario.Scenario;
 public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) {
   /** Nothing happens after the last event for so long, so that it shows what came of that. */
   static final Duration CALM = Duration.ofSeconds(20);
+
+  /** The audit, starting new members, and the warm-up. */
+  private static final Duration BETWEEN_RUNS = Duration.ofSeconds(15);
 
   /** What an event may take that waits for members, or longer. */
   private static final Duration EACH = Duration.ofSeconds(10);
@@ -84,12 +89,35 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
         || operation.usesUpKeys();
   }
 
-  /** About how long the load will run. */
+  /**
+   * How often the script runs. Only an override repeats it, because the number of runs in a profile
+   * is meant for tests that take seconds.
+   */
+  public int runs() {
+    return plan.source().overrides().stream().anyMatch(one -> one.startsWith("runs="))
+        ? plan.runs()
+        : 1;
+  }
+
+  /** About how long it takes from the start of the first load to the end of the last. */
   public Duration expected() {
-    return expected(script);
+    return expected(script).plus(BETWEEN_RUNS).multipliedBy(runs()).minus(BETWEEN_RUNS);
+  }
+
+  /**
+   * The earliest time of each event, counted from the start of the load, and then the end of the
+   * load.
+   */
+  public List<Duration> schedule() {
+    return schedule(script, Duration.ZERO);
   }
 
   private static Duration expected(Script script) {
+    return schedule(script, EACH).get(script.events().size());
+  }
+
+  private static List<Duration> schedule(Script script, Duration catchUp) {
+    List<Duration> times = new ArrayList<>();
     Duration sum = Duration.ZERO;
     for (DisturbEvent event : script.events()) {
       if (event.when() instanceof When.At at && at.sinceBegin().compareTo(sum) > 0) {
@@ -97,9 +125,11 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
       } else if (event.when() instanceof When.After after) {
         sum = sum.plus(after.pause());
       } else {
-        sum = sum.plus(EACH);
+        sum = sum.plus(catchUp);
       }
+      times.add(sum);
     }
-    return sum.plus(CALM);
+    times.add(sum.plus(CALM));
+    return times;
   }
 }

@@ -39,6 +39,7 @@ final class DisturbedLoads implements AutoCloseable {
   private final Session session;
   private final GuardMonitor monitor;
   private final long originNs;
+  private final int run;
   private final Map<Operation, RequestLog> logs = new EnumMap<>(Operation.class);
   private final WriteLedger ledger = new WriteLedger();
   private final Map<Scenario, Row> rows = new LinkedHashMap<>();
@@ -63,8 +64,12 @@ final class DisturbedLoads implements AutoCloseable {
    * Loads that have not started.
    *
    * @param originNs the clock reading from which request times are counted
+   * @param run the number of the repetition, from 1
    */
-  DisturbedLoads(Plan plan, Session session, GuardMonitor monitor, long originNs) {
+  DisturbedLoads(Plan plan, Session session, GuardMonitor monitor, long originNs, int run) {
+    this.run = run;
+    // other workers reconnect when this number changes, and each run has new members
+    this.begins = run - 1;
     this.plan = plan;
     this.session = session;
     this.monitor = monitor;
@@ -135,7 +140,7 @@ final class DisturbedLoads implements AutoCloseable {
     row.series.addAll(LoadSeries.of(iteration, loop.recording().intervals()));
     row.findings.addAll(load.findings());
     row.findings.addAll(row.team.findings());
-    session.listener().intervals(load.scenario(), 1, iteration, loop.recording().intervals());
+    session.listener().intervals(load.scenario(), run, iteration, loop.recording().intervals());
   }
 
   /**
@@ -159,10 +164,10 @@ final class DisturbedLoads implements AutoCloseable {
               .ifPresent(findings::add);
           findings.addAll(row.findings);
           row.team.lost().ifPresent(findings::add);
-          RunResult run =
+          RunResult result =
               new RunResult(
-                  1,
-                  judged.size() + 1,
+                  run,
+                  (run - 1) * rows.size() + judged.size() + 1,
                   row.iterations.get(0).startedAt(),
                   cluster.keyPrefix(),
                   row.pinned,
@@ -171,8 +176,8 @@ final class DisturbedLoads implements AutoCloseable {
                   row.iterations,
                   null,
                   findings);
-          session.listener().observed(scenario, 1, row.series);
-          judged.add(Judge.judgeDisturbed(scenario, run.by(row.team.results())));
+          session.listener().observed(scenario, run, row.series);
+          judged.add(Judge.judgeDisturbed(scenario, result.by(row.team.results())));
         });
     return judged;
   }

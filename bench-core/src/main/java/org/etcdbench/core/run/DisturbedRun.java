@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.observe.PauseMeter;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.ClusterSnapshot;
@@ -35,6 +36,7 @@ final class DisturbedRun {
   private final Time time;
   private final DisturbListener listener;
   private final Changes changes;
+  private final int run;
   private List<DisturbStep> steps = List.of();
   private List<ScenarioResult> rows = List.of();
   private @Nullable WriteAudit audit;
@@ -62,14 +64,20 @@ final class DisturbedRun {
     List<Endpoint> members(Cluster cluster);
 
     /**
-     * The steps with their impact on clients.
+     * The steps that happened under load.
      *
      * @param endNs when the load ended, counted from its start
      */
-    List<DisturbStep> steps(Stage stage, long endNs);
+    StepImpacts steps(Stage stage, long endNs);
   }
 
-  DisturbedRun(Plan plan, Session session, DisturbListener listener, Changes changes) {
+  /**
+   * A run that has not started.
+   *
+   * @param run the number of the repetition, from 1
+   */
+  DisturbedRun(Plan plan, Session session, DisturbListener listener, Changes changes, int run) {
+    this.run = run;
     this.plan = plan;
     this.session = session;
     this.time = session.time();
@@ -136,14 +144,18 @@ final class DisturbedRun {
     try (GuardMonitor monitor = guards.start();
         MemberTimeline timeline =
             new MemberTimeline(cluster.access(), cluster.tokens(), time, originNs);
-        DisturbedLoads loads = new DisturbedLoads(plan, session, monitor, originNs)) {
+        PauseMeter pauses = PauseMeter.start(time);
+        DisturbedLoads loads = new DisturbedLoads(plan, session, monitor, originNs, run)) {
       cluster.endpoints().forEach(member -> timeline.follow(member, false));
       Stage stage = new Stage(cluster, monitor, timeline, loads, originNs);
       await(stage);
       long endNs = monitor.stoppedAtNs().orElseGet(time::nanoTime) - originNs;
       Optional<Trouble> trouble = monitor.trouble();
       loads.end();
-      steps = changes.steps(stage, endNs);
+      steps =
+          changes.steps(stage, endNs).measure(loads.logs(), pauses.pausesNs(originNs)).stream()
+              .map(step -> step.inRun(run))
+              .toList();
       trouble.map(ClusterFindings::of).ifPresent(findings::add);
       findings.addAll(unobserved(timeline));
       rows =

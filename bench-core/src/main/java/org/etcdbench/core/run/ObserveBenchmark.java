@@ -11,7 +11,6 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.probe.LatencyProbe;
-import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.time.Time;
 
@@ -29,6 +28,11 @@ public final class ObserveBenchmark {
 
   /** Changes that follow each other within this time form one step. */
   private static final double TOGETHER_SECONDS = 2;
+
+  /**
+   * A change is seen after its cause: a new leader only after an election of up to 2 s, and a poll.
+   */
+  private static final Duration LEAD = Duration.ofSeconds(3);
 
   private static final double NS_PER_S = 1e9;
 
@@ -70,7 +74,7 @@ public final class ObserveBenchmark {
 
   /** Runs it. Interrupting the calling thread ends the load, and the writes are still audited. */
   public Benchmark.End run() {
-    return new DisturbedRun(plan, session, listener, new Observed()).run("observed");
+    return new DisturbedRun(plan, session, listener, new Observed(), 1).run("observed");
   }
 
   private final class Observed implements DisturbedRun.Changes {
@@ -94,7 +98,7 @@ public final class ObserveBenchmark {
     }
 
     @Override
-    public List<DisturbStep> steps(DisturbedRun.Stage stage, long endNs) {
+    public StepImpacts steps(DisturbedRun.Stage stage, long endNs) {
       List<List<SeenChange>> groups = new ArrayList<>();
       double lastSeconds = Double.NEGATIVE_INFINITY;
       for (SeenChange change : stage.timeline().seen()) {
@@ -106,11 +110,8 @@ public final class ObserveBenchmark {
           lastSeconds = change.atSeconds();
         }
       }
-      return StepRecord.judged(
-          groups.stream().map(ObserveBenchmark::step).toList(),
-          endNs,
-          stage.loads().logs(),
-          List.of());
+      return new StepImpacts(
+          groups.stream().map(ObserveBenchmark::step).toList(), List.of(), endNs, LEAD);
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import org.etcdbench.core.result.GeneratorPauses.Hiccups;
 import org.etcdbench.core.time.ManualTime;
 import org.etcdbench.core.time.Time;
@@ -96,5 +97,13 @@ class PauseMeterTest {
   @Test
   void saysNothingWithoutLooks() {
     assertThat(Wakes.meter().hiccups()).isEqualTo(new Hiccups(0, 0, 0, 0, 0, 0, 0));
+  }
+
+  @Test
+  void listsEachPauseOnceAndOmitsThoseBelowAMillisecond() {
+    PauseMeter meter = Wakes.meter(0, 500 * US, 35 * MS, 2 * MS);
+
+    assertThat(meter.pausesNs(new ManualTime().nanoTime()))
+        .isEqualTo(Map.of(30 * MS, 65 * MS, 70 * MS, 72 * MS));
   }
 }

@@ -9,9 +9,17 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.StepEffect;
+import org.etcdbench.core.result.StepEffect.Check;
+import org.etcdbench.core.result.StepEffect.Conclusion;
+import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.DisturbComparison;
+import org.etcdbench.report.summary.DisturbedEvent;
+import org.etcdbench.report.summary.DisturbedEvent.Range;
 import org.etcdbench.report.text.JsonText;
+import org.jspecify.annotations.Nullable;
 
 /** What a disturbance of a cluster came to, for scripts. What there is not, is null. */
 public final class DisturbJson {
@@ -26,6 +34,39 @@ public final class DisturbJson {
    * @throws IOException if {@code out} does
    */
   public static void write(BenchResult result, Appendable out) throws IOException {
+    JsonText.write(object(result), out);
+  }
+
+  /**
+   * Writes a comparison: each result, and the differences that its runs support.
+   *
+   * @throws IOException if {@code out} does
+   */
+  public static void write(DisturbComparison comparison, Appendable out) throws IOException {
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    object.put("format_version", VERSION);
+    ArrayNode sentences = object.putArray("answer");
+    comparison.sentences().forEach(sentences::add);
+    object.put("runs_needed", comparison.runsNeeded());
+    ArrayNode differences = object.putArray("differences");
+    comparison
+        .differences()
+        .forEach(
+            difference ->
+                differences
+                    .addObject()
+                    .put("variant", difference.variant())
+                    .put("event", difference.event())
+                    .put("gap_ms", difference.gapMs())
+                    .put("baseline_gap_ms", difference.baselineGapMs()));
+    ArrayNode results = object.putArray("results");
+    comparison
+        .sides()
+        .forEach(side -> results.add(object(side.result()).put("variant", side.name())));
+    JsonText.write(object, out);
+  }
+
+  private static ObjectNode object(BenchResult result) {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", VERSION);
     object.put("result", result.id());
@@ -36,6 +77,8 @@ public final class DisturbJson {
               object.put("standing", answer.standing().name().toLowerCase(Locale.ROOT));
               ArrayNode sentences = object.putArray("answer");
               answer.sentences().forEach(sentences::add);
+              ArrayNode events = object.putArray("events");
+              answer.events().forEach(event -> put(events.addObject(), event));
             });
     ArrayNode steps = object.putArray("steps");
     result.disturbed().map(DisturbResult::steps).stream()
@@ -46,11 +89,62 @@ public final class DisturbJson {
         .flatMap(DisturbResult::audited)
         .ifPresentOrElse(
             audit -> put(object.putObject("audit"), audit), () -> object.putNull("audit"));
-    JsonText.write(object, out);
+    return object;
+  }
+
+  private static void put(ObjectNode node, DisturbedEvent event) {
+    node.put("event", event.first().event());
+    node.put("runs", event.runs().size());
+    ObjectNode conclusions = node.putObject("conclusions");
+    for (Conclusion conclusion : Conclusion.values()) {
+      conclusions.put(key(conclusion), event.count(conclusion));
+    }
+    for (Figure figure : Figure.values()) {
+      event
+          .range(figure)
+          .ifPresentOrElse(
+              range ->
+                  put(node.putObject(key(figure)), range).put("attributed", event.caused(figure)),
+              () -> node.putNull(key(figure)));
+    }
+    event
+        .recoverySeconds()
+        .ifPresentOrElse(
+            range -> put(node.putObject("recovery_seconds"), range),
+            () -> node.putNull("recovery_seconds"));
+  }
+
+  private static ObjectNode put(ObjectNode node, Range range) {
+    return node.put("median", finite(range.median()))
+        .put("min", finite(range.min()))
+        .put("max", finite(range.max()));
+  }
+
+  private static @Nullable Double finite(double value) {
+    return Double.isFinite(value) ? value : null;
+  }
+
+  private static void put(ObjectNode node, StepEffect effect) {
+    node.put("conclusion", key(effect.conclusion()));
+    node.put("window_seconds", effect.windowSeconds());
+    node.put("undisturbed_seconds", effect.undisturbedSeconds());
+    node.put("paused_ms", effect.pausedMs());
+    for (Check check : effect.checks()) {
+      node.putObject(key(check.figure()))
+          .put("value", check.value())
+          .put("undisturbed", check.undisturbed())
+          .put("limit", check.limit())
+          .put("attributed", check.attributed());
+    }
+  }
+
+  private static String key(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
   }
 
   private static void put(ObjectNode node, DisturbStep step) {
     node.put("event", step.event());
+    node.put("run", step.runNumber());
     node.put("what", step.what());
     node.put("joined", step.joined());
     node.put("failure", step.failed().orElse(null));
@@ -86,6 +180,10 @@ public final class DisturbJson {
     node.put("p99_meanwhile_ms", impact.p99Meanwhile().orElse(null));
     node.put("p99_after_ms", impact.p99After().orElse(null));
     node.put("recovery_seconds", impact.recovery().orElse(null));
+    impact
+        .checked()
+        .ifPresentOrElse(
+            effect -> put(node.putObject("effect"), effect), () -> node.putNull("effect"));
   }
 
   private static void put(ObjectNode node, WriteAudit audit) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.table.DisturbCells;
+import org.etcdbench.report.table.DisturbRows;
 import org.etcdbench.report.text.Markdown;
 import org.etcdbench.report.text.MarkdownTable;
 
@@ -21,15 +22,18 @@ final class DisturbMarkdown {
     out.append("## " + Markdown.escape(answer.title()) + "\n\n");
     out.append("**" + answer.standing() + ".** ");
     out.append(Markdown.escape(String.join(" ", answer.sentences())) + "\n\n");
-    MarkdownTable table =
-        new MarkdownTable(
-            IntStream.range(0, DisturbCells.HEADERS.size())
-                .mapToObj(DisturbMarkdown::column)
-                .toList());
-    for (List<String> line : DisturbCells.lines(answer)) {
-      table.add(MarkdownTable.Style.PLAIN, line);
-    }
-    table.write(out);
+    DisturbRows rows = new DisturbRows(answer.runs());
+    table(
+            rows.headers(),
+            rows.eventColumn() + 1,
+            answer.events().stream().flatMap(event -> rows.lines(event).stream()).toList())
+        .write(out);
+    out.append(
+        rows.legend(answer.events())
+            .map(legend -> "\n" + Markdown.escape(legend) + "\n")
+            .orElse(""));
+    out.append("\n### All measurements\n\n");
+    table(DisturbCells.HEADERS, DisturbCells.FIRST_FIGURE, DisturbCells.lines(answer)).write(out);
     out.append('\n').append(Markdown.escape(DisturbCells.LEGEND)).append(".\n");
     List<String> seen = DisturbCells.seen(answer);
     if (!seen.isEmpty()) {
@@ -42,10 +46,18 @@ final class DisturbMarkdown {
     out.append('\n');
   }
 
-  private static MarkdownTable.Column column(int index) {
-    String header = DisturbCells.HEADERS.get(index);
-    return index < DisturbCells.FIRST_FIGURE
-        ? MarkdownTable.Column.text(header)
-        : MarkdownTable.Column.figures(header);
+  private static MarkdownTable table(
+      List<String> headers, int firstFigure, List<List<String>> lines) {
+    MarkdownTable table =
+        new MarkdownTable(
+            IntStream.range(0, headers.size())
+                .mapToObj(
+                    i ->
+                        i < firstFigure
+                            ? MarkdownTable.Column.text(headers.get(i))
+                            : MarkdownTable.Column.figures(headers.get(i)))
+                .toList());
+    lines.forEach(table::add);
+    return table;
   }
 }

@@ -8,34 +8,33 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.StepEffect.Conclusion;
+import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.summary.DisturbAnswer;
-import org.etcdbench.report.table.DisturbCells;
+import org.etcdbench.report.summary.DisturbedEvent;
+import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.table.DisturbRows;
 
-/** The table of a disturb summary: one row for each event, with its worst figures. */
+/** The table of a disturb summary for a terminal, with its notes. */
 final class DisturbTable {
-  private static final List<String> UPPER_HEADERS = List.of("", "", "", "", "max", "recovery");
-  private static final List<String> HEADERS =
-      List.of("time", "event", "unavailable", "errors", "latency", "time");
-  private static final int EVENT_COLUMN = 1;
+
   private static final int MIN_EVENT_WIDTH = 16;
   private static final int MIN_ROWS = 3;
 
-  private final List<DisturbStep> steps;
+  private final List<DisturbedEvent> events;
+  private final DisturbRows rows;
+  private final boolean repeated;
   private final int width;
 
-  DisturbTable(List<DisturbStep> steps, int width) {
-    this.steps = List.copyOf(steps);
+  DisturbTable(DisturbAnswer answer, int width) {
+    this.events = answer.events();
+    this.rows = new DisturbRows(answer.runs());
+    this.repeated = answer.runs() > 1;
     this.width = width;
-  }
-
-  /** Describes a step, without control characters. */
-  static String event(DisturbStep step) {
-    return Tint.plain(step.failed().isPresent() ? step.event() + " failed" : step.what());
   }
 
   /**
@@ -44,30 +43,43 @@ final class DisturbTable {
    * @param otherLines the length of the rest of the summary
    */
   List<String> lines(int otherLines) {
-    int rows = Math.min(steps.size(), SummaryPage.MAX_LINES);
-    List<String> lines = render(worst(rows));
-    while (rows > MIN_ROWS && otherLines + lines.size() > SummaryPage.MAX_LINES) {
-      rows--;
-      lines = render(worst(rows));
+    int count = Math.min(events.size(), SummaryPage.MAX_LINES);
+    List<String> lines = render(worst(count));
+    while (count > MIN_ROWS && otherLines + lines.size() > SummaryPage.MAX_LINES) {
+      count--;
+      lines = render(worst(count));
     }
     return lines;
   }
 
-  /** Failed steps and those with the longest unavailability, in their original order. */
-  private List<DisturbStep> worst(int count) {
-    Comparator<DisturbStep> byImpact =
-        Comparator.comparing((DisturbStep step) -> step.failed().isPresent())
-            .thenComparing(step -> max(step, impact -> Optional.of(impact.gapMs())).orElse(0.0));
-    return IntStream.range(0, steps.size())
+  /** The table with every event, and its legend. */
+  List<String> allLines() {
+    return page(events, rows.legend(events).stream().toList());
+  }
+
+  /**
+   * Failed events, then those with an effect and the longest unavailability, in their original
+   * order.
+   */
+  private List<DisturbedEvent> worst(int count) {
+    Comparator<DisturbedEvent> byImpact =
+        Comparator.comparing(DisturbedEvent::failed)
+            .thenComparingInt(event -> event.count(Conclusion.EFFECT))
+            .thenComparing(event -> event.range(Figure.GAP_MS).map(Range::median).orElse(0.0));
+    return IntStream.range(0, events.size())
         .boxed()
-        .sorted(Comparator.comparing(steps::get, byImpact.reversed()))
+        .sorted(Comparator.comparing(events::get, byImpact.reversed()))
         .limit(count)
         .sorted()
-        .map(steps::get)
+        .map(events::get)
         .toList();
   }
 
-  private List<String> render(List<DisturbStep> shown) {
+  private List<String> render(List<DisturbedEvent> shown) {
+    return page(shown, notes(shown));
+  }
+
+  private List<String> page(List<DisturbedEvent> shown, List<String> notes) {
     int eventWidth = width;
     TextGrid grid = grid(shown, eventWidth);
     while (grid.width() > width && eventWidth > MIN_EVENT_WIDTH) {
@@ -76,82 +88,112 @@ final class DisturbTable {
     }
     SummaryPage page = new SummaryPage(width, false);
     page.add(grid.lines());
-    page.blank();
-    page.paragraph(String.join(" ", notes(shown)));
+    if (!notes.isEmpty()) {
+      page.blank();
+      page.paragraph(String.join(" ", notes));
+    }
     return page.lines();
   }
 
-  private static TextGrid grid(List<DisturbStep> shown, int eventWidth) {
-    TextGrid grid = new TextGrid(HEADERS.size(), Set.of(EVENT_COLUMN));
-    grid.addCells(UPPER_HEADERS);
-    grid.addCells(HEADERS);
-    shown.forEach(step -> grid.addWrapped(cells(step), EVENT_COLUMN, eventWidth));
+  /** The last word of each header goes on the second line. */
+  private TextGrid grid(List<DisturbedEvent> shown, int eventWidth) {
+    List<String> headers = rows.headers();
+    TextGrid grid = new TextGrid(headers.size(), Set.of(rows.eventColumn()));
+    grid.addCells(
+        headers.stream()
+            .map(header -> header.substring(0, Math.max(0, header.lastIndexOf(' '))))
+            .toList());
+    grid.addCells(
+        headers.stream().map(header -> header.substring(header.lastIndexOf(' ') + 1)).toList());
+    shown.stream()
+        .flatMap(event -> rows.lines(event).stream())
+        .forEach(
+            line ->
+                grid.addWrapped(
+                    line.stream().map(Tint::plain).toList(), rows.eventColumn(), eventWidth));
     return grid;
   }
 
-  private static List<String> cells(DisturbStep step) {
-    long errors = step.impacts().stream().mapToLong(RequestImpact::failed).sum();
-    return List.of(
-        DisturbAnswer.clock(step.atSeconds()),
-        event(step),
-        time(max(step, impact -> Optional.of(impact.gapMs()))),
-        step.impacts().isEmpty() ? "-" : Amounts.number((double) errors),
-        time(max(step, impact -> Optional.of(impact.longestMs()))),
-        recovery(step));
-  }
-
-  private static String recovery(DisturbStep step) {
-    if (step.impacts().isEmpty()) {
-      return "-";
-    }
-    boolean recovered = step.impacts().stream().allMatch(impact -> impact.recovery().isPresent());
-    return DisturbCells.recovery(recovered ? max(step, RequestImpact::recovery) : Optional.empty());
-  }
-
   private static Optional<Double> max(
-      DisturbStep step, Function<RequestImpact, Optional<Double>> figure) {
-    return step.impacts().stream().map(figure).flatMap(Optional::stream).max(Double::compare);
-  }
-
-  private static String time(Optional<Double> ms) {
-    return ms.map(Amounts::time).orElse("-");
+      Stream<DisturbedEvent> of, Function<RequestImpact, Optional<Double>> figure) {
+    return of.flatMap(event -> event.first().impacts().stream())
+        .map(figure)
+        .flatMap(Optional::stream)
+        .max(Double::compare);
   }
 
   private Optional<String> p99() {
     Optional<String> before =
-        max(steps.get(0), RequestImpact::p99Before)
+        max(events.stream().limit(1), RequestImpact::p99Before)
             .map(ms -> Amounts.time(ms) + " before the first event");
     Optional<String> during =
-        steps.stream()
-            .flatMap(step -> max(step, RequestImpact::p99Meanwhile).stream())
-            .max(Double::compare)
+        max(
+                events.stream()
+                    .filter(event -> !event.checked() || event.mostly(Conclusion.EFFECT)),
+                RequestImpact::p99Meanwhile)
             .map(ms -> "up to " + Amounts.time(ms) + " during an event");
     return Stream.concat(before.stream(), during.stream())
         .reduce((first, second) -> first + " and " + second)
         .map(text -> "The p99 latency was " + text + ".");
   }
 
-  private List<String> notes(List<DisturbStep> shown) {
-    List<String> notes = new ArrayList<>();
-    p99().ifPresent(notes::add);
-    long down =
+  /** Explains the rows that have an effect but show no figure. */
+  private static Stream<String> slowdowns(List<DisturbedEvent> shown) {
+    return shown.stream()
+        .filter(
+            event ->
+                !event.caused(Figure.GAP_MS)
+                    && !event.caused(Figure.LONGEST_MS)
+                    && event.caused(Figure.MEDIAN_MS))
+        .map(
+            event ->
+                "The median latency rose to "
+                    + Amounts.time(event.range(Figure.MEDIAN_MS).orElseThrow().median())
+                    + " at "
+                    + DisturbAnswer.clock(event.first().atSeconds())
+                    + ".");
+  }
+
+  private static Optional<String> errorsWhereDown(List<DisturbedEvent> shown) {
+    double down =
         shown.stream()
-            .flatMap(step -> step.impacts().stream())
-            .mapToLong(impact -> impact.failed() - impact.failedElsewhere())
+            .filter(event -> !event.checked() || event.caused(Figure.ERRORS))
+            .flatMap(event -> event.first().impacts().stream())
+            .mapToDouble(DisturbTable::errorsWhereDown)
             .sum();
-    if (down > 0) {
-      notes.add(
-          "Clients connected only to a member that was down account for "
-              + Amounts.number((double) down)
-              + " of the errors.");
+    return down > 0
+        ? Optional.of(
+            "Clients connected only to a member that was down account for "
+                + Amounts.number(down)
+                + " of the errors.")
+        : Optional.empty();
+  }
+
+  /** Of the errors in the table, which omits members that were down before the event. */
+  private static double errorsWhereDown(RequestImpact impact) {
+    double shown =
+        impact
+            .checked()
+            .map(effect -> effect.check(Figure.ERRORS).value())
+            .orElse((double) impact.failed());
+    return impact.failedWhereDown().isEmpty() ? 0 : Math.max(0, shown - impact.failedElsewhere());
+  }
+
+  private List<String> notes(List<DisturbedEvent> shown) {
+    List<String> notes = new ArrayList<>();
+    rows.legend(shown).ifPresent(notes::add);
+    slowdowns(shown).forEach(notes::add);
+    if (!repeated) {
+      p99().ifPresent(notes::add);
+      errorsWhereDown(shown).ifPresent(notes::add);
     }
-    if (shown.stream().anyMatch(step -> step.impacts().size() > 1)) {
+    if (shown.stream().anyMatch(event -> event.first().impacts().size() > 1)) {
       notes.add("Times are for the worst operation.");
     }
     notes.add(
-        shown.size() < steps.size()
-            ? SummaryPage.omitted(steps.size() - shown.size(), "event")
-            : "The full report (--full) lists each operation and member change.");
+        shown.size() < events.size()
+            ? SummaryPage.omitted(events.size() - shown.size(), "event")
+            : "The full report (--full) has all figures.");
     return notes;
   }
 }

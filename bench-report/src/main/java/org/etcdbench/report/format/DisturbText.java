@@ -42,7 +42,7 @@ public final class DisturbText {
     SummaryPage page = head();
     if (!answer.steps().isEmpty()) {
       page.blank();
-      page.add(new DisturbTable(answer.steps(), width).lines(page.length()));
+      page.add(new DisturbTable(answer, width).lines(page.length()));
     }
     page.write(out);
   }
@@ -51,6 +51,8 @@ public final class DisturbText {
   void writeFull(Appendable out) throws IOException {
     SummaryPage page = head();
     if (!answer.steps().isEmpty()) {
+      page.blank();
+      page.add(new DisturbTable(answer, width).allLines());
       page.blank();
       page.add(steps().lines());
       page.blank();
@@ -66,7 +68,7 @@ public final class DisturbText {
     Tint tint =
         switch (answer.standing()) {
           case RESULT -> Tint.GOOD;
-          case PARTIAL -> Tint.DOUBT;
+          case PARTIAL, NOISY -> Tint.DOUBT;
           case LOST, INVALID -> Tint.BAD;
         };
     String badge = tint.of(answer.standing().name(), colours);
@@ -83,7 +85,12 @@ public final class DisturbText {
     grid.addCells(indented(headers));
     for (DisturbStep step : answer.steps()) {
       String time = DisturbAnswer.clock(step.atSeconds()) + " ";
-      Wrap.lines(time, STEP_INDENT, DisturbTable.event(step), width)
+      String what = Tint.plain(step.failed().isPresent() ? step.event() + " failed" : step.what());
+      Wrap.lines(
+              time,
+              STEP_INDENT,
+              answer.runs() == 1 ? what : what + " (run " + step.runNumber() + ")",
+              width)
           .forEach(line -> grid.addText(Tint.STRONG.of(line, colours)));
       step.impacts().forEach(impact -> grid.addCells(indented(DisturbCells.cells(impact))));
       for (String change : DisturbCells.seen(step)) {

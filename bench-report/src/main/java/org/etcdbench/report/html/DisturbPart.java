@@ -6,6 +6,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.html.Sheet.Badge;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.table.DisturbCells;
+import org.etcdbench.report.table.DisturbRows;
 
 /** What was done to a cluster under load, and what its clients noticed. */
 final class DisturbPart {
@@ -15,7 +16,7 @@ final class DisturbPart {
     Tone tone =
         switch (answer.standing()) {
           case RESULT -> Tone.GOOD;
-          case PARTIAL -> Tone.WARN;
+          case PARTIAL, NOISY -> Tone.WARN;
           case LOST, INVALID -> Tone.BAD;
         };
     List<String> sentences = answer.sentences();
@@ -31,24 +32,51 @@ final class DisturbPart {
   }
 
   static Section of(DisturbAnswer answer) {
-    List<Table.Head> heads = new ArrayList<>();
-    for (int i = 0; i < DisturbCells.HEADERS.size(); i++) {
-      String header = DisturbCells.HEADERS.get(i);
-      boolean text = i < DisturbCells.FIRST_FIGURE;
-      heads.add(text ? Table.Head.text(header) : Table.Head.figures(header));
-    }
-    List<Table.Line> lines =
-        DisturbCells.lines(answer).stream()
-            .map(
-                cells -> Table.Line.of(cells.get(0), cells.stream().skip(1).toArray(String[]::new)))
-            .toList();
+    DisturbRows rows = new DisturbRows(answer.runs());
+    List<List<String>> lines =
+        answer.events().stream().flatMap(event -> rows.lines(event).stream()).toList();
     List<Block> blocks = new ArrayList<>();
     blocks.add(
-        new Block.Grid(Table.plain("Client impact", DisturbCells.LEGEND + ".", heads, lines)));
+        table(
+            "Client impact",
+            rows.legend(answer.events()).orElse(""),
+            rows.headers(),
+            rows.eventColumn() + 1,
+            lines));
+    blocks.add(
+        table(
+            "All measurements",
+            DisturbCells.LEGEND + ".",
+            DisturbCells.HEADERS,
+            DisturbCells.FIRST_FIGURE,
+            DisturbCells.lines(answer)));
     List<String> seen = DisturbCells.seen(answer);
     if (!seen.isEmpty()) {
       blocks.add(new Block.Group("Member events", List.of(new Block.Items(seen))));
     }
     return new Section("steps", "Impact of each event", "", true, blocks);
+  }
+
+  private static Block table(
+      String caption,
+      String note,
+      List<String> headers,
+      int firstFigure,
+      List<List<String>> lines) {
+    List<Table.Head> heads = new ArrayList<>();
+    for (int i = 0; i < headers.size(); i++) {
+      heads.add(
+          i < firstFigure ? Table.Head.text(headers.get(i)) : Table.Head.figures(headers.get(i)));
+    }
+    return new Block.Grid(
+        Table.plain(
+            caption,
+            note,
+            heads,
+            lines.stream()
+                .map(
+                    cells ->
+                        Table.Line.of(cells.get(0), cells.stream().skip(1).toArray(String[]::new)))
+                .toList()));
   }
 }

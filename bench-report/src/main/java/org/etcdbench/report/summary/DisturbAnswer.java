@@ -2,6 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -18,7 +19,6 @@ import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -34,7 +34,7 @@ import org.etcdbench.report.digits.Decimals;
  * @param title what was disturbed, and under which load
  * @param standing in a word
  * @param sentences the most important first; at least one
- * @param steps in the order of time
+ * @param steps of all runs, in the order of time
  */
 public record DisturbAnswer(
     String title, Standing standing, List<String> sentences, List<DisturbStep> steps) {
@@ -59,7 +59,23 @@ public record DisturbAnswer(
     /** Acknowledged writes are missing. */
     LOST,
     /** The generator was too slow, or etcd violated a guarantee other than durability. */
-    INVALID
+    INVALID,
+    /** No write was lost, but the run was too noisy to tell whether the events had an effect. */
+    NOISY
+  }
+
+  /** The events, each with its step in every run. */
+  public List<DisturbedEvent> events() {
+    return DisturbedEvent.of(steps);
+  }
+
+  /** The number of runs that reached an event; at least 1. */
+  public int runs() {
+    return runs(steps);
+  }
+
+  private static int runs(List<DisturbStep> steps) {
+    return steps.stream().mapToInt(DisturbStep::runNumber).max().orElse(1);
   }
 
   /** Of a result; empty if nothing was disturbed. */
@@ -71,12 +87,13 @@ public record DisturbAnswer(
                 new DisturbAnswer(
                     title(result),
                     standing(result, disturbed),
-                    Stream.concat(
-                            sentences(result, disturbed).stream(),
-                            Summary.of(result).objectives().stream()
-                                .flatMap(DisturbAnswer::targets))
-                        .toList(),
+                    Stream.concat(sentences(result, disturbed).stream(), targets(result)).toList(),
                     disturbed.steps()));
+  }
+
+  /** One sentence for each of the user's targets. */
+  static Stream<String> targets(BenchResult result) {
+    return Summary.of(result).objectives().stream().flatMap(objective -> targets(objective));
   }
 
   private static Stream<String> targets(Objective objective) {
@@ -122,8 +139,19 @@ public record DisturbAnswer(
         + (version.isEmpty() ? "" : " " + version)
         + ": "
         + (members == 0 ? "members" : Decimals.count(members, "member"))
-        + " disturbed"
+        + (observed(result) ? " observed" : " disturbed")
         + (loads.isEmpty() ? "" : " under " + loads);
+  }
+
+  /** Only an existing cluster has a key prefix, and events are never applied to one. */
+  private static boolean observed(BenchResult result) {
+    return result.scenarios().stream()
+        .flatMap(row -> row.runs().stream())
+        .anyMatch(run -> !run.keyPrefix().isEmpty());
+  }
+
+  private static DisturbEffects effects(BenchResult result, DisturbResult disturbed) {
+    return new DisturbEffects(DisturbedEvent.of(disturbed.steps()), observed(result));
   }
 
   /** What requests of an operation are called. */
@@ -139,7 +167,10 @@ public record DisturbAnswer(
     if (result.status() != Status.COMPLETE || !all || lacksAudit(result, disturbed)) {
       return Standing.PARTIAL;
     }
-    return result.valid() ? Standing.RESULT : Standing.INVALID;
+    if (!result.valid()) {
+      return Standing.INVALID;
+    }
+    return effects(result, disturbed).tooNoisy() ? Standing.NOISY : Standing.RESULT;
   }
 
   private static boolean lacksAudit(BenchResult result, DisturbResult disturbed) {
@@ -170,12 +201,14 @@ public record DisturbAnswer(
       sentences.add("The audit did not run, so it is unknown whether writes were lost.");
     }
     sentences.addAll(findings(result));
-    sentences.addAll(gaps(disturbed.steps()));
-    disturbed
-        .steps()
-        .forEach(step -> JoinTimes.sentence(step, disturbed.steps()).ifPresent(sentences::add));
+    boolean noisy = standing(result, disturbed) == Standing.NOISY;
+    sentences.addAll(noisy ? 0 : sentences.size(), effects(result, disturbed).sentences());
+    for (DisturbedEvent event : DisturbedEvent.of(disturbed.steps())) {
+      join(event, disturbed.steps()).ifPresent(sentences::add);
+    }
     disturbed.steps().stream()
         .flatMap(step -> step.failed().stream().map(why -> step.event() + " failed: " + why))
+        .distinct()
         .forEach(sentences::add);
     if (sentences.isEmpty()) {
       sentences.add(
@@ -186,36 +219,29 @@ public record DisturbAnswer(
     return sentences;
   }
 
-  /** Of each operation the longest time without a success; those of one step in one sentence. */
-  private static List<String> gaps(List<DisturbStep> steps) {
-    Map<DisturbStep, List<String>> worst = new LinkedHashMap<>();
-    for (Operation operation : Operation.values()) {
-      steps.stream()
-          .filter(step -> impact(step, operation).isPresent())
-          .max(Comparator.comparingDouble(step -> gapMs(step, operation)))
-          .ifPresent(
-              step ->
-                  worst
-                      .computeIfAbsent(step, known -> new ArrayList<>())
-                      .add(Amounts.time(gapMs(step, operation)) + " for " + words(operation)));
-    }
-    return worst.entrySet().stream()
-        .map(
-            step ->
-                "The longest unavailability was "
-                    + String.join(" and ", step.getValue())
-                    + " ("
-                    + step.getKey().what()
-                    + ").")
-        .toList();
+  /** How long the member that an event added took to catch up, in the slowest run. */
+  private static Optional<String> join(DisturbedEvent event, List<DisturbStep> all) {
+    DisturbStep slowest =
+        Collections.max(
+            event.runs(), Comparator.comparingDouble(step -> caughtUpSeconds(step, all)));
+    return JoinTimes.sentence(slowest, sameRun(slowest, all))
+        .map(sentence -> runs(all) == 1 ? sentence : "In the slowest run, " + sentence);
   }
 
-  private static Optional<RequestImpact> impact(DisturbStep step, Operation operation) {
-    return step.impacts().stream().filter(one -> one.operation() == operation).findFirst();
+  private static double caughtUpSeconds(DisturbStep added, List<DisturbStep> all) {
+    return sameRun(added, all).stream()
+        .flatMap(step -> step.seen().stream())
+        .filter(
+            seen ->
+                seen.kind() == DisturbStep.SeenChange.Kind.CAUGHT_UP
+                    && Objects.equals(seen.member(), added.joined()))
+        .mapToDouble(seen -> seen.atSeconds() - added.atSeconds())
+        .findFirst()
+        .orElse(0);
   }
 
-  private static double gapMs(DisturbStep step, Operation operation) {
-    return impact(step, operation).map(RequestImpact::gapMs).orElse(0.0);
+  private static List<DisturbStep> sameRun(DisturbStep step, List<DisturbStep> all) {
+    return all.stream().filter(other -> other.runNumber() == step.runNumber()).toList();
   }
 
   private static String sentence(WriteAudit audit) {

@@ -28,14 +28,15 @@ public final class DisturbCells {
           "p99 before",
           "p99 during",
           "p99 after",
-          "recovery time");
+          "recovery time",
+          "conclusion");
 
   /** Columns up to here hold words. */
   public static final int FIRST_FIGURE = 3;
 
   /** How the figures are measured, without a final period. */
   public static final String LEGEND =
-      "Each event is measured until the next one starts. Unavailable is the longest time in which no request succeeded on any member."
+      "These figures cover the whole time until the next event, including noise. Unavailable is the longest time in which no request succeeded on any member."
           + " Errors in parentheses come from clients connected only to a member that was down. Max latency includes failed requests."
           + " Recovery time runs from the start of the event until latency is back to its previous level."
           + " The p99 during an event covers the recovery time, but at least 10 s; the p99 after it covers the rest";
@@ -46,10 +47,10 @@ public final class DisturbCells {
   public static List<List<String>> lines(DisturbAnswer answer) {
     List<List<String>> lines = new ArrayList<>();
     for (DisturbStep step : answer.steps()) {
-      String at = DisturbAnswer.clock(step.atSeconds());
+      String at = run(answer, step) + DisturbAnswer.clock(step.atSeconds());
       String what = step.failed().isPresent() ? step.what() + " (failed)" : step.what();
       if (step.impacts().isEmpty()) {
-        lines.add(List.of(at, what, "", "", "", "", "", "", "", ""));
+        lines.add(List.of(at, what, "", "", "", "", "", "", "", "", ""));
       }
       for (RequestImpact impact : step.impacts()) {
         List<String> line = new ArrayList<>(List.of(at, what));
@@ -72,7 +73,12 @@ public final class DisturbCells {
         time(impact.p99Before()),
         time(impact.p99Meanwhile()),
         time(impact.p99After()),
-        recovery(impact.recovery()));
+        recovery(impact.recovery()),
+        impact.checked().map(effect -> DisturbRows.words(effect.conclusion())).orElse(""));
+  }
+
+  private static String run(DisturbAnswer answer, DisturbStep step) {
+    return answer.runs() == 1 ? "" : "run " + step.runNumber() + ", ";
   }
 
   /** A recovery time in seconds; an empty one means that latency did not recover. */
@@ -96,7 +102,9 @@ public final class DisturbCells {
 
   /** What members did by themselves, in the order of time, each with when it was seen. */
   public static List<String> seen(DisturbAnswer answer) {
-    return answer.steps().stream().flatMap(step -> seen(step).stream()).toList();
+    return answer.steps().stream()
+        .flatMap(step -> seen(step).stream().map(line -> run(answer, step) + line))
+        .toList();
   }
 
   /** The same until the next step; what was seen at once is one line. */

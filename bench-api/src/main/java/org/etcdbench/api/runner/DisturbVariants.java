@@ -1,0 +1,85 @@
+package org.etcdbench.api.runner;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.run.DisturbBenchmark;
+import org.etcdbench.core.run.DisturbPlan;
+
+/**
+ * Plans one script for several configurations that take turns. Each passes the checks of a single
+ * one.
+ */
+record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<String> progress) {
+
+  Planner.Planned plan(Experiment.Disturb asked) throws ClusterException, InterruptedException {
+    if (options.worker().isPresent()) {
+      throw new RunRefusedException(
+          "--worker cannot be used when comparing etcd versions or settings");
+    }
+    List<Job> jobs = new ArrayList<>();
+    List<DisturbPlan> scripts = new ArrayList<>();
+    Set<String> warnings = new LinkedHashSet<>();
+    Duration expected = Duration.ZERO;
+    for (Experiment.Compare.Variant variant : asked.variants()) {
+      Planner.Planned alone =
+          new Planner(optionsOf(variant), Optional.empty(), clusters, progress)
+              .plan(new Experiment.Disturb(asked.allowQuorumLoss()));
+      Job job = alone.jobs().get(0);
+      jobs.add(new Job(job.name() + "-" + variant.name(), job.plan(), job.site()));
+      scripts.add(
+          new DisturbPlanner(
+                  ((Site.Local) job.site()).etcd(),
+                  clusters,
+                  options.environment(),
+                  progress,
+                  warnings::add)
+              .plan(job.plan(), asked.allowQuorumLoss()));
+      warnings.addAll(alone.preview().warnings());
+      expected = expected.plus(alone.preview().expected());
+    }
+    requireComparable(scripts);
+    return new Planner.Planned(
+        jobs,
+        new RunPreview(
+            jobs.stream().map(Job::plan).toList(), expected, List.of(), List.copyOf(warnings)),
+        (sessions, listener) ->
+            DisturbBenchmark.inTurn(
+                IntStream.range(0, scripts.size())
+                    .mapToObj(
+                        i ->
+                            new DisturbBenchmark(
+                                scripts.get(i), sessions.get(i), listener.events()))
+                    .toList()));
+  }
+
+  private RunOptions optionsOf(Experiment.Compare.Variant variant) {
+    return new RunOptions(
+        variant.profile(),
+        variant.site(),
+        options.results(),
+        options.worker(),
+        options.ownTests(),
+        options.forkCommand(),
+        options.environment(),
+        options.time());
+  }
+
+  /** The sizes must be equal because all configurations share the CPU limits of the first. */
+  private static void requireComparable(List<DisturbPlan> scripts) {
+    if (scripts.stream()
+            .map(one -> List.of(one.script(), one.runs(), one.plan().sizes()))
+            .distinct()
+            .count()
+        > 1) {
+      throw new RunRefusedException(
+          "the compared configurations must have the same events, runs and number of members; run disturb once for each instead");
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package org.etcdbench.cli.measure;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.etcdbench.api.runner.RunPreview;
+import org.etcdbench.core.disturb.DisturbEvent;
+import org.etcdbench.core.disturb.Script;
+import org.etcdbench.core.run.DisturbPlan;
+import org.etcdbench.core.run.ObserveBenchmark;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.summary.DisturbAnswer;
+
+/** Prints the load and the events that {@code disturb} would run. */
+final class DisturbDryRun {
+
+  private DisturbDryRun() {}
+
+  /**
+   * Prints the plan of a script.
+   *
+   * @param names of the compared configurations, one for each plan
+   */
+  static void printScript(RunPreview preview, List<String> names, PrintWriter out) {
+    Plan plan = preview.plan();
+    DisturbPlan disturb = new DisturbPlan(plan, Script.parse(plan.source().script()), Map.of());
+    List<DisturbEvent> events = disturb.script().events();
+    out.println(
+        plan.source().name()
+            + ": "
+            + Decimals.count(events.size(), "event")
+            + " x "
+            + Decimals.count(disturb.runs(), "run")
+            + (names.size() > 1 ? " x " + names.size() + " configurations" : "")
+            + " on "
+            + Decimals.count(plan.sizes().get(0), "member")
+            + ", about "
+            + Clock.text(preview.expected()));
+    for (int i = 0; i < names.size(); i++) {
+      printLoad(
+          preview.plans().get(i),
+          names.size() > 1 ? "Load of " + names.get(i) + ":" : "Load:",
+          out);
+    }
+    out.println();
+    out.println("Events, at their earliest times:");
+    List<Duration> times = disturb.schedule();
+    for (int i = 0; i < times.size(); i++) {
+      out.println(
+          "  "
+              + DisturbAnswer.clock(times.get(i).toMillis() / 1000.0)
+              + "  "
+              + (i < events.size() ? events.get(i).text() : "the load ends"));
+    }
+  }
+
+  static void printObservation(RunPreview preview, Duration length, PrintWriter out) {
+    out.println(
+        preview.plan().source().name()
+            + ": observe "
+            + Decimals.count(preview.plan().sizes().get(0), "member")
+            + " for "
+            + Clock.text(length)
+            + ", without events");
+    printLoad(preview.plan(), "Load:", out);
+  }
+
+  private static void printLoad(Plan plan, String heading, PrintWriter out) {
+    out.println();
+    out.println(heading);
+    List<Scenario> loads = ObserveBenchmark.allLoads(plan, Duration.ZERO).scenarios();
+    for (int i = 0; i < loads.size(); i++) {
+      Scenario load = loads.get(i);
+      out.println(
+          "  "
+              + load.operation().label()
+              + load.readConsistency()
+                  .map(consistency -> " (" + consistency.label() + ")")
+                  .orElse("")
+              + ": "
+              + load.load().label()
+              + ", target "
+              + load.target().label()
+              + (i < plan.scenarios().size() ? "" : ", for the audit"));
+    }
+  }
+}

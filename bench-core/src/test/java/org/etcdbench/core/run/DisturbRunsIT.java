@@ -1,0 +1,107 @@
+package org.etcdbench.core.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.disturb.Script;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Repeated and alternating runs of a script, on real members. */
+@Timeout(120)
+class DisturbRunsIT {
+
+  @TempDir(factory = EtcdForTests.TempDirs.class)
+  Path workRoot;
+
+  /** Real time, without the long wait after the last event. */
+  private static final class WithoutCalm implements Time {
+    @Override
+    public long nanoTime() {
+      return SYSTEM.nanoTime();
+    }
+
+    @Override
+    public Instant now() {
+      return SYSTEM.now();
+    }
+
+    @Override
+    public void sleep(Duration duration) throws InterruptedException {
+      SYSTEM.sleep(duration.equals(DisturbPlan.CALM) ? Duration.ofMillis(200) : duration);
+    }
+
+    @Override
+    public void sleepUntil(long atNs) throws InterruptedException {
+      SYSTEM.sleepUntil(atNs);
+    }
+  }
+
+  @Test
+  void configurationsAlternateAndEachRunHasItsOwnMembers() throws Exception {
+    Plan plan =
+        Profiles.parse(
+            "runs.yaml",
+            "{ members: 1, generator-warmup: 0s, scenarios: [{ operation: put, target: all, rate: 200 }] }",
+            List.of(ProfileOverride.parse("runs=2")),
+            MemberNames.ours());
+    DisturbPlan disturb =
+        new DisturbPlan(plan, Script.parse(List.of("snapshot-m1@300ms")), Map.of());
+    List<String> turns = new ArrayList<>();
+    DisturbListener listener =
+        new DisturbListener() {
+          @Override
+          public void runStarted(int variant, int run, int runs) {
+            turns.add("AB".substring(variant, variant + 1) + run);
+          }
+        };
+    LocalSettings settings = EtcdForTests.settings(EtcdForTests.any(), workRoot);
+    try (LocalClusters first = LocalClusters.prepare(settings, Time.SYSTEM);
+        LocalClusters second = LocalClusters.prepare(settings, Time.SYSTEM)) {
+
+      List<Benchmark.End> ends =
+          DisturbBenchmark.inTurn(
+              Stream.of(first, second)
+                  .map(
+                      clusters ->
+                          new Session(
+                              "it", clusters, "test", new WithoutCalm(), new RunListener() {}))
+                  .map(session -> new DisturbBenchmark(disturb, session, listener))
+                  .toList());
+
+      assertThat(turns).containsExactly("A1", "B1", "B2", "A2");
+      assertThat(ends).hasSize(2).allSatisfy(end -> assertTwoRuns(end.result()));
+    }
+  }
+
+  private static void assertTwoRuns(BenchResult result) {
+    assertThat(result.status()).isEqualTo(BenchResult.Status.COMPLETE);
+    assertThat(result.disturbed().orElseThrow().steps())
+        .extracting(DisturbStep::runNumber)
+        .containsExactly(1, 2);
+    List<RunResult> runs = result.scenarios().get(0).runs();
+    assertThat(runs).extracting(RunResult::run).containsExactly(1, 2);
+    assertThat(runs.get(1).before().answered())
+        .singleElement()
+        .extracting(MemberStatus::revision)
+        .isEqualTo(1L);
+  }
+}

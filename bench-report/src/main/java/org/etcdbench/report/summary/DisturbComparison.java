@@ -1,0 +1,157 @@
+package org.etcdbench.report.summary;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.commons.math3.util.CombinatoricsUtils;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.DisturbResult;
+import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.core.result.WriteAudit;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.summary.DisturbAnswer.Standing;
+import org.etcdbench.report.summary.DisturbedEvent.Range;
+
+/**
+ * Compares the unavailability after each event between configurations that took turns.
+ *
+ * <p>A difference requires that every run of one side is worse than every run of the other. With n
+ * runs each, chance does that with probability 2 / C(2n, n), the exact two-sided rank-sum test. The
+ * runs must suffice to keep that below 5% over all events and sides together (Bonferroni).
+ *
+ * @param sides the baseline first
+ */
+public record DisturbComparison(List<Side> sides) {
+
+  private static final double ALPHA = 0.05;
+
+  /** Copies the list. */
+  public DisturbComparison {
+    sides = List.copyOf(sides);
+  }
+
+  /** One configuration and its disturb result. */
+  public record Side(String name, BenchResult result) {
+
+    /** What its own runs show. */
+    public DisturbAnswer answer() {
+      return DisturbAnswer.of(result).orElseThrow();
+    }
+  }
+
+  /** An event after which a side's median unavailability differs from the baseline's. */
+  public record Difference(String variant, String event, double gapMs, double baselineGapMs) {}
+
+  /** The fewest runs of each side that can show a difference. */
+  public int runsNeeded() {
+    int tests = Math.max(1, sides.get(0).answer().events().size() * (sides.size() - 1));
+    int runs = 1;
+    while (2.0 * tests / CombinatoricsUtils.binomialCoefficientDouble(2 * runs, runs) > ALPHA) {
+      runs++;
+    }
+    return runs;
+  }
+
+  /** The number of runs of the side that has the fewest. */
+  public int runs() {
+    return sides.stream().mapToInt(side -> side.answer().runs()).min().orElseThrow();
+  }
+
+  private boolean complete() {
+    return sides.stream()
+        .map(side -> side.answer().standing())
+        .allMatch(standing -> standing == Standing.RESULT || standing == Standing.NOISY);
+  }
+
+  /** The differences that the runs support. */
+  public List<Difference> differences() {
+    if (!complete() || runs() < runsNeeded()) {
+      return List.of();
+    }
+    List<DisturbedEvent> baseline = sides.get(0).answer().events();
+    List<Difference> found = new ArrayList<>();
+    for (Side side : sides.subList(1, sides.size())) {
+      List<DisturbedEvent> events = side.answer().events();
+      for (int i = 0; i < Math.min(events.size(), baseline.size()); i++) {
+        DisturbedEvent own = events.get(i);
+        DisturbedEvent base = baseline.get(i);
+        if (alwaysWorse(own, base) || alwaysWorse(base, own)) {
+          found.add(
+              new Difference(
+                  side.name(), own.first().event(), gapMs(own).median(), gapMs(base).median()));
+        }
+      }
+    }
+    return found;
+  }
+
+  private static boolean alwaysWorse(DisturbedEvent one, DisturbedEvent other) {
+    return one.caused(Figure.GAP_MS) && gapMs(one).min() > gapMs(other).max();
+  }
+
+  private static Range gapMs(DisturbedEvent event) {
+    return event.range(Figure.GAP_MS).orElseThrow();
+  }
+
+  /** The conclusion, followed by what must be known about each side. */
+  public List<String> sentences() {
+    List<String> sentences = new ArrayList<>(conclusion());
+    for (Side side : sides) {
+      DisturbAnswer answer = side.answer();
+      if (answer.standing() != Standing.RESULT) {
+        sentences.add(
+            side.name() + " is " + answer.standing() + ". " + String.join(" ", answer.sentences()));
+      } else {
+        DisturbAnswer.targets(side.result())
+            .forEach(target -> sentences.add(side.name() + ": " + target));
+      }
+    }
+    if (sides.stream()
+        .allMatch(
+            side ->
+                side.result()
+                    .disturbed()
+                    .flatMap(DisturbResult::audited)
+                    .filter(WriteAudit::clean)
+                    .isPresent())) {
+      sentences.add("No acknowledged write was lost.");
+    }
+    return sentences;
+  }
+
+  private List<String> conclusion() {
+    if (!complete()) {
+      return List.of(
+          "The results are not compared, because one is incomplete, invalid or lost writes.");
+    }
+    if (runs() < runsNeeded()) {
+      return List.of(
+          "With "
+              + Decimals.count(runs(), "run")
+              + " each, a difference cannot be told from chance. Use --runs "
+              + runsNeeded()
+              + " or more.");
+    }
+    if (differences().isEmpty()) {
+      return List.of(
+          "No difference in unavailability was found in "
+              + runs()
+              + " runs each. One within the ranges below cannot be ruled out.");
+    }
+    return differences().stream()
+        .map(
+            one ->
+                "After "
+                    + one.event()
+                    + ", "
+                    + one.variant()
+                    + " was unavailable for "
+                    + Amounts.time(one.gapMs())
+                    + " and "
+                    + sides.get(0).name()
+                    + " for "
+                    + Amounts.time(one.baselineGapMs())
+                    + " (medians; the ranges do not overlap).")
+        .toList();
+  }
+}

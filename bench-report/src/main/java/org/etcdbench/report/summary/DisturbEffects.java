@@ -1,0 +1,159 @@
+package org.etcdbench.report.summary;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.StepEffect;
+import org.etcdbench.core.result.StepEffect.Check;
+import org.etcdbench.core.result.StepEffect.Conclusion;
+import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.report.digits.Amounts;
+
+/**
+ * The sentences that say which events had an effect.
+ *
+ * @param observed whether the members run elsewhere, so that noise need not come from this machine
+ */
+record DisturbEffects(List<DisturbedEvent> events, boolean observed) {
+
+  /** Whether noise prevents a conclusion about some event, and no event had an effect. */
+  boolean tooNoisy() {
+    return count(Conclusion.EFFECT) == 0 && count(Conclusion.TOO_NOISY) > 0;
+  }
+
+  List<String> sentences() {
+    List<String> sentences = new ArrayList<>(gaps());
+    if (sentences.isEmpty() && count(Conclusion.EFFECT) > 0) {
+      sentences.add(
+          capitalized(share(count(Conclusion.EFFECT))) + " caused errors or slower requests.");
+    }
+    if (count(Conclusion.TOO_NOISY) > 0) {
+      sentences.add(
+          (observed ? "The cluster or this machine" : "The machine")
+              + " was too noisy to tell whether "
+              + share(count(Conclusion.TOO_NOISY))
+              + " had an effect.");
+    }
+    long none = count(Conclusion.NO_EFFECT);
+    if (none > 0) {
+      sentences.add(capitalized(share(none)) + " had no effect beyond the undisturbed variation.");
+    }
+    long unsteady =
+        events.stream()
+            .filter(event -> event.count(Conclusion.EFFECT) > 0 && !event.mostly(Conclusion.EFFECT))
+            .count();
+    if (unsteady > 0) {
+      sentences.add(
+          capitalized(share(unsteady))
+              + " exceeded the variation in only half of the runs or fewer.");
+    }
+    unattributedGap().ifPresent(sentences::add);
+    variation().ifPresent(sentences::add);
+    if (impacts().anyMatch(impact -> impact.checked().isEmpty())) {
+      sentences.add("Noise is not ruled out: there is no undisturbed period to compare.");
+    }
+    return sentences;
+  }
+
+  private long count(Conclusion conclusion) {
+    return events.stream().filter(event -> event.mostly(conclusion)).count();
+  }
+
+  private String share(long count) {
+    if (count < events.size()) {
+      return count + " of " + events.size() + " events";
+    }
+    return count == 1 ? "the event" : "the " + count + " events";
+  }
+
+  private static String capitalized(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+
+  private Stream<RequestImpact> impacts() {
+    return events.stream()
+        .flatMap(event -> event.runs().stream())
+        .flatMap(step -> step.impacts().stream());
+  }
+
+  /** The longest attributed gap of each operation; those of one event share a sentence. */
+  private List<String> gaps() {
+    Map<DisturbedEvent, List<String>> worst = new LinkedHashMap<>();
+    for (Operation operation : Operation.values()) {
+      events.stream()
+          .filter(event -> event.only(operation).range(Figure.GAP_MS).isPresent())
+          .filter(event -> !event.checked() || event.only(operation).caused(Figure.GAP_MS))
+          .max(Comparator.comparingDouble(event -> gapMs(event, operation)))
+          .ifPresent(
+              event ->
+                  worst
+                      .computeIfAbsent(event, known -> new ArrayList<>())
+                      .add(Amounts.time(gapMs(event, operation)) + " for " + operation.noun()));
+    }
+    return worst.entrySet().stream()
+        .map(
+            event ->
+                "The longest unavailability was "
+                    + String.join(" and ", event.getValue())
+                    + " ("
+                    + name(event.getKey())
+                    + ").")
+        .toList();
+  }
+
+  private static double gapMs(DisturbedEvent event, Operation operation) {
+    return event.only(operation).range(Figure.GAP_MS).orElseThrow().median();
+  }
+
+  private static String name(DisturbedEvent event) {
+    int runs = event.runs().size();
+    return runs == 1
+        ? event.first().what()
+        : event.first().event() + ", median of " + runs + " runs";
+  }
+
+  /** An outage that belongs to no event must not disappear from the summary. */
+  private Optional<String> unattributedGap() {
+    return impacts()
+        .filter(
+            impact ->
+                impact
+                    .checked()
+                    .filter(effect -> isUnattributed(impact.gapMs(), effect))
+                    .isPresent())
+        .map(RequestImpact::gapMs)
+        .max(Double::compare)
+        .map(
+            ms ->
+                "An unavailability of "
+                    + Amounts.time(ms)
+                    + " could not be attributed to an event.");
+  }
+
+  private static boolean isUnattributed(double gapMs, StepEffect effect) {
+    Check gap = effect.check(Figure.GAP_MS);
+    return gapMs > gap.limit()
+        && effect.conclusion() != Conclusion.BEGAN_EARLIER
+        && (!gap.attributed() || gapMs > gap.value());
+  }
+
+  private Optional<String> variation() {
+    return impacts()
+        .flatMap(impact -> impact.checked().stream())
+        .map(effect -> effect.check(Figure.LONGEST_MS))
+        .max(Comparator.comparingDouble(Check::limit))
+        .map(
+            check ->
+                "Without an event, requests took up to "
+                    + Amounts.time(check.undisturbed())
+                    + ", so delays below "
+                    + Amounts.time(check.limit())
+                    + " may go undetected.");
+  }
+}

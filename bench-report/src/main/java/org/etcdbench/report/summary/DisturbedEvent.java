@@ -1,0 +1,170 @@
+package org.etcdbench.report.summary;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.DoubleStream;
+import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.StepEffect;
+import org.etcdbench.core.result.StepEffect.Conclusion;
+import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.core.scenario.Operation;
+
+/**
+ * One event of a script, over all runs that reached it.
+ *
+ * @param runs its step in each run; at least one
+ */
+public record DisturbedEvent(List<DisturbStep> runs) {
+
+  /** Copies the list. */
+  public DisturbedEvent {
+    runs = List.copyOf(runs);
+  }
+
+  /** Groups the steps of all runs by their position in the script. */
+  public static List<DisturbedEvent> of(List<DisturbStep> steps) {
+    Map<Integer, Integer> counts = new HashMap<>();
+    Map<Integer, List<DisturbStep>> byPosition = new TreeMap<>();
+    for (DisturbStep step : steps) {
+      int position = counts.merge(step.runNumber(), 1, Integer::sum);
+      byPosition.computeIfAbsent(position, key -> new ArrayList<>()).add(step);
+    }
+    return byPosition.values().stream().map(DisturbedEvent::new).toList();
+  }
+
+  /** The step of the first run. */
+  public DisturbStep first() {
+    return runs.get(0);
+  }
+
+  /** Whether it failed in any run. */
+  public boolean failed() {
+    return runs.stream().anyMatch(step -> step.failed().isPresent());
+  }
+
+  /** Whether every run was compared with its undisturbed variation. */
+  public boolean checked() {
+    return runs.stream().allMatch(step -> conclusion(step).isPresent());
+  }
+
+  /** The number of runs with this conclusion. */
+  public int count(Conclusion conclusion) {
+    return (int)
+        runs.stream().filter(step -> conclusion(step).equals(Optional.of(conclusion))).count();
+  }
+
+  /** Whether more than half of the runs have this conclusion. */
+  public boolean mostly(Conclusion conclusion) {
+    return 2 * count(conclusion) > runs.size();
+  }
+
+  private static Optional<Conclusion> conclusion(DisturbStep step) {
+    return step.impacts().stream()
+        .flatMap(impact -> impact.checked().stream())
+        .map(StepEffect::conclusion)
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Whether a figure is attributed to the event in more than half of the runs. */
+  public boolean caused(Figure figure) {
+    return 2
+            * runs.stream()
+                .filter(
+                    step -> step.impacts().stream().anyMatch(impact -> attributed(impact, figure)))
+                .count()
+        > runs.size();
+  }
+
+  private static boolean attributed(RequestImpact impact, Figure figure) {
+    return impact.checked().filter(effect -> effect.check(figure).attributed()).isPresent();
+  }
+
+  /** The same event with only the requests of one operation. */
+  DisturbedEvent only(Operation operation) {
+    return new DisturbedEvent(
+        runs.stream()
+            .map(
+                step ->
+                    new DisturbStep(
+                        step.event(),
+                        step.what(),
+                        step.failure(),
+                        step.atSeconds(),
+                        step.tookSeconds(),
+                        step.impacts().stream()
+                            .filter(impact -> impact.operation() == operation)
+                            .toList(),
+                        step.seen(),
+                        step.joined(),
+                        step.run()))
+            .toList());
+  }
+
+  /**
+   * A figure over the runs: the errors of all operations, or the time of the worst. In a run that
+   * attributes it for some operations, only those count. Empty if there were no requests.
+   */
+  public Optional<Range> range(Figure figure) {
+    return Range.of(
+        runs.stream()
+            .filter(step -> !step.impacts().isEmpty())
+            .mapToDouble(step -> value(step, figure)));
+  }
+
+  private static double value(DisturbStep step, Figure figure) {
+    boolean any = step.impacts().stream().anyMatch(impact -> attributed(impact, figure));
+    DoubleStream values =
+        step.impacts().stream()
+            .filter(impact -> !any || attributed(impact, figure))
+            .mapToDouble(impact -> value(impact, figure));
+    return figure == Figure.ERRORS ? values.sum() : values.max().orElseThrow();
+  }
+
+  private static double value(RequestImpact impact, Figure figure) {
+    return impact
+        .checked()
+        .map(effect -> effect.check(figure).value())
+        .orElseGet(
+            () ->
+                switch (figure) {
+                  case GAP_MS -> impact.gapMs();
+                  case ERRORS -> (double) impact.failed();
+                  case LONGEST_MS -> impact.longestMs();
+                  case MEDIAN_MS -> Double.NaN;
+                });
+  }
+
+  /** The recovery time of the slowest operation; infinite for a run that did not recover. */
+  public Optional<Range> recoverySeconds() {
+    return Range.of(
+        runs.stream()
+            .flatMapToDouble(
+                step ->
+                    step.impacts().stream()
+                        .mapToDouble(impact -> impact.recovery().orElse(Double.POSITIVE_INFINITY))
+                        .max()
+                        .stream()));
+  }
+
+  /** The median and the extremes of a figure over the runs. */
+  public record Range(double median, double min, double max) {
+
+    private static Optional<Range> of(DoubleStream values) {
+      double[] ascending = values.sorted().toArray();
+      int count = ascending.length;
+      return count == 0
+          ? Optional.empty()
+          : Optional.of(
+              new Range(
+                  (ascending[(count - 1) / 2] + ascending[count / 2]) / 2,
+                  ascending[0],
+                  ascending[count - 1]));
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package org.etcdbench.report.table;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.StepEffect.Conclusion;
+import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.DisturbedEvent;
+import org.etcdbench.report.summary.DisturbedEvent.Range;
+
+/** The table of what is attributed to each event, for all formats. */
+public final class DisturbRows {
+
+  private static final String NONE = "-";
+
+  private final boolean repeated;
+
+  /** The table of a result with this many runs. */
+  public DisturbRows(int runs) {
+    this.repeated = runs > 1;
+  }
+
+  /** The column headers. */
+  public List<String> headers() {
+    return repeated
+        ? List.of(
+            "event", "effect", "unavailable (ms)", "errors", "max latency (ms)", "recovery (s)")
+        : List.of("time", "event", "unavailable", "errors", "max latency", "recovery time");
+  }
+
+  /** The index of the column that names the event. The columns after it hold figures. */
+  public int eventColumn() {
+    return repeated ? 0 : 1;
+  }
+
+  /** How to read the table; empty if it needs no explanation. */
+  public Optional<String> legend(List<DisturbedEvent> events) {
+    if (repeated) {
+      return Optional.of(
+          "Figures are medians, with their range below. Effect counts the runs that exceeded their undisturbed variation.");
+    }
+    return events.stream()
+            .filter(DisturbedEvent::checked)
+            .anyMatch(event -> once(event).contains(NONE))
+        ? Optional.of("A dash is within the variation.")
+        : Optional.empty();
+  }
+
+  /** The lines of one event. */
+  public List<List<String>> lines(DisturbedEvent event) {
+    return repeated ? overRuns(event) : List.of(once(event));
+  }
+
+  /** A conclusion in a few words. */
+  public static String words(Conclusion conclusion) {
+    return switch (conclusion) {
+      case EFFECT -> "effect";
+      case BEGAN_EARLIER -> "began earlier";
+      case TOO_NOISY -> "too noisy";
+      case TOO_SHORT -> "too short";
+      case NO_EFFECT -> "no effect";
+    };
+  }
+
+  private static List<String> once(DisturbedEvent event) {
+    DisturbStep step = event.first();
+    String time = DisturbAnswer.clock(step.atSeconds());
+    String name = event.failed() ? step.event() + " failed" : step.what();
+    Optional<Conclusion> other =
+        Stream.of(Conclusion.values())
+            .filter(one -> one != Conclusion.EFFECT && event.mostly(one))
+            .findFirst();
+    if (other.isPresent()) {
+      return List.of(time, name, words(other.get()), "", "", "");
+    }
+    return List.of(
+        time,
+        name,
+        attributed(event, Figure.GAP_MS).map(Amounts::time).orElse(NONE),
+        attributed(event, Figure.ERRORS).map(Amounts::number).orElse(NONE),
+        attributed(event, Figure.LONGEST_MS).map(Amounts::time).orElse(NONE),
+        event
+            .recoverySeconds()
+            .map(
+                range ->
+                    DisturbCells.recovery(Optional.of(range.median()).filter(Double::isFinite)))
+            .orElse(NONE));
+  }
+
+  private static Optional<Double> attributed(DisturbedEvent event, Figure figure) {
+    return event
+        .range(figure)
+        .filter(range -> !event.checked() || event.caused(figure))
+        .map(Range::median);
+  }
+
+  private static List<List<String>> overRuns(DisturbedEvent event) {
+    int noisy = event.count(Conclusion.TOO_NOISY);
+    List<String> medians = new ArrayList<>();
+    List<String> ranges = new ArrayList<>();
+    medians.add(event.first().event() + (event.failed() ? " failed" : ""));
+    ranges.add("");
+    medians.add(
+        event.checked() ? event.count(Conclusion.EFFECT) + " of " + event.runs().size() : NONE);
+    ranges.add(noisy == 0 ? "" : noisy + " noisy");
+    for (Optional<Range> figure :
+        List.of(
+            event.range(Figure.GAP_MS),
+            event.range(Figure.ERRORS),
+            event.range(Figure.LONGEST_MS),
+            event.recoverySeconds())) {
+      medians.add(figure.map(range -> whole(range.median())).orElse(NONE));
+      ranges.add(figure.map(range -> whole(range.min()) + "-" + whole(range.max())).orElse(""));
+    }
+    return List.of(medians, ranges);
+  }
+
+  /** Only a recovery time can be infinite. */
+  private static String whole(double value) {
+    return Double.isFinite(value) ? Amounts.number(Math.rint(value)) : "never";
+  }
+}
