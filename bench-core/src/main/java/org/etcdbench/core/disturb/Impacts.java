@@ -174,9 +174,7 @@ public record Impacts(Operation operation, RequestLog log) {
     return OptionalLong.empty();
   }
 
-  /**
-   * The median of each whole second. A failed request, or a second without any, counts as endless.
-   */
+  /** The median of each whole second; endless if it has no requests, or most of them failed. */
   private long[] mediansNs(long fromNs, long toNs) {
     int seconds = (int) Math.max(0, (toNs - fromNs) / SECOND_NS);
     List<LongStream.Builder> bySecond = new ArrayList<>();
@@ -192,7 +190,13 @@ public record Impacts(Operation operation, RequestLog log) {
                 .add(ok ? responseNs : Long.MAX_VALUE));
     return bySecond.stream()
         .map(second -> second.build().sorted().toArray())
-        .mapToLong(ascending -> ascending.length == 0 ? Long.MAX_VALUE : median(ascending))
+        .mapToLong(Impacts::medianOfSuccesses)
         .toArray();
+  }
+
+  /** Counting the failures on a member that is down would turn the median into a higher percentile. */
+  private static long medianOfSuccesses(long[] ascending) {
+    long[] successes = Arrays.stream(ascending).filter(ns -> ns < Long.MAX_VALUE).toArray();
+    return successes.length == 0 || 2 * successes.length < ascending.length ? Long.MAX_VALUE : median(successes);
   }
 }

@@ -75,4 +75,15 @@ class ImpactsTest {
 
     assertThat(new Impacts(Operation.RANGE, log).of(0, S / 2, S).p99Before()).isEmpty();
   }
+
+  @Test
+  void recoversWhileOneOfThreeMembersStaysDown() {
+    RequestLog log = new RequestLog();
+    for (long i = 0; i < 30_000; i++) {
+      boolean down = i >= 10_000 && i % 3 == 0;
+      log.add("m" + i % 3, i * MS, down ? Outcome.UNAVAILABLE : Outcome.OK, (1 + i % 10) * MS);
+    }
+
+    assertThat(new Impacts(Operation.PUT, log).of(0, 10 * S, 30 * S).recovery()).hasValue(0.0);
+  }
 }

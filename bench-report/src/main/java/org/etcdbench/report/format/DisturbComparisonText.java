@@ -84,7 +84,7 @@ public final class DisturbComparisonText {
               cell(
                   side,
                   side.recoverySeconds(),
-                  seconds -> Double.isFinite(seconds) ? Amounts.number(seconds) : "never"));
+                  seconds -> Double.isFinite(seconds) ? Amounts.number(seconds) : "unknown"));
     }
   }
 

@@ -179,7 +179,7 @@ public record DisturbAnswer(
   }
 
   /** One finding for each code that invalidates a row, or limits what was observed. */
-  private static Collection<String> findings(BenchResult result) {
+  static Collection<String> findings(BenchResult result) {
     Map<Object, String> sentences = new LinkedHashMap<>();
     result.scenarios().stream()
         .flatMap(row -> row.verdict().findings().stream())

@@ -1,5 +1,6 @@
 package org.etcdbench.report.summary;
 
+import java.util.Collection;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.math3.util.CombinatoricsUtils;
@@ -100,7 +101,7 @@ public record DisturbComparison(List<Side> sides) {
       DisturbAnswer answer = side.answer();
       if (answer.standing() != Standing.RESULT) {
         sentences.add(
-            side.name() + " is " + answer.standing() + ". " + String.join(" ", answer.sentences()));
+            side.name() + " is " + answer.standing() + ". " + String.join(" ", reasons(side)));
       } else {
         DisturbAnswer.targets(side.result())
             .forEach(target -> sentences.add(side.name() + ": " + target));
@@ -119,10 +120,19 @@ public record DisturbComparison(List<Side> sides) {
     return sentences;
   }
 
+  private static Collection<String> reasons(Side side) {
+    DisturbAnswer answer = side.answer();
+    return switch (answer.standing()) {
+      case INVALID -> DisturbAnswer.findings(side.result());
+      case LOST, NOISY -> answer.sentences().subList(0, 1);
+      case PARTIAL, RESULT -> answer.sentences();
+    };
+  }
+
   private List<String> conclusion() {
     if (!complete()) {
       return List.of(
-          "The results are not compared, because one is incomplete, invalid or lost writes.");
+          "The results are not compared, because one is incomplete, is invalid or has lost writes.");
     }
     if (runs() < runsNeeded()) {
       return List.of(

@@ -121,6 +121,6 @@ public final class DisturbRows {
 
   /** Only a recovery time can be infinite. */
   private static String whole(double value) {
-    return Double.isFinite(value) ? Amounts.number(Math.rint(value)) : "never";
+    return Double.isFinite(value) ? Amounts.number(Math.rint(value)) : "unknown";
   }
 }

@@ -227,4 +227,17 @@ class DisturbEffectsTest {
 
     assertThat(compare(seven, seven).runsNeeded()).isEqualTo(6);
   }
+
+  @Test
+  void aSideThatLostWritesIsNamedAndNotCompared() {
+    BenchResult slow = kills(5000, 5100, 5200, 5300);
+    WriteAudit lost = new WriteAudit(10, 0, 0, Map.of("m1", 2L), 0, List.of(), List.of("m1"));
+    DisturbComparison comparison =
+        compare(kills(1000, 1100, 1200, 1300), slow.withDisturbance(new DisturbResult(slow.disturbed().orElseThrow().steps(), lost)));
+
+    assertThat(comparison.differences()).isEmpty();
+    assertThat(comparison.sentences())
+        .contains("new is LOST. Acknowledged writes are missing: 2 on m1 (10 checked on 1 member).")
+        .doesNotContain("No acknowledged write was lost.");
+  }
 }
