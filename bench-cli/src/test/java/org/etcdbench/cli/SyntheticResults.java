@@ -1,6 +1,5 @@
 package org.etcdbench.cli;
 
-import org.etcdbench.core.result.StepEffect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +30,7 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
+import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.result.Verdict;
@@ -192,7 +192,8 @@ final class SyntheticResults {
                         14.2,
                         604.0,
                         15.1,
-                        number % 2 == 0 ? null : Double.valueOf(12), effect(number)))
+                        number % 2 == 0 ? null : Double.valueOf(12),
+                        effect(number)))
             .toList();
     List<SeenChange> seen =
         Stream.of(SeenChange.Kind.values())
@@ -203,17 +204,17 @@ final class SyntheticResults {
             .sorted(Comparator.comparingDouble(SeenChange::atSeconds))
             .toList();
     String what =
-        member
-            + (joins
-                ? " joined as a learner, at attempt 2"
-                : ", the leader, was restarted");
+        member + (joins ? " joined as a learner, at attempt 2" : ", the leader, was restarted");
     return new DisturbStep(event, what, null, at, 0.1, impacts, seen, joins ? member : null);
   }
 
   private static StepEffect effect(int number) {
     boolean caused = number % 3 != 0;
     return new StepEffect(
-        caused ? StepEffect.Conclusion.EFFECT : StepEffect.Conclusion.TOO_NOISY, 5, 60, 0,
+        caused ? StepEffect.Conclusion.EFFECT : StepEffect.Conclusion.TOO_NOISY,
+        5,
+        60,
+        0,
         Stream.of(StepEffect.Figure.values())
             .map(figure -> new StepEffect.Check(figure, 900.0 + number, 140, 420, caused))
             .toList());

@@ -194,9 +194,13 @@ public record Impacts(Operation operation, RequestLog log) {
         .toArray();
   }
 
-  /** Counting the failures on a member that is down would turn the median into a higher percentile. */
+  /**
+   * Counting the failures on a member that is down would turn the median into a higher percentile.
+   */
   private static long medianOfSuccesses(long[] ascending) {
     long[] successes = Arrays.stream(ascending).filter(ns -> ns < Long.MAX_VALUE).toArray();
-    return successes.length == 0 || 2 * successes.length < ascending.length ? Long.MAX_VALUE : median(successes);
+    return successes.length == 0 || 2 * successes.length < ascending.length
+        ? Long.MAX_VALUE
+        : median(successes);
   }
 }

@@ -47,7 +47,7 @@ class AttributionSimulationTest {
             percent(
                 "harmless step at " + at + " s blamed, exponent " + exponent,
                 () ->
-                    busy(random, at, exponent).effects().get(0).conclusion() == Conclusion.EFFECT))
+                    busy(random, at, exponent).shows(effect -> effect.conclusion() == Conclusion.EFFECT)))
         .isLessThanOrEqualTo(5);
   }
 
@@ -63,10 +63,7 @@ class AttributionSimulationTest {
                 () ->
                     busy(random, at, exponent)
                         .stall(at, 1 + random.nextDouble())
-                        .effects()
-                        .get(0)
-                        .check(Figure.GAP_MS)
-                        .attributed()))
+                        .shows(effect -> effect.check(Figure.GAP_MS).attributed())))
         .isGreaterThanOrEqualTo(leastPercent);
   }
 
@@ -81,10 +78,7 @@ class AttributionSimulationTest {
                     busy(random, 20, 1.5)
                             .stall(20, 1 + random.nextDouble())
                             .down(20, 40)
-                            .effects()
-                            .get(0)
-                            .conclusion()
-                        == Conclusion.EFFECT))
+                            .shows(effect -> effect.conclusion() == Conclusion.EFFECT)))
         .isGreaterThanOrEqualTo(99);
   }
 }

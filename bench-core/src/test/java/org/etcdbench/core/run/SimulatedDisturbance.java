@@ -1,5 +1,6 @@
 package org.etcdbench.core.run;
 
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
@@ -23,6 +24,7 @@ final class SimulatedDisturbance {
 
   private static final double NS_PER_S = 1e9;
   private static final int PER_SEC = 100;
+  private static final List<String> MEMBERS = List.of("m1", "m2", "m3");
 
   private final int seconds;
   private final List<StepRecord> steps = new ArrayList<>();
@@ -77,18 +79,27 @@ final class SimulatedDisturbance {
   /** The impact of each step. */
   List<RequestImpact> impacts() {
     RequestLog log = new RequestLog();
+    NavigableMap<Long, Long> comingNs = new TreeMap<>(stallsNs);
+    long servedNs = 0;
     for (int i = 0; i < seconds * PER_SEC; i++) {
       long dueNs = ns((double) i / PER_SEC);
+      while (!comingNs.isEmpty() && comingNs.firstKey() <= dueNs) {
+        servedNs = Math.max(servedNs, comingNs.pollFirstEntry().getValue());
+      }
       boolean fails = i % 3 == 0 && within(down, dueNs);
-      long servedNs = stallsNs.headMap(dueNs, true).values().stream().reduce(dueNs, Math::max);
-      long responseNs =
-          servedNs - dueNs + ns(slow.stream().anyMatch(span -> within(span, dueNs)) ? 0.01 : 0.002);
-      log.add("m" + i % 3, dueNs, fails ? Outcome.UNAVAILABLE : Outcome.OK, fails ? ns(0.03) : responseNs);
+      boolean slowed = !slow.isEmpty() && slow.stream().anyMatch(span -> within(span, dueNs));
+      long responseNs = Math.max(0, servedNs - dueNs) + ns(slowed ? 0.01 : 0.002);
+      log.add(MEMBERS.get(i % 3), dueNs, fails ? Outcome.UNAVAILABLE : Outcome.OK, fails ? ns(0.03) : responseNs);
     }
     return new StepImpacts(steps, List.of(), ns(seconds), lead)
         .measure(Map.of(Operation.PUT, log), pausesNs).stream()
             .map(step -> step.impacts().get(0))
             .toList();
+  }
+
+  /** Whether the first step was checked, and meets a condition. */
+  boolean shows(Predicate<StepEffect> condition) {
+    return impacts().get(0).checked().filter(condition).isPresent();
   }
 
   List<StepEffect> effects() {

@@ -1,7 +1,7 @@
 package org.etcdbench.report.summary;
 
-import java.util.Collection;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.apache.commons.math3.util.CombinatoricsUtils;
 import org.etcdbench.core.result.BenchResult;

@@ -233,7 +233,9 @@ class DisturbEffectsTest {
     BenchResult slow = kills(5000, 5100, 5200, 5300);
     WriteAudit lost = new WriteAudit(10, 0, 0, Map.of("m1", 2L), 0, List.of(), List.of("m1"));
     DisturbComparison comparison =
-        compare(kills(1000, 1100, 1200, 1300), slow.withDisturbance(new DisturbResult(slow.disturbed().orElseThrow().steps(), lost)));
+        compare(
+            kills(1000, 1100, 1200, 1300),
+            slow.withDisturbance(new DisturbResult(slow.disturbed().orElseThrow().steps(), lost)));
 
     assertThat(comparison.differences()).isEmpty();
     assertThat(comparison.sentences())
