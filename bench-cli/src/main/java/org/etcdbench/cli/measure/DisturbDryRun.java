@@ -8,7 +8,6 @@ import org.etcdbench.api.runner.RunPreview;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.run.DisturbPlan;
-import org.etcdbench.core.run.ObserveBenchmark;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.digits.Decimals;
@@ -71,7 +70,7 @@ final class DisturbDryRun {
   private static void printLoad(Plan plan, String heading, PrintWriter out) {
     out.println();
     out.println(heading);
-    List<Scenario> loads = ObserveBenchmark.allLoads(plan, Duration.ZERO).scenarios();
+    List<Scenario> loads = DisturbPlan.loads(plan);
     for (int i = 0; i < loads.size(); i++) {
       Scenario load = loads.get(i);
       out.println(

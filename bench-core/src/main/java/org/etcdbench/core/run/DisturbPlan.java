@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.disturb.Script;
@@ -80,6 +81,11 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
               + " requests in total");
     }
     return plan;
+  }
+
+  /** The tests of a plan, followed by the audited writes that accompany them. */
+  public static List<Scenario> loads(Plan plan) {
+    return Stream.concat(plan.scenarios().stream(), AuditedKeys.of(plan).stream()).toList();
   }
 
   private static boolean needsCalm(Operation operation) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.Endpoint;
@@ -65,11 +64,7 @@ public final class ObserveBenchmark {
    * @throws IllegalArgumentException if a scenario cannot run while the cluster changes
    */
   public static Plan allLoads(Plan plan, Duration length) {
-    return plan.with(
-        Stream.concat(
-                DisturbPlan.requireLoads(plan, length).scenarios().stream(),
-                AuditedKeys.of(plan).stream())
-            .toList());
+    return plan.with(DisturbPlan.loads(DisturbPlan.requireLoads(plan, length)));
   }
 
   /** Runs it. Interrupting the calling thread ends the load, and the writes are still audited. */

@@ -47,7 +47,8 @@ class AttributionSimulationTest {
             percent(
                 "harmless step at " + at + " s blamed, exponent " + exponent,
                 () ->
-                    busy(random, at, exponent).shows(effect -> effect.conclusion() == Conclusion.EFFECT)))
+                    busy(random, at, exponent)
+                        .shows(effect -> effect.conclusion() == Conclusion.EFFECT)))
         .isLessThanOrEqualTo(5);
   }
 
@@ -76,9 +77,9 @@ class AttributionSimulationTest {
                 "killed leader found",
                 () ->
                     busy(random, 20, 1.5)
-                            .stall(20, 1 + random.nextDouble())
-                            .down(20, 40)
-                            .shows(effect -> effect.conclusion() == Conclusion.EFFECT)))
+                        .stall(20, 1 + random.nextDouble())
+                        .down(20, 40)
+                        .shows(effect -> effect.conclusion() == Conclusion.EFFECT)))
         .isGreaterThanOrEqualTo(99);
   }
 }

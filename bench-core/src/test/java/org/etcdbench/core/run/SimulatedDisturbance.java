@@ -1,6 +1,5 @@
 package org.etcdbench.core.run;
 
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.disturb.Span;
 import org.etcdbench.core.result.RequestImpact;
@@ -89,7 +89,11 @@ final class SimulatedDisturbance {
       boolean fails = i % 3 == 0 && within(down, dueNs);
       boolean slowed = !slow.isEmpty() && slow.stream().anyMatch(span -> within(span, dueNs));
       long responseNs = Math.max(0, servedNs - dueNs) + ns(slowed ? 0.01 : 0.002);
-      log.add(MEMBERS.get(i % 3), dueNs, fails ? Outcome.UNAVAILABLE : Outcome.OK, fails ? ns(0.03) : responseNs);
+      log.add(
+          MEMBERS.get(i % 3),
+          dueNs,
+          fails ? Outcome.UNAVAILABLE : Outcome.OK,
+          fails ? ns(0.03) : responseNs);
     }
     return new StepImpacts(steps, List.of(), ns(seconds), lead)
         .measure(Map.of(Operation.PUT, log), pausesNs).stream()

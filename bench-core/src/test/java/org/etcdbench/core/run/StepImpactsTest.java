@@ -26,7 +26,9 @@ class StepImpactsTest {
     StepEffect kill = run.effects().get(0);
     assertThat(kill.check(Figure.GAP_MS).value()).isCloseTo(1200, within(5.0));
     assertThat(kill.check(Figure.GAP_MS).undisturbed()).as("with a member down").isEqualTo(20);
-    assertThat(kill.check(Figure.ERRORS).value()).as("all but the one in flight at the restart").isEqualTo(666);
+    assertThat(kill.check(Figure.ERRORS).value())
+        .as("all but the one in flight at the restart")
+        .isEqualTo(666);
   }
 
   @Test
