@@ -91,6 +91,12 @@ final class ClusterFactory {
     return found;
   }
 
+  /** The binary that an upgrade event installs, whatever binary the members start with. */
+  EtcdBinary upgradeTarget(String version, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    return LocalEtcd.upgradeTarget(version, options.environment(), progress);
+  }
+
   private static @Nullable LocalSecurity security(
       Plan plan, EtcdSecurity asked, ResultDestination result) {
     boolean tls = asked.tls() || plan.security().tls();

@@ -90,7 +90,7 @@ record DisturbPlanner(
     Map<String, Path> binaries = new HashMap<>();
     for (DisturbEvent event : script.events()) {
       if (event.action() == Action.UPGRADE) {
-        EtcdBinary target = clusters.binary(LocalEtcd.ANY, event.version(), progress);
+        EtcdBinary target = clusters.upgradeTarget(event.version(), progress);
         checkUpgrade(event, version, target.version()).ifPresent(warnings);
         requireArguments(event, target, plan.etcdArgs());
         binaries.put(event.version(), target.path());

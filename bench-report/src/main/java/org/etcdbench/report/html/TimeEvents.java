@@ -138,6 +138,9 @@ final class TimeEvents {
   /** Each is a kind of its own, as all of them are to be seen. */
   private void steps(Timeline.Part part, RunResult run, List<DisturbStep> steps) {
     for (DisturbStep step : steps) {
+      if (step.runNumber() != run.run()) {
+        continue;
+      }
       Instant at = run.startedAt().plusMillis(Math.round(step.atSeconds() * MS_PER_S));
       String name = step.event().replaceFirst("@.*", "");
       add(part, at, Marker.TRIANGLE, name, step.what(), 1);
