@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.cluster.existing.ExistingClusters;
@@ -24,7 +25,7 @@ import org.etcdbench.core.time.Time;
 /**
  * An existing cluster. Its size and member names override those of the profile.
  *
- * @param size how many members it has, including those without an endpoint
+ * @param listed its member list, which includes members without an endpoint
  * @param names of the members behind the URLs, in the same order
  * @param statuses of the same members
  */
@@ -32,7 +33,7 @@ record ExistingMembers(
     List<URI> urls,
     Access access,
     Safety safety,
-    int size,
+    List<ListedMember> listed,
     List<String> names,
     List<MemberStatus> statuses,
     Time time) {
@@ -58,15 +59,22 @@ record ExistingMembers(
             to.access(),
             MemberFacts.NONE,
             options.time())) {
+      // first, because it explains why an endpoint is unusable
+      List<String> names = there.names();
       return new ExistingMembers(
           to.urls(),
           to.access(),
           site.safety(),
-          there.size(),
-          there.names(),
+          there.listed(),
+          names,
           there.statuses(),
           options.time());
     }
+  }
+
+  /** How many members it has, including those without an endpoint. */
+  int size() {
+    return listed.size();
   }
 
   /** The members that report no quota, in their status or their metrics, if none was stated. */

@@ -62,7 +62,10 @@ record Planner(
   }
 
   private RunProfile profile() {
-    return sized(options.profile());
+    return sized(
+        existing
+            .map(there -> new ReachableTargets(there).adapt(options.profile()))
+            .orElse(options.profile()));
   }
 
   private RunProfile sized(RunProfile profile) {
@@ -296,8 +299,10 @@ record Planner(
       List<Job> jobs, Duration expected, List<String> notice, List<String> warnings, Body body)
       throws InterruptedException {
     jobs.forEach(job -> ResourceCheck.of(job, options.environment()).require(job.plan()));
+    existing.ifPresent(there -> new ReachableTargets(there).require(jobs.get(0).plan()));
     List<String> all = new ArrayList<>(warnings);
     if (existing.isPresent() && !notice.isEmpty()) {
+      new ReachableTargets(existing.get()).warning(options.profile()).ifPresent(all::add);
       List<String> unknown = existing.get().withUnknownQuota(jobs.get(0).plan());
       if (!unknown.isEmpty()) {
         all.add(LoadNotice.unknownQuota(unknown));

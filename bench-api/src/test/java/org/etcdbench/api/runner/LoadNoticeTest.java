@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
@@ -35,11 +36,17 @@ class LoadNoticeTest {
         .toList();
   }
 
+  private static List<ListedMember> listed(int count) {
+    return members(count).stream()
+        .map(member -> new ListedMember(member.id(), member.name(), List.of(), false))
+        .toList();
+  }
+
   private static List<String> notice(Plan plan, int named, boolean keep) {
     Safety safety = new Safety(false, keep, false, Set.of(), 0, OptionalLong.empty());
     ExistingMembers cluster =
         new ExistingMembers(
-            List.of(), Access.OPEN, safety, 3, List.of(), members(named), Time.SYSTEM);
+            List.of(), Access.OPEN, safety, listed(3), List.of(), members(named), Time.SYSTEM);
     return new LoadNotice(cluster, plan, LoadFootprint.of(plan)).ofRuns();
   }
 

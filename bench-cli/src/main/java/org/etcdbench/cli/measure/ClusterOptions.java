@@ -3,8 +3,10 @@ package org.etcdbench.cli.measure;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.etcdbench.api.runner.Fork;
 import org.etcdbench.api.runner.Safety;
 import org.etcdbench.api.runner.Site;
 import org.etcdbench.cli.console.Surroundings;
@@ -12,6 +14,7 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.options.AccessOptions;
 import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.EtcdOptions;
+import org.etcdbench.cli.options.EtcdctlVariables;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.LeftoverOptions;
 import org.etcdbench.cli.options.Options;
@@ -20,7 +23,9 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.MemberMachine;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that say which members are measured. */
 @Heading(Heading.Group.MANAGED)
@@ -87,6 +92,10 @@ final class ClusterOptions {
           "Metrics URLs of the members, in member order or as member=URL. Default: the client URLs.")
   private List<String> metricsUrls = new ArrayList<>();
 
+  @Spec private CommandSpec command;
+
+  private boolean mentionedEtcdctl;
+
   /** Checks what picocli cannot. */
   void check(List<DriverKind> drivers) {
     if (cluster != null && !endpoints.isEmpty()) {
@@ -116,15 +125,23 @@ final class ClusterOptions {
           LeftoverOptions.REMOVE
               + " requires --endpoints: managed members always start without data");
     }
-    access.check(urls());
-    if (!existing() && access.given().isPresent()) {
-      throw new UsageException(access.given().get() + " requires --endpoints");
-    }
+    checkAccess();
     safety.check(existing());
     if (drivers.contains(DriverKind.LOOPBACK)
         && (existing() || etcd.binaryGiven() || image != null || tls || auth)) {
       throw new UsageException(
           "the loopback driver sends no requests to etcd; remove --endpoints, --etcd, --etcd-version, --image, --tls and --auth");
+    }
+  }
+
+  /** The options of an existing cluster are checked later, with the profile and the environment. */
+  private void checkAccess() {
+    endpoints.forEach(text -> ClientUrls.parse(text, false));
+    if (!existing()) {
+      access.check(List.of());
+      if (access.given().isPresent()) {
+        throw new UsageException(access.given().get() + " requires --endpoints");
+      }
     }
   }
 
@@ -174,10 +191,6 @@ final class ClusterOptions {
     return etcd;
   }
 
-  List<URI> urls() {
-    return endpoints.stream().map(text -> ClientUrls.parse(text, access.secured())).toList();
-  }
-
   List<String> metricsUrls() {
     return List.copyOf(metricsUrls);
   }
@@ -193,8 +206,8 @@ final class ClusterOptions {
       return new Site.Existing(
           ofProfile -> {
             access.fallBackOn(ofProfile);
-            access.check(urls());
-            return new Site.Existing.Endpoints(urls(), access.access(surroundings));
+            List<URI> urls = access.urls(endpoints, surroundings);
+            return new Site.Existing.Endpoints(urls, access.access(urls, surroundings));
           },
           new Safety(
               gentle,
@@ -204,12 +217,31 @@ final class ClusterOptions {
               safety.hashUpToBytes(),
               safety.quotaBytes()));
     }
+    mentionEtcdctlEndpoints(surroundings.environment());
     EtcdSecurity security = new EtcdSecurity(tls, auth);
     return docker()
         ? new Site.Containers(
             new ContainerClusters(Optional.ofNullable(image), members.etcdVersion(), surroundings),
             security)
         : new Site.Local(members.local(), security);
+  }
+
+  /** Once, and only if no option shows that the user wants managed members. */
+  private void mentionEtcdctlEndpoints(Map<String, String> environment) {
+    boolean wantsManaged = cluster != null || etcd.given() || tls || auth;
+    if (mentionedEtcdctl
+        || wantsManaged
+        || Fork.of(environment).isPresent()
+        || new EtcdctlVariables(environment).endpoints().isEmpty()) {
+      return;
+    }
+    mentionedEtcdctl = true;
+    command
+        .commandLine()
+        .getErr()
+        .println(
+            "# ETCDCTL_ENDPOINTS is ignored: to send load to that cluster instead of local members, add "
+                + EtcdctlVariables.AS_OPTION);
   }
 
   /** What is allowed on the members of {@code --endpoints}. */

@@ -6,6 +6,7 @@ import org.etcdbench.cli.console.Version;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.result.member.ActiveAlarm;
+import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.report.operator.OperatorTables;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,6 +23,11 @@ public final class AlarmsCommand extends MemberCommand {
 
   public AlarmsCommand(Surroundings surroundings) {
     super(surroundings);
+  }
+
+  @Override
+  boolean readOnly() {
+    return !disarm;
   }
 
   @Override

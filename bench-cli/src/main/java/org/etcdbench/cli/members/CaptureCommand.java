@@ -105,7 +105,7 @@ public final class CaptureCommand implements Callable<Integer> {
             Options.read("--max-bytes", () -> bytes(maxBytes)),
             observe::targets);
     PrintWriter err = spec.commandLine().getErr();
-    Target target = members.target(surroundings, err);
+    Target target = members.target(true, surroundings, err);
     Captured captured =
         new Capture(target.members(), target.access(), target.time(), this::tell).run(settings);
     if (file != null || captured.profile().isEmpty()) {

@@ -8,6 +8,7 @@ import org.etcdbench.core.cluster.operate.DefragListener;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.result.member.DefragReport;
 import org.etcdbench.core.result.member.DefragStep;
+import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.report.operator.OperatorTables;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,6 +28,11 @@ public final class DefragCommand extends MemberCommand {
 
   public DefragCommand(Surroundings surroundings) {
     super(surroundings);
+  }
+
+  @Override
+  boolean readOnly() {
+    return false;
   }
 
   @Override

@@ -31,6 +31,11 @@ abstract class MemberCommand implements Callable<Integer> {
    */
   record Outcome(Listing<?> listing, boolean good) {}
 
+  /** Whether the command leaves the cluster unchanged. */
+  boolean readOnly() {
+    return true;
+  }
+
   /** Asks them. */
   abstract Outcome ask(Operator operator) throws ClusterException, InterruptedException;
 
@@ -38,7 +43,7 @@ abstract class MemberCommand implements Callable<Integer> {
   public final Integer call() throws ClusterException, InterruptedException {
     // a wrong format is told before anything is asked
     output.format();
-    Target target = members.target(surroundings, err());
+    Target target = members.target(readOnly(), surroundings, err());
     Outcome outcome = ask(target);
     output.print(outcome.listing(), spec.commandLine().getOut());
     return outcome.good() && target.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED;

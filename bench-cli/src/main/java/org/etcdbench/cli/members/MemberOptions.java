@@ -24,14 +24,14 @@ final class MemberOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Client URLs of the members. Default: the cluster started by 'cluster up', otherwise http://127.0.0.1:2379.")
+          "Client URLs of the members. Default: the cluster started by 'cluster up', then ETCDCTL_ENDPOINTS unless the command changes the cluster, then http://127.0.0.1:2379.")
   private List<String> endpoints = new ArrayList<>();
 
   /** The members that are to be asked; those of them that cannot be are named on stderr. */
-  Target target(Surroundings surroundings, PrintWriter err)
+  Target target(boolean readOnly, Surroundings surroundings, PrintWriter err)
       throws ClusterException, InterruptedException {
     Consumer<String> tell = sentence -> err.println("# " + sentence);
-    Optional<Target> found = options.find(endpoints, surroundings, tell);
+    Optional<Target> found = options.find(endpoints, readOnly, surroundings, tell);
     return found.isPresent() ? found.get() : options.at(USUAL, surroundings, tell);
   }
 }

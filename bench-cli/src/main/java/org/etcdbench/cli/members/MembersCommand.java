@@ -1,9 +1,12 @@
 package org.etcdbench.cli.members;
 
+import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
+import org.etcdbench.core.result.member.MemberEntry;
+import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.report.operator.OperatorTables;
 import picocli.CommandLine.Command;
 
@@ -21,6 +24,12 @@ public final class MembersCommand extends MemberCommand {
 
   @Override
   Outcome ask(Operator operator) throws ClusterException, InterruptedException {
-    return new Outcome(OperatorTables.members(operator.members()), true);
+    List<MemberEntry> listed = operator.members();
+    if (listed.stream().anyMatch(MemberEntry::proxy)) {
+      err()
+          .println(
+              "# WARNING: the endpoint is an etcd grpc-proxy, which lists proxies instead of members");
+    }
+    return new Outcome(OperatorTables.members(listed), true);
   }
 }

@@ -67,7 +67,7 @@ public final class PreflightCommand implements Callable<Integer> {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Client URLs of the members. Default: the cluster started by 'cluster up'; if there is none, only the load generator is checked.")
+          "Client URLs of the members. Default: the cluster started by 'cluster up', then ETCDCTL_ENDPOINTS; if there is neither, only the load generator is checked.")
   private List<String> endpoints = new ArrayList<>();
 
   @Option(
@@ -158,23 +158,24 @@ public final class PreflightCommand implements Callable<Integer> {
               .run(watched, conns, this::tell));
     }
     if (forJoin) {
-      checks.add(0, join(target));
+      checks.add(0, join(target.orElseThrow()));
     }
     return checks;
   }
 
-  private Check join(Optional<Target> target) throws InterruptedException {
-    Target cluster =
-        target.orElseThrow(
-            () -> new UsageException("--for-join requires a cluster; specify --endpoints"));
-    tell("downloading a snapshot from a follower");
+  private Check join(Target cluster) throws InterruptedException {
+    tell("downloading a snapshot, from a follower if the endpoints include one");
     return JoinCheck.of(cluster.urls(), cluster.access(), cluster.time());
   }
 
   private Optional<Target> target() throws ClusterException, InterruptedException {
-    Optional<Target> target = options.find(endpoints, surroundings, this::tell);
+    boolean readOnly = !forJoin && !leftovers.remove();
+    Optional<Target> target = options.find(endpoints, readOnly, surroundings, this::tell);
     if (target.isPresent()) {
       return target;
+    }
+    if (forJoin) {
+      throw new UsageException("--for-join requires a cluster; specify --endpoints");
     }
     Optional<String> given =
         leftovers.remove() ? Optional.of(LeftoverOptions.REMOVE) : options.given();

@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.options.AccessOptions;
-import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberAddress;
@@ -74,11 +73,7 @@ record Target(List<MemberAddress> members, Access access, Time time, List<String
       if (name != null) {
         throw new UsageException("--endpoints and --name are mutually exclusive");
       }
-      return Optional.of(
-          given(
-              endpoints.stream().map(url -> ClientUrls.parse(url, access.secured())).toList(),
-              access,
-              surroundings));
+      return Optional.of(given(endpoints, access, surroundings));
     }
     Optional<StandingCluster> standing =
         standing(surroundings, name == null ? Standing.DEFAULT_NAME : name);
@@ -90,17 +85,18 @@ record Target(List<MemberAddress> members, Access access, Time time, List<String
         : Optional.empty();
   }
 
-  /** These members, let in as the options say. */
-  static Target given(List<URI> urls, AccessOptions access, Surroundings surroundings) {
-    access.check(urls);
-    return of(urls, access.access(surroundings), surroundings.time());
+  /** These endpoints, with the access that the options and etcdctl's variables specify. */
+  static Target given(List<String> endpoints, AccessOptions access, Surroundings surroundings) {
+    List<URI> urls = access.urls(endpoints, surroundings);
+    return of(urls, access.access(urls, surroundings), surroundings.time());
   }
 
   private static Target ours(
       StandingCluster cluster, AccessOptions access, Surroundings surroundings)
       throws ClusterException {
     if (access.given().isPresent()) {
-      return given(cluster.urls(), access, surroundings);
+      access.check(cluster.urls());
+      return of(cluster.urls(), access.access(surroundings), surroundings.time());
     }
     return of(cluster.urls(), cluster.access(), surroundings.time());
   }

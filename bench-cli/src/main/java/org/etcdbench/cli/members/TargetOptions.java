@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.options.AccessOptions;
 import org.etcdbench.cli.options.ClientUrls;
+import org.etcdbench.cli.options.EtcdctlVariables;
 import org.etcdbench.core.cluster.ClusterException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -28,23 +29,49 @@ final class TargetOptions {
   private @Nullable String name;
 
   /**
-   * The members of these endpoints, or else of the cluster that {@code cluster up} started; empty
-   * if there is neither.
+   * The members of these endpoints, or else of the cluster that {@code cluster up} started, or else
+   * of {@code ETCDCTL_ENDPOINTS}; empty if there are none.
    *
+   * @param readOnly false if the command changes or loads the cluster, which the environment alone
+   *     must not select
    * @param tell gets a sentence for each member that cannot be asked
    */
-  Optional<Target> find(List<String> endpoints, Surroundings surroundings, Consumer<String> tell)
+  Optional<Target> find(
+      List<String> endpoints, boolean readOnly, Surroundings surroundings, Consumer<String> tell)
       throws ClusterException, InterruptedException {
-    Optional<Target> named = Target.find(endpoints, name, access, surroundings);
-    return named.isPresent() ? Optional.of(whole(named.get(), tell)) : named;
+    Optional<Target> found = Target.find(endpoints, name, access, surroundings);
+    List<String> ofEtcdctl = new EtcdctlVariables(surroundings.environment()).endpoints();
+    if (endpoints.isEmpty() && name == null && !ofEtcdctl.isEmpty()) {
+      if (found.isEmpty() && readOnly) {
+        found = Optional.of(ofEtcdctl(ofEtcdctl, surroundings, tell));
+      } else {
+        tell.accept(
+            "WARNING: ETCDCTL_ENDPOINTS is ignored, because "
+                + (found.isPresent()
+                    ? "'cluster up' started a cluster"
+                    : "this command changes or loads a cluster")
+                + "; to use it, add "
+                + EtcdctlVariables.AS_OPTION);
+      }
+    }
+    return found.isPresent() ? Optional.of(whole(found.get(), tell)) : found;
+  }
+
+  private Target ofEtcdctl(
+      List<String> endpoints, Surroundings surroundings, Consumer<String> tell) {
+    for (String endpoint : endpoints) {
+      ClientUrls.parse(EtcdctlVariables.ENDPOINTS, endpoint, false);
+    }
+    tell.accept("Using " + EtcdctlVariables.ENDPOINTS + "=" + String.join(",", endpoints));
+    return Target.given(endpoints, access, surroundings);
   }
 
   /** The member at this address, which nobody named. */
   Target at(String address, Surroundings surroundings, Consumer<String> tell)
       throws ClusterException, InterruptedException {
-    URI url = ClientUrls.parse(address, access.secured());
+    URI url = access.urls(List.of(address), surroundings).get(0);
     tell.accept("no cluster was started with 'cluster up'; using " + url);
-    return whole(Target.given(List.of(url), access, surroundings), tell);
+    return whole(Target.given(List.of(address), access, surroundings), tell);
   }
 
   private Target whole(Target named, Consumer<String> tell)

@@ -1,5 +1,6 @@
 package org.etcdbench.cli.options;
 
+import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -7,12 +8,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.AccessException;
 import org.etcdbench.core.access.AccessSettings;
 import org.etcdbench.core.access.Tls;
+import org.etcdbench.core.cluster.operate.Operator;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options for TLS and authentication; to be mixed into every command that talks to members. */
 @Heading(Heading.Group.ACCESS)
@@ -64,6 +69,8 @@ public final class AccessOptions {
       description = "File that contains the password for --user.")
   private @Nullable Path passwordFile;
 
+  @Spec private CommandSpec command;
+
   private AccessSettings ofProfile = AccessSettings.NONE;
   private @Nullable Access read;
 
@@ -75,6 +82,14 @@ public final class AccessOptions {
   /** Whether anything is said about TLS: endpoints without a scheme are then https. */
   public boolean secured() {
     return tlsOption().isPresent() || !ofProfile.tls().equals(Tls.DEFAULT);
+  }
+
+  /** Parses endpoints. One without a scheme uses https if an option or a variable asks for TLS. */
+  public List<URI> urls(List<String> endpoints, Surroundings surroundings) {
+    EtcdctlVariables variables = new EtcdctlVariables(surroundings.environment());
+    return endpoints.stream()
+        .map(text -> ClientUrls.parse(text, secured() || variables.secures(text.strip())))
+        .toList();
   }
 
   /** The first option that was given. */
@@ -97,7 +112,11 @@ public final class AccessOptions {
 
   /** Checks what can be checked without reading a file or asking anybody. */
   public void check(List<URI> urls) {
-    settings();
+    settings(EtcdctlAccess.none());
+    requireHttps(urls);
+  }
+
+  private void requireHttps(List<URI> urls) {
     Optional<URI> open = urls.stream().filter(url -> !"https".equals(url.getScheme())).findFirst();
     if (secured() && open.isPresent()) {
       throw new UsageException(
@@ -107,7 +126,8 @@ public final class AccessOptions {
     }
   }
 
-  private AccessSettings settings() {
+  /** Options override the profile, which overrides etcdctl's variables. */
+  private AccessSettings settings(EtcdctlAccess etcdctl) {
     Tls below = ofProfile.tls();
     try {
       // a certificate and its key, a user and the password, come from one place
@@ -119,9 +139,10 @@ public final class AccessOptions {
               ownCert ? key : below.key(),
               skipVerify || (caCert == null && below.skipVerify()),
               serverName != null ? serverName : below.serverName());
+      String name = user != null ? user : ofProfile.user();
       return new AccessSettings(
-          tls,
-          user != null ? user : ofProfile.user(),
+          etcdctl.complete(tls),
+          name != null ? name : etcdctl.user().orElse(null),
           passwordFile != null ? passwordFile : user != null ? null : ofProfile.passwordFile());
     } catch (IllegalArgumentException e) {
       throw new UsageException("--" + e.getMessage());
@@ -136,28 +157,67 @@ public final class AccessOptions {
   public Access access(Surroundings surroundings) {
     Access known = read;
     if (known == null) {
-      known = read(surroundings);
+      known = read(EtcdctlAccess.none(), surroundings);
       read = known;
     }
     return known;
   }
 
-  private Access read(Surroundings surroundings) {
+  /**
+   * The same for these endpoints, with etcdctl's variables for what no option says. The variables
+   * that are used are announced once.
+   */
+  public Access access(List<URI> urls, Surroundings surroundings) {
+    requireHttps(urls);
+    if (read != null) {
+      return read;
+    }
+    EtcdctlAccess etcdctl =
+        new EtcdctlAccess(new EtcdctlVariables(surroundings.environment()), urls);
+    Access access = read(etcdctl, surroundings);
+    // etcdctl works with a user on a cluster without authentication, so its variables must too
+    if (etcdctl.usesUser() && authDisabled(urls, access, surroundings)) {
+      etcdctl.dropUser();
+      access = new Access(access.tls(), null);
+    }
+    PrintWriter err = Verbosity.always(command.commandLine().getErr());
+    etcdctl.announcement().forEach(line -> err.println("# " + line));
+    err.flush();
+    read = access;
+    return access;
+  }
+
+  private static boolean authDisabled(List<URI> urls, Access access, Surroundings surroundings) {
     try {
-      return settings().read(name -> password(name, surroundings));
+      return Operator.authDisabled(urls, access, surroundings.time());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private Access read(EtcdctlAccess etcdctl, Surroundings surroundings) {
+    try {
+      return settings(etcdctl).read(name -> password(name, etcdctl, surroundings));
     } catch (AccessException e) {
-      throw new UsageException("--" + e.getMessage());
+      throw new UsageException(etcdctl.describe(e));
     } catch (IllegalArgumentException e) {
       throw new UsageException(
           e.getMessage()
               + ", and there is no terminal to prompt for it; use --password-file, or set "
-              + PASSWORD
+              + (etcdctl.usesUser() ? EtcdctlVariables.PASSWORD : PASSWORD)
               + " in the environment");
     }
   }
 
-  private static Optional<String> password(String name, Surroundings surroundings) {
-    return Optional.ofNullable(surroundings.environment().get(PASSWORD))
-        .or(() -> surroundings.prompt().ask("Password for etcd user " + name + ": "));
+  /** The variable that belongs with the source of the user's name comes first. */
+  private static Optional<String> password(
+      String name, EtcdctlAccess etcdctl, Surroundings surroundings) {
+    Optional<String> own = Optional.ofNullable(surroundings.environment().get(PASSWORD));
+    Optional<String> set =
+        etcdctl.usesUser()
+            ? etcdctl.password(name).or(() -> own)
+            : own.or(() -> etcdctl.password(name));
+    return set.or(() -> surroundings.prompt().ask("Password for etcd user " + name + ": "));
   }
 }

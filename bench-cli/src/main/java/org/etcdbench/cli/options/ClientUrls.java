@@ -11,6 +11,15 @@ public final class ClientUrls {
 
   /** A client URL; without a scheme it is a secured or a plain one, as told. */
   public static URI parse(String text, boolean secured) {
+    return parse("--endpoints", text, secured);
+  }
+
+  /**
+   * The same for a URL from elsewhere.
+   *
+   * @param source the option or variable that an error names
+   */
+  public static URI parse(String source, String text, boolean secured) {
     String plain = text.strip();
     String full = plain.contains("://") ? plain : (secured ? "https://" : "http://") + plain;
     try {
@@ -25,14 +34,15 @@ public final class ClientUrls {
         return URI.create(url.getScheme() + "://" + url.getAuthority());
       }
     } catch (IllegalArgumentException e) {
-      throw wrong(text);
+      throw wrong(source, text);
     }
-    throw wrong(text);
+    throw wrong(source, text);
   }
 
-  private static UsageException wrong(String text) {
+  private static UsageException wrong(String source, String text) {
     return new UsageException(
-        "--endpoints must be URLs of the form http://host:port or https://host:port, got: '"
+        source
+            + " must be URLs of the form http://host:port or https://host:port, got: '"
             + text
             + "'");
   }

@@ -18,4 +18,18 @@ public record Access(TlsMaterial tls, @Nullable Credentials credentials) {
   public Optional<Credentials> user() {
     return Optional.ofNullable(credentials);
   }
+
+  /**
+   * The user whose permissions apply. Without credentials, a member that runs with {@code
+   * --client-cert-auth} takes it from the common name of the client certificate.
+   */
+  public Optional<String> userName() {
+    return user().map(Credentials::user).or(tls::commonName);
+  }
+
+  /** Who is asking, as the subject of a sentence. */
+  public String describeUser() {
+    String source = credentials == null ? " (the common name of the client certificate)" : "";
+    return userName().map(name -> "user " + name + source).orElse("an unauthenticated client");
+  }
 }

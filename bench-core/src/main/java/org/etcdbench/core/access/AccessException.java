@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 public final class AccessException extends Exception {
   private static final long serialVersionUID = 1L;
 
+  private final String option;
+
   /**
    * The message begins with the option: {@code cacert /etc/ca.crt: no such file}.
    *
@@ -15,11 +17,18 @@ public final class AccessException extends Exception {
    * @param problem what is wrong with it
    */
   public AccessException(String option, Path file, String problem, @Nullable Throwable cause) {
-    this(option + " " + file + ": " + problem, cause);
+    super(option + " " + file + ": " + problem, cause);
+    this.option = option;
   }
 
   /** With a message that is complete, but for the dashes of the option that it begins with. */
-  AccessException(String message, @Nullable Throwable cause) {
-    super(message, cause);
+  AccessException(String option, String problem) {
+    super(option + ": " + problem);
+    this.option = option;
+  }
+
+  /** The option or key that named the file, without dashes. The message begins with it. */
+  public String option() {
+    return option;
   }
 }

@@ -35,7 +35,7 @@ public final class PasswordFile {
     } catch (NoSuchFileException e) {
       // it may be the password itself, which must not be shown
       throw new AccessException(
-          option + ": no such file; specify the path of a file that contains the password", null);
+          option, "no such file; specify the path of a file that contains the password");
     } catch (NoTextException e) {
       throw new AccessException(option, file, "the file " + e.getMessage(), e);
     } catch (IOException e) {

@@ -7,6 +7,8 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -51,6 +53,22 @@ public record TlsMaterial(
   /** What members' certificates must be made out to; empty for the host of their URL. */
   public Optional<String> serverName() {
     return Optional.ofNullable(files.serverName());
+  }
+
+  /** The common name of our certificate; of several, the last, as in Go's crypto/x509. */
+  Optional<String> commonName() {
+    if (chain.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return new LdapName(chain.get(0).getSubjectX500Principal().getName())
+          .getRdns().stream()
+              .filter(part -> part.getType().equalsIgnoreCase("CN"))
+              .map(part -> part.getValue().toString())
+              .reduce((earlier, later) -> later);
+    } catch (InvalidNameException e) {
+      throw new IllegalStateException("X500Principal returned a name that is not RFC 2253", e);
+    }
   }
 
   /** Whether members' certificates are checked. */

@@ -41,6 +41,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
       throw new ClusterException("no member is responding: " + whyNot(statuses));
     }
     List<MemberEntry> listed = listed(operator);
+    operator.refuseProxy(listed);
     List<Endpoint> endpoints = new ArrayList<>();
     for (int i = 0; i < statuses.size(); i++) {
       URI url = operator.urls().get(i);

@@ -132,8 +132,18 @@ public final class MemberLink implements AutoCloseable {
 
   CompletableFuture<Answer<StatusResponse>> statusWithin(Duration limit) {
     return timed(
-        () -> maintenance(limit).status(StatusRequest.getDefaultInstance()),
-        StatusResponse::getHeader);
+            () -> maintenance(limit).status(StatusRequest.getDefaultInstance()),
+            StatusResponse::getHeader)
+        .thenApply(this::explained);
+  }
+
+  private Answer<StatusResponse> explained(Answer<StatusResponse> status) {
+    return status.forbidden()
+        ? new Answer.Refused<>(
+            AccessFailures.statusNotPermitted(caller.access()),
+            Status.Code.PERMISSION_DENIED,
+            status.tookNs())
+        : status;
   }
 
   /**

@@ -9,6 +9,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.Credentials;
+import org.etcdbench.core.driver.AccessFailures;
 import org.etcdbench.core.driver.GrpcChannels;
 import org.etcdbench.core.driver.GrpcLoop;
 import org.etcdbench.core.driver.Tokens;
@@ -132,6 +134,12 @@ public final class MemberLinks implements AutoCloseable {
     } catch (ExecutionException e) {
       throw new IllegalStateException("a call failed without returning a result", e);
     }
+  }
+
+  /** Whether a member refuses this user's login because authentication is not enabled. */
+  public boolean authDisabled(Credentials user) throws InterruptedException {
+    return ask(member -> member.logIn(user)).stream()
+        .anyMatch(login -> login.reason().equals(AccessFailures.AUTH_DISABLED));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package org.etcdbench.core.cluster;
 
 import io.etcd.jetcd.api.StatusResponse;
-import org.etcdbench.core.driver.AccessFailures;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.MemberStatus;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +17,7 @@ public final class MemberStatuses {
     if (answer instanceof Answer.Given<StatusResponse> given) {
       return answered(endpoint, given.value());
     }
-    return silent(
-        endpoint, answer.forbidden() ? AccessFailures.STATUS_NOT_PERMITTED : answer.reason());
+    return silent(endpoint, answer.reason());
   }
 
   /** Of a member that answered. */

@@ -11,9 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.etcdbench.core.access.Access;
-import org.etcdbench.core.access.Credentials;
+import org.etcdbench.core.access.Grants;
 import org.etcdbench.core.access.UntrustedMemberException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Says why a member does not let us in, and what would help: the one place that knows in which
@@ -51,15 +50,19 @@ public final class AccessFailures {
   private static final List<String> NO_HTTP_2_OVER_TLS =
       List.of("did not agree to HTTP/2", "Failed ALPN negotiation", "no_application_protocol");
 
-  /**
-   * Why a member that answers does not tell its status; see etcd's pull requests 14663, 21666 and
-   * 21811.
-   */
-  public static final String STATUS_NOT_PERMITTED =
-      "the user is not permitted to read the member's status: etcd 3.4.42 to 3.4.45, 3.5.28 to"
+  /** See etcd's pull requests 14663, 21666 and 21811. */
+  private static final String STATUS_NEEDS_ROOT =
+      " is not permitted to read the member's status: etcd 3.4.42 to 3.4.45, 3.5.28 to"
           + " 3.5.31 and 3.6.0 to"
           + " 3.6.11 require the root role for this; set --user to a user with that role, or"
           + " upgrade etcd";
+
+  /** Why a member that answers does not tell its status. */
+  public static final String STATUS_NOT_PERMITTED = "the user" + STATUS_NEEDS_ROOT;
+
+  /** The reason for a refused login if the cluster has no authentication. */
+  public static final String AUTH_DISABLED =
+      "authentication is not enabled on the cluster; omit --user";
 
   private AccessFailures() {}
 
@@ -71,8 +74,16 @@ public final class AccessFailures {
   /** The same for a status. */
   static String reason(Endpoint endpoint, Access access, Status status) {
     return ofConnection(endpoint, access, status)
-        .or(() -> ofUser(access.credentials(), String.valueOf(status.getDescription())))
+        .or(() -> ofUser(access, String.valueOf(status.getDescription())))
         .orElseGet(() -> GrpcFailures.message(status));
+  }
+
+  /** Why a member that responds does not report its status to this user. */
+  public static String statusNotPermitted(Access access) {
+    List<String> commands = Grants.grantRole(access, "root");
+    return access.describeUser()
+        + STATUS_NEEDS_ROOT
+        + (commands.isEmpty() ? "" : "; to grant the role: " + String.join("; ", commands));
   }
 
   /** Whether a member did not take the token of a request any more: another one is needed. */
@@ -209,13 +220,13 @@ public final class AccessFailures {
             || words.contains("Network closed for unknown reason"));
   }
 
-  private static Optional<String> ofUser(@Nullable Credentials credentials, String words) {
-    String user = credentials == null ? "an unauthenticated client" : "user " + credentials.user();
+  private static Optional<String> ofUser(Access access, String words) {
+    String user = access.describeUser();
     if (words.contains("user name is empty")) {
       return Optional.of("the cluster requires authentication; specify --user");
     }
     if (words.contains("authentication is not enabled")) {
-      return Optional.of("authentication is not enabled on the cluster; omit --user");
+      return Optional.of(AUTH_DISABLED);
     }
     if (words.contains("invalid user ID or password")) {
       return Optional.of(

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -15,9 +16,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.Grants;
 import org.etcdbench.core.cluster.CaughtUp;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.GrpcControlPlane;
+import org.etcdbench.core.cluster.GrpcProxies;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.driver.Driver;
@@ -91,6 +94,11 @@ public final class ClusterChecks {
     // who did not answer once would be waited for with each further question
     try (GrpcControlPlane control = new GrpcControlPlane(look.answering(), access, time)) {
       control.authenticate();
+      Optional<String> proxy = GrpcProxies.among(control.links());
+      if (proxy.isPresent()) {
+        return List.of(
+            StateChecks.members(Verdict.FAIL, proxy.get() + "; remaining checks skipped"));
+      }
       checks.addAll(ask(look, control, watch, conns, progress));
     }
     return checks;
@@ -129,12 +137,13 @@ public final class ClusterChecks {
         : way;
   }
 
-  private static Check permission(GrpcControlPlane control) {
+  private Check permission(GrpcControlPlane control) {
     try {
       control.keys().tryPermission(PREFIX);
       return permission(Verdict.PASS, "granted");
     } catch (NotPermittedException e) {
-      return permission(Verdict.FAIL, String.valueOf(e.getMessage()));
+      String oneLine = Grants.ofKeys(access, PREFIX).replace(":\n  ", ": ").replace("\n  ", "; ");
+      return permission(Verdict.FAIL, oneLine);
     } catch (ClusterException e) {
       return permission(Verdict.UNKNOWN, String.valueOf(e.getMessage()));
     }

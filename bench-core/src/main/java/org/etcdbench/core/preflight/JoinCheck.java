@@ -74,12 +74,12 @@ public final class JoinCheck {
     String found =
         String.format(
             Locale.ROOT,
-            "read a %.0f MB database from %s in %.1f s (%.0f MB/s); a new member needs about %.0f s to join",
+            "a new member needs about %.0f s to join; read a %.0f MB database from %s in %.1f s (%.0f MB/s)",
+            expected,
             bytes / BYTES_PER_MB,
-            member.name(),
+            member.name() + (member.leader() ? ", the leader," : ""),
             seconds,
-            bytes / BYTES_PER_MB / Math.max(seconds, 1e-3),
-            expected);
+            bytes / BYTES_PER_MB / Math.max(seconds, 1e-3));
     String advice =
         free
             ? String.format(

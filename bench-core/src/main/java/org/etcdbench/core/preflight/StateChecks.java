@@ -101,7 +101,7 @@ record StateChecks(ClusterLook look) {
             String.join(", ", unnamed) + " would receive no load: missing from the endpoints");
   }
 
-  private static Check members(Verdict verdict, String found) {
+  static Check members(Verdict verdict, String found) {
     return ofCluster(Topic.MEMBERS, verdict, found, "each member listed once and reachable");
   }
 

@@ -145,7 +145,11 @@ public record Finding(Code code, String message) {
     /**
      * The machine was nearly saturated, so clusters that ran together may have slowed each other.
      */
-    CLUSTERS_INTERFERED(Severity.NOTE);
+    CLUSTERS_INTERFERED(Severity.NOTE),
+    /** Members that the target includes received no requests, because they have no endpoint. */
+    MEMBERS_LEFT_OUT(Severity.NOTE),
+    /** Members serve gRPC through Go's HTTP server on a TLS port, which limits throughput. */
+    SHARED_TLS_PORT(Severity.NOTE);
 
     private final Severity severity;
 

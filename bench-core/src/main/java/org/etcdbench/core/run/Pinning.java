@@ -25,7 +25,10 @@ final class Pinning {
       throws ClusterException {
     List<Endpoint> meant =
         members.stream()
-            .filter(member -> means(target, member.member(), leader, learners))
+            .filter(
+                one ->
+                    target.selects(
+                        one.member(), one.member().equals(leader), learners.contains(one.member())))
             .toList();
     if (meant.isEmpty()) {
       throw new ClusterException(
@@ -41,15 +44,6 @@ final class Pinning {
       assigned.add(meant.get(i % meant.size()));
     }
     return assigned;
-  }
-
-  private static boolean means(Target target, String member, String leader, Set<String> learners) {
-    return switch (target.label()) {
-      case "all" -> !learners.contains(member);
-      case "leader" -> member.equals(leader);
-      case "followers" -> !member.equals(leader) && !learners.contains(member);
-      default -> member.equals(target.label());
-    };
   }
 
   /** How many connections each member got: {@code m1=50}. */

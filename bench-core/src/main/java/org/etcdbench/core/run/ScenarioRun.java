@@ -15,6 +15,7 @@ import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
 import org.etcdbench.core.observe.ClusterWatch;
+import org.etcdbench.core.observe.metrics.HttpProbe;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
@@ -29,6 +30,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.verdict.ClusterFindings;
+import org.etcdbench.core.verdict.EndpointChecks;
 import org.etcdbench.core.verdict.LearnerChecks;
 import org.etcdbench.core.verdict.SpaceFindings;
 import org.etcdbench.core.workers.Crew;
@@ -127,6 +129,7 @@ final class ScenarioRun {
     ClusterSnapshot before = edges.before(findings);
     RunGuards guards = RunGuards.all(cluster, before, stopRules, time);
     LearnerChecks.leftOut(scenario.target(), guards.learners()).ifPresent(findings::add);
+    EndpointChecks.leftOut(scenario.target(), before).ifPresent(findings::add);
     prefill.prepare(scenario, workload, guards);
     measure(guards);
     SpaceFindings.of(iterations).ifPresent(findings::add);
@@ -134,6 +137,12 @@ final class ScenarioRun {
     listener.observed(scenario, run, observing.points());
     ClusterSnapshot after = edges.after(iterations, findings);
     Observations observed = observing.observations().orElse(null);
+    if (observed != null) {
+      EndpointChecks.sharedTlsPort(
+              after.members(),
+              url -> HttpProbe.servesHttp(url, observed.members(), cluster.access(), time))
+          .ifPresent(findings::add);
+    }
     return new MeasuredRun(
         result(startedAt, before, after, iterations, observed).by(team.results()),
         ofParts.stream().map(part -> result(startedAt, before, after, part, null)).toList());

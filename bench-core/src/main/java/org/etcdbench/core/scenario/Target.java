@@ -21,6 +21,16 @@ public sealed interface Target {
   /** The name used in profiles, tables and files. */
   String label();
 
+  /** Whether a member gets connections. A learner is selected only by its name. */
+  default boolean selects(String member, boolean leader, boolean learner) {
+    return switch (label()) {
+      case "all" -> !learner;
+      case "leader" -> leader;
+      case "followers" -> !leader && !learner;
+      default -> member.equals(label());
+    };
+  }
+
   /**
    * The target with this name.
    *

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.etcdbench.core.cause.Causes;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
+import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
@@ -84,16 +85,19 @@ public final class Judge {
     }
     double pct = 100.0 * errors / scenario.requests();
     boolean tooMany = pct > maxErrorPct;
-    findings.add(
-        new Finding(
-            tooMany ? Code.ERRORS : Code.SOME_ERRORS,
-            String.format(
-                Locale.ROOT,
-                "%d of %d requests failed (%.3f%%, limit %s%%)",
-                errors,
-                scenario.requests(),
-                pct,
-                maxErrorPct)));
+    String count =
+        String.format(
+            Locale.ROOT,
+            "%d of %d requests failed (%.3f%%, limit %s%%)",
+            errors,
+            scenario.requests(),
+            pct,
+            maxErrorPct);
+    String message =
+        RequestError.mostFrequent(scenario)
+            .map(error -> error.withRemedy() + "; " + count)
+            .orElse(count);
+    findings.add(new Finding(tooMany ? Code.ERRORS : Code.SOME_ERRORS, message));
   }
 
   private static void littlesLaw(ScenarioResult scenario, List<Finding> findings) {

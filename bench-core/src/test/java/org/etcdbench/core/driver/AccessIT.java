@@ -273,7 +273,11 @@ class AccessIT {
 
     assertThatThrownBy(() -> existing(nobody).open(1, "r1"))
         .isInstanceOf(ClusterException.class)
-        .hasMessageContaining("the cluster requires authentication; specify --user");
+        .hasMessageStartingWith(
+            "user etcd-bench client (the common name of the client certificate) is not permitted")
+        .hasMessageContainingAll(
+            "etcdctl user add 'etcd-bench client' --no-password",
+            "etcdctl user grant-role 'etcd-bench client' ");
     try (LocalClusters plain = secured("plain", false, true);
         Cluster open = plain.open(1, "plain")) {
       assertThatThrownBy(() -> existing(open.endpoints().get(0), Access.OPEN).open(1, "r1"))
@@ -301,7 +305,10 @@ class AccessIT {
         .isInstanceOf(ClusterException.class)
         .hasMessage(
             "user weak is not permitted to read, write and delete the keys under"
-                + " /etcd-bench/access/; grant readwrite on the prefix /etcd-bench/ to one of the user's roles");
+                + " /etcd-bench/access/; specify another user with --user, or grant readwrite on the prefix /etcd-bench/ as etcd's root user:"
+                + "\n  etcdctl role add etcd-bench"
+                + "\n  etcdctl role grant-permission etcd-bench readwrite --prefix=true /etcd-bench/"
+                + "\n  etcdctl user grant-role weak etcd-bench");
     existing(as("bench", "of bench")).open(1, "r1").close();
     assertThat(raw.revision()).isEqualTo(before);
   }

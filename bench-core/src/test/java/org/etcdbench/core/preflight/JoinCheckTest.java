@@ -21,7 +21,7 @@ class JoinCheckTest {
     assertThat(check.verdict()).isEqualTo(Verdict.PASS);
     assertThat(check.found())
         .isEqualTo(
-            "read a 412 MB database from m2 in 4.0 s (103 MB/s); a new member needs about 15 s to join");
+            "a new member needs about 15 s to join; read a 412 MB database from m2 in 4.0 s (103 MB/s)");
   }
 
   @Test
@@ -30,7 +30,8 @@ class JoinCheckTest {
 
     assertThat(check.verdict()).isEqualTo(Verdict.WARN);
     assertThat(check.found())
-        .endsWith("147 s to join; 7000 MB of the database is free space, so defragment first");
+        .startsWith("a new member needs about 147 s to join")
+        .endsWith("; 7000 MB of the database is free space, so defragment first");
   }
 
   @Test

@@ -34,6 +34,11 @@ class JudgeTest {
   }
 
   private static RunResult run(int number, int errors, long windowNs, Finding... findings) {
+    return run(number, errors, Map.of(), windowNs, findings);
+  }
+
+  private static RunResult run(
+      int number, int errors, Map<String, Long> texts, long windowNs, Finding... findings) {
     List<OutcomeResult> outcomes = new ArrayList<>();
     outcomes.add(outcome(Outcome.OK, REQUESTS - errors));
     if (errors > 0) {
@@ -41,14 +46,7 @@ class JudgeTest {
     }
     IterationResult iteration =
         new IterationResult(
-            IterationResult.Kind.MEASUREMENT,
-            1,
-            Instant.EPOCH,
-            windowNs,
-            outcomes,
-            Map.of(),
-            0,
-            null);
+            IterationResult.Kind.MEASUREMENT, 1, Instant.EPOCH, windowNs, outcomes, texts, 0, null);
     return new RunResult(
         number,
         number,
@@ -157,5 +155,34 @@ class JudgeTest {
             List.of());
 
     assertThat(judge(0, nothing).findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "invalid argument: etcdserver: request is too large | etcdserver: request is too large; lower value-size",
+        "out of range: etcdserver: mvcc: required revision has been compacted | etcdserver: mvcc: required revision has been compacted; keep more history",
+        "unavailable: etcdserver: request timed out, possibly due to connection lost | etcdserver: request timed out; lower the load",
+        "internal: something new | internal: something new; 3 of 1000"
+      })
+  void beginsWithTheMostFrequentErrorAndItsRemedy(String recorded, String expected) {
+    Map<String, Long> texts = Map.of(recorded, 2L, "unavailable: etcdserver: no leader", 1L);
+
+    assertThat(judge(0, run(1, 3, texts, WINDOW_NS)).findings().get(0).message())
+        .startsWith(expected)
+        .endsWith("3 of 1000 requests failed (0.300%, limit 0.0%)");
+  }
+
+  @Test
+  void countsErrorsTogetherThatDifferOnlyInTheirDetails() {
+    Map<String, Long> texts =
+        Map.of(
+            "resource exhausted: grpc: received message larger than max (700 vs. 600)", 2L,
+            "resource exhausted: grpc: received message larger than max (800 vs. 600)", 2L,
+            "unavailable: etcdserver: no leader", 3L);
+
+    assertThat(judge(0, run(1, 7, texts, WINDOW_NS)).findings().get(0).message())
+        .startsWith("grpc: received message larger than max; lower value-size");
   }
 }

@@ -43,6 +43,7 @@ public record PreflightReport(List<Check> checks) {
   /** Shows it. */
   public void write(OperatorFormat format, Appendable out) throws IOException {
     if (format == OperatorFormat.TABLE) {
+      writeJoinEstimate(out);
       writeTable(checks, out);
       out.append('\n').append(inWords()).append('\n');
       return;
@@ -52,11 +53,23 @@ public record PreflightReport(List<Check> checks) {
 
   /** Shows the answer, and the checks that were not passed. */
   public void writeSummary(Appendable out) throws IOException {
+    writeJoinEstimate(out);
     out.append(inWords()).append('\n');
     List<Check> others = checks.stream().filter(of -> of.verdict() != Verdict.PASS).toList();
     if (!others.isEmpty()) {
       out.append('\n');
       writeTable(others, out);
+    }
+  }
+
+  /** The check is made only on request, so it is the answer that the user is waiting for. */
+  private void writeJoinEstimate(Appendable out) throws IOException {
+    for (Check check : checks) {
+      if (check.topic() == Check.Topic.JOIN) {
+        String prefix = check.verdict() == Verdict.UNKNOWN ? "no join estimate: " : "";
+        out.append(String.join("\n", WrappedTable.wrap(prefix + check.found(), COLUMNS)));
+        out.append("\n\n");
+      }
     }
   }
 

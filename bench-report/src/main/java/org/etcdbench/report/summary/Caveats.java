@@ -12,6 +12,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.Comparison;
@@ -28,10 +29,15 @@ final class Caveats {
   private static final double OTHERS_LIMIT_PCT = 15;
 
   private static final int FEW_TESTS = 2;
+  private static final int MAX_ERRORS = 2;
 
   /** Notes that change what a figure means, and so belong in the summary. */
   private static final Set<Finding.Code> WARNINGS =
-      EnumSet.of(Finding.Code.LEASES_STAGGERED, Finding.Code.LEARNER_LEFT_OUT);
+      EnumSet.of(
+          Finding.Code.LEASES_STAGGERED,
+          Finding.Code.LEARNER_LEFT_OUT,
+          Finding.Code.MEMBERS_LEFT_OUT,
+          Finding.Code.SHARED_TLS_PORT);
 
   private final List<BenchResult> results;
   private final Set<Finding.Code> codes = EnumSet.noneOf(Finding.Code.class);
@@ -75,7 +81,7 @@ final class Caveats {
   }
 
   private List<String> all(Comparison comparison, Optional<String> estimate) {
-    List<String> caveats = new ArrayList<>();
+    List<String> caveats = new ArrayList<>(errors());
     if (codes.contains(Finding.Code.NO_MEMBERS)) {
       caveats.add("No request reached a member: these results measure only the load generator.");
     }
@@ -93,6 +99,28 @@ final class Caveats {
       caveats.add("Data was stored in memory; writes to a disk would be slower.");
     }
     return caveats;
+  }
+
+  /** The errors that made tests invalid, with their remedies. */
+  private List<String> errors() {
+    return results.stream()
+        .flatMap(result -> result.scenarios().stream())
+        .filter(row -> row.verdict().findings().stream().anyMatch(Caveats::isErrors))
+        .flatMap(row -> RequestError.mostFrequent(row).stream())
+        .distinct()
+        .limit(MAX_ERRORS)
+        .map(
+            error ->
+                "Requests failed with \""
+                    + error.text()
+                    + "\""
+                    + error.remedy().map(remedy -> ": " + remedy).orElse("")
+                    + ".")
+        .toList();
+  }
+
+  private static boolean isErrors(Finding finding) {
+    return finding.code() == Finding.Code.ERRORS;
   }
 
   /** Each worker's latency where there are few tests, and in any case those that are far off. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class PreflightReportTest {
@@ -95,6 +96,24 @@ class PreflightReportTest {
     assertThat(text(warned, OperatorFormat.TABLE))
         .endsWith("\nready for a benchmark: 1 PASS, 1 WARN, 1 UNKNOWN\n");
     assertThat(unfit().fit()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PASS, the estimate",
+    "WARN, the estimate",
+    "UNKNOWN, no join estimate: the estimate"
+  })
+  void beginsWithTheJoinEstimateWhateverItsVerdict(Verdict verdict, String firstLine)
+      throws IOException {
+    Check join = new Check(Topic.JOIN, "cluster", verdict, "the estimate", "< 120 s", "kubeadm");
+    PreflightReport report = new PreflightReport(List.of(PASSED, join));
+    StringBuilder summary = new StringBuilder();
+
+    report.writeSummary(summary);
+
+    assertThat(summary.toString()).startsWith(firstLine + "\n\nready for a benchmark");
+    assertThat(text(report, OperatorFormat.TABLE)).startsWith(firstLine + "\n\nCHECK");
   }
 
   @Test

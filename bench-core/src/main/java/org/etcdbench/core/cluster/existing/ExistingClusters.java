@@ -10,11 +10,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.Grants;
 import org.etcdbench.core.cluster.CaughtUp;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.GrpcControlPlane;
+import org.etcdbench.core.cluster.GrpcProxies;
+import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.cluster.Patience;
@@ -22,6 +25,7 @@ import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.cluster.operate.Snapshots;
+import org.etcdbench.core.driver.AccessFailures;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.ClusterSnapshot;
@@ -118,6 +122,17 @@ public final class ExistingClusters implements ClusterProvider {
   }
 
   /**
+   * The member list, which includes members without an endpoint.
+   *
+   * @throws ClusterException if no member returns it
+   */
+  public List<ListedMember> listed() throws ClusterException {
+    try (GrpcControlPlane unnamed = connect(unnamed())) {
+      return unnamed.listed();
+    }
+  }
+
+  /**
    * What each member says of itself, named by host and port.
    *
    * @throws ClusterException if one does not answer
@@ -198,24 +213,8 @@ public final class ExistingClusters implements ClusterProvider {
     try {
       control.keys().tryPermission(settings.prefix());
     } catch (NotPermittedException e) {
-      throw new NotPermittedException(notPermitted());
+      throw new NotPermittedException(Grants.ofKeys(access, settings.prefix()));
     }
-  }
-
-  private String notPermitted() {
-    String what = " is not permitted to read, write and delete the keys under " + settings.prefix();
-    return access
-        .user()
-        .map(
-            user ->
-                "user "
-                    + user.user()
-                    + what
-                    + "; grant readwrite on the prefix /etcd-bench/ to one of the user's roles")
-        .orElse(
-            "an unauthenticated client"
-                + what
-                + ": the cluster requires authentication; specify --user");
   }
 
   private void requireNoForeignKeys(GrpcControlPlane control) throws ClusterException {
@@ -247,6 +246,8 @@ public final class ExistingClusters implements ClusterProvider {
   private List<Endpoint> named() throws ClusterException {
     try (GrpcControlPlane unnamed = connect(unnamed())) {
       List<MemberStatus> statuses = requireAnswers(unnamed);
+      unnamed.authenticate();
+      GrpcProxies.refuse(unnamed.links());
       Map<String, Member> byId =
           unnamed.members().stream()
               .collect(Collectors.toMap(m -> Long.toHexString(m.getID()), Function.identity()));
@@ -287,9 +288,12 @@ public final class ExistingClusters implements ClusterProvider {
     }
   }
 
-  private static List<MemberStatus> requireAnswers(GrpcControlPlane control)
-      throws ClusterException {
+  private List<MemberStatus> requireAnswers(GrpcControlPlane control) throws ClusterException {
     List<MemberStatus> statuses = control.awaitStatuses();
+    String notPermitted = AccessFailures.statusNotPermitted(access);
+    if (statuses.stream().anyMatch(status -> status.errors().contains(notPermitted))) {
+      throw new NotPermittedException(notPermitted);
+    }
     if (!statuses.stream().allMatch(MemberStatus::answered)) {
       throw new ClusterException(
           "some endpoints do not respond: "

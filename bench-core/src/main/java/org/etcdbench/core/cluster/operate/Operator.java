@@ -16,6 +16,7 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Answer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.GrpcControlPlane;
+import org.etcdbench.core.cluster.GrpcProxies;
 import org.etcdbench.core.cluster.MemberAddress;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.MemberLinks;
@@ -120,6 +121,26 @@ public final class Operator implements AutoCloseable {
         .toList();
   }
 
+  /**
+   * Refuses a member list that comes from an {@code etcd grpc-proxy}.
+   *
+   * @throws ClusterException if it does
+   */
+  public void refuseProxy(List<MemberEntry> listed) throws ClusterException {
+    if (listed.stream().anyMatch(MemberEntry::proxy)) {
+      GrpcProxies.refuse(members);
+    }
+  }
+
+  /** Whether the members refuse the login of the user because authentication is not enabled. */
+  public static boolean authDisabled(List<URI> urls, Access access, Time time)
+      throws InterruptedException {
+    List<MemberAddress> addresses = urls.stream().map(MemberAddress::of).toList();
+    try (MemberLinks links = MemberLinks.open(addresses, access, Tokens.NONE, time)) {
+      return links.authDisabled(access.user().orElseThrow());
+    }
+  }
+
   private static MemberEntry entry(Member member) {
     return new MemberEntry(
         Long.toHexString(member.getID()),
@@ -143,7 +164,9 @@ public final class Operator implements AutoCloseable {
    * @throws ClusterException if no member answers
    */
   public MemberAddresses allMembers() throws ClusterException, InterruptedException {
-    MemberSearch search = new MemberSearch(members(), urls(), whoAnswers(members), plainToo());
+    List<MemberEntry> listed = members();
+    refuseProxy(listed);
+    MemberSearch search = new MemberSearch(listed, urls(), whoAnswers(members), plainToo());
     Set<URI> open = search.open();
     if (open.isEmpty()) {
       return search.result(Map.of());

@@ -130,7 +130,8 @@ public final class Snapshots {
     Set<String> names = members.stream().map(MemberStatus::name).collect(Collectors.toSet());
     List<MemberStatus> others = new ArrayList<>();
     for (MemberEntry entry : listed) {
-      if (!known.contains(entry.id()) && !names.contains(entry.name()) && entry.started()) {
+      boolean hasEndpoint = known.contains(entry.id()) || names.contains(entry.name());
+      if (!hasEndpoint && entry.started() && !entry.proxy()) {
         others.add(other(operator, entry));
       }
     }

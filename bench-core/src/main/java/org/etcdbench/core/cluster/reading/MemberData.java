@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.etcdbench.core.access.Access;
-import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.MemberLink;
@@ -68,16 +67,14 @@ public final class MemberData implements AutoCloseable {
       member.ask("read keys", channel -> Ranges.keys(channel, KeySpan.ALL, 0, 1));
       return List.of(KeySpan.ALL);
     } catch (NotPermittedException e) {
-      Optional<Credentials> user = access.user();
+      Optional<String> user = access.userName();
       if (user.isEmpty()) {
         throw e;
       }
-      String name = user.get().user();
-      List<KeySpan> permitted = Permitted.to(name, member);
+      List<KeySpan> permitted = Permitted.to(user.get(), member);
       if (permitted.isEmpty()) {
         throw new NotPermittedException(
-            "user "
-                + name
+            access.describeUser()
                 + " is not permitted to read any key: grant read on a prefix to one of the user's"
                 + " roles");
       }

@@ -27,4 +27,9 @@ public record MemberEntry(
   public boolean started() {
     return !name.isEmpty();
   }
+
+  /** Whether it is an {@code etcd grpc-proxy}, which lists itself as a member without an ID. */
+  public boolean proxy() {
+    return id.equals("0");
+  }
 }

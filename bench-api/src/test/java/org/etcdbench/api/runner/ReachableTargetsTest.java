@@ -1,0 +1,139 @@
+package org.etcdbench.api.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.URI;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.cluster.ListedMember;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReachableTargetsTest {
+  private static final String LEADER = "m1";
+  private static final String FOLLOWER = "m2";
+  private static final String LEARNER = "m4";
+  private static final List<String> VOTERS = List.of(LEADER, FOLLOWER, "m3");
+
+  private static String url(String member) {
+    return "https://" + member + ".example.org:2379";
+  }
+
+  private static ReachableTargets through(String... members) {
+    return through(VOTERS, ReachableTargetsTest::url, members);
+  }
+
+  private static ReachableTargets through(
+      List<String> all, UnaryOperator<String> advertised, String... members) {
+    return new ReachableTargets(
+        new ExistingMembers(
+            Stream.of(members).map(name -> URI.create(url(name))).toList(),
+            Access.OPEN,
+            new Safety(false, false, false, Set.of(), 0, OptionalLong.empty()),
+            all.stream()
+                .map(
+                    name ->
+                        new ListedMember(
+                            name, name, List.of(advertised.apply(name)), name.equals(LEARNER)))
+                .toList(),
+            List.of(members),
+            Stream.of(members).map(ReachableTargetsTest::status).toList(),
+            Time.SYSTEM));
+  }
+
+  private static MemberStatus status(String name) {
+    return new MemberStatus(
+        url(name),
+        url(name),
+        name,
+        "3.5.16",
+        name.equals(LEADER),
+        name.equals(LEARNER),
+        2,
+        9,
+        9,
+        1,
+        1,
+        List.of());
+  }
+
+  private static Plan plan(String target) {
+    return TestProfiles.plan("members: 4\nscenarios: [{ operation: put, target: " + target + " }]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"quick, m2, followers", "open-load, m2, followers", "zones, m1, leader"})
+  void sendsEveryTestOfABuiltInProfileToTheRoleThatHasAnEndpoint(
+      String name, String member, String role) {
+    ReachableTargets targets = through(member);
+
+    Plan plan = targets.adapt(TestProfiles.builtIn(name)).plan(MemberNames.ours());
+
+    assertThat(plan.scenarios()).extracting(test -> test.target().label()).containsOnly(role);
+    assertThatCode(() -> targets.require(plan)).doesNotThrowAnyException();
+    assertThat(targets.warning(TestProfiles.builtIn(name)).orElseThrow())
+        .startsWith(
+            "All tests use target " + role + ", because the endpoints include only " + member);
+  }
+
+  @Test
+  void leavesAProfileAloneThatCanRunOrThatTheUserChose() {
+    RunProfile quick = TestProfiles.builtIn("quick");
+    RunProfile stated = TestProfiles.builtIn("quick", "target=leader");
+    RunProfile own = TestProfiles.of(quick.text() + "\n# mine");
+
+    assertThat(through(LEADER).adapt(quick)).isEqualTo(quick);
+    assertThat(through(LEADER).warning(quick)).isEmpty();
+    assertThat(through(FOLLOWER).adapt(stated)).isEqualTo(stated);
+    assertThat(through(FOLLOWER).adapt(own)).isEqualTo(own);
+  }
+
+  @Test
+  void refusesAnUnreachableTargetWithTheEndpointsToAdd() {
+    assertThatThrownBy(() -> through(FOLLOWER).require(plan("leader")))
+        .isInstanceOf(RunRefusedException.class)
+        .hasMessage(
+            "no endpoint serves target leader, because the endpoints include only m2 (a follower); set -p target=followers, or list every member: --endpoints "
+                + String.join(",", url("m2"), url("m1"), url("m3")));
+    assertThatThrownBy(() -> through(LEADER).require(plan("followers")))
+        .hasMessageContaining("m1 (the leader); set -p target=leader");
+  }
+
+  @Test
+  void doesNotSuggestUrlsThatAllMembersAdvertise() {
+    ReachableTargets targets = through(VOTERS, name -> "https://localhost:2379", FOLLOWER);
+
+    assertThatThrownBy(() -> targets.require(plan("leader")))
+        .hasMessageEndingWith("list the client URL of every member in --endpoints");
+  }
+
+  @Test
+  void refusesWritesThatOnlyALearnerCouldReceive() {
+    ReachableTargets targets =
+        through(List.of(LEADER, LEARNER), ReachableTargetsTest::url, LEARNER);
+
+    assertThatThrownBy(() -> targets.require(plan("all")))
+        .hasMessageContaining("only m4 (a learner); list every member");
+    assertThatThrownBy(() -> targets.require(plan(LEARNER)))
+        .isInstanceOf(RunRefusedException.class)
+        .hasMessageStartingWith("target m4 is a learner");
+  }
+
+  @Test
+  void acceptsAnElectionIfEveryMemberHasAnEndpoint() {
+    ReachableTargets targets = through(List.of("m2", "m3"), ReachableTargetsTest::url, "m2", "m3");
+
+    assertThatCode(() -> targets.require(plan("leader"))).doesNotThrowAnyException();
+  }
+}

@@ -1,0 +1,52 @@
+package org.etcdbench.core.access;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Explains which permission a user lacks, with the etcdctl commands that grant it. */
+public final class Grants {
+  private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:@-]+");
+
+  private Grants() {}
+
+  /** For a user who may not use the keys under this prefix. Each command has its own line. */
+  public static String ofKeys(Access access, String prefix) {
+    String refusal =
+        access.describeUser()
+            + " is not permitted to read, write and delete the keys under "
+            + prefix;
+    if (access.userName().isEmpty()) {
+      return refusal + ": the cluster requires authentication; specify --user";
+    }
+    List<String> commands =
+        new ArrayList<>(
+            List.of(
+                "etcdctl role add etcd-bench",
+                "etcdctl role grant-permission etcd-bench readwrite --prefix=true /etcd-bench/"));
+    commands.addAll(grantRole(access, "etcd-bench"));
+    return refusal
+        + "; specify another user with --user, or grant readwrite on the prefix /etcd-bench/ as etcd's root user:\n  "
+        + String.join("\n  ", commands);
+  }
+
+  /** The commands that give the user a role. The user of a certificate may not exist yet. */
+  public static List<String> grantRole(Access access, String role) {
+    List<String> commands = new ArrayList<>();
+    access
+        .userName()
+        .map(Grants::quoted)
+        .ifPresent(
+            name -> {
+              if (access.user().isEmpty()) {
+                commands.add("etcdctl user add " + name + " --no-password");
+              }
+              commands.add("etcdctl user grant-role " + name + " " + role);
+            });
+    return commands;
+  }
+
+  private static String quoted(String word) {
+    return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

@@ -1,0 +1,73 @@
+package org.etcdbench.core.verdict;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.scenario.Target;
+
+/** Finds what the choice and configuration of the endpoints mean for the figures. */
+public final class EndpointChecks {
+  private static final Pattern VERSION = Pattern.compile("3\\.(\\d{1,6})\\.(\\d{1,6})");
+
+  private EndpointChecks() {}
+
+  /** That the target includes members without an endpoint; empty if it does not. */
+  public static Optional<Finding> leftOut(Target target, ClusterSnapshot cluster) {
+    String names =
+        cluster.others().stream()
+            .filter(one -> target.selects(one.name(), one.leader(), one.learner()))
+            .map(MemberStatus::name)
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Finding(
+                Finding.Code.MEMBERS_LEFT_OUT,
+                "no requests were sent to " + names + ", which the endpoints do not include"));
+  }
+
+  /**
+   * That members serve gRPC and HTTP on one TLS port, although their version can separate them.
+   * Only over TLS does etcd pass gRPC calls through Go's HTTP server (server/embed/serve.go).
+   *
+   * @param servesHttp whether a client URL responds to HTTP requests
+   */
+  public static Optional<Finding> sharedTlsPort(
+      List<MemberStatus> members, Predicate<URI> servesHttp) {
+    List<String> names =
+        members.stream()
+            .filter(member -> member.endpoint().startsWith("https://"))
+            .filter(member -> canSeparateHttp(member.version()))
+            .filter(member -> servesHttp.test(URI.create(member.endpoint())))
+            .map(MemberStatus::name)
+            .toList();
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Finding(
+            Finding.Code.SHARED_TLS_PORT,
+            "one TLS port serves both gRPC and HTTP"
+                + (names.size() == members.size() ? "" : " on " + String.join(", ", names))
+                + ", which limits throughput; separate them with etcd's --listen-client-http-urls"));
+  }
+
+  /** The flag was added in etcd 3.4.25 and 3.5.8. */
+  private static boolean canSeparateHttp(String version) {
+    Matcher numbers = VERSION.matcher(version);
+    if (!numbers.lookingAt()) {
+      return false;
+    }
+    int minor = Integer.parseInt(numbers.group(1));
+    int patch = Integer.parseInt(numbers.group(2));
+    return minor > 5 || (minor == 5 && patch >= 8) || (minor == 4 && patch >= 25);
+  }
+}
