@@ -41,6 +41,7 @@ final class EtcdctlAccess {
     if (!https) {
       return given;
     }
+    use(EtcdctlVariables.INSECURE_TRANSPORT);
     Path caCert = given.caCert();
     boolean skipVerify = given.skipVerify();
     if (caCert == null && !skipVerify) {

@@ -24,7 +24,7 @@ public final class EtcdctlVariables {
   static final String SKIP_VERIFY = "ETCDCTL_INSECURE_SKIP_TLS_VERIFY";
   static final String USER = "ETCDCTL_USER";
   static final String PASSWORD = "ETCDCTL_PASSWORD";
-  private static final String INSECURE_TRANSPORT = "ETCDCTL_INSECURE_TRANSPORT";
+  static final String INSECURE_TRANSPORT = "ETCDCTL_INSECURE_TRANSPORT";
   private static final List<String> UNSUPPORTED =
       List.of("ETCDCTL_AUTH_JWT_TOKEN", "ETCDCTL_DISCOVERY_SRV");
 

@@ -71,15 +71,20 @@ public final class JoinCheck {
     double expected = TIMES * seconds + ETCD_WAITS.toSeconds();
     boolean late = expected > KUBEADM.toSeconds();
     boolean free = member.freeBytes() > MUCH_FREE * member.dbSizeBytes();
+    String from = member.name() + (member.leader() ? " (the leader)" : "");
+    // a tiny database says nothing about the transfer rate
+    String read =
+        bytes < BYTES_PER_MB
+            ? "read a database of less than 1 MB from " + from
+            : String.format(
+                Locale.ROOT,
+                "read a %.0f MB database from %s in %.1f s (%.0f MB/s)",
+                bytes / BYTES_PER_MB,
+                from,
+                seconds,
+                bytes / BYTES_PER_MB / Math.max(seconds, 1e-3));
     String found =
-        String.format(
-            Locale.ROOT,
-            "a new member needs about %.0f s to join; read a %.0f MB database from %s in %.1f s (%.0f MB/s)",
-            expected,
-            bytes / BYTES_PER_MB,
-            member.name() + (member.leader() ? ", the leader," : ""),
-            seconds,
-            bytes / BYTES_PER_MB / Math.max(seconds, 1e-3));
+        String.format(Locale.ROOT, "a new member needs about %.0f s to join; %s", expected, read);
     String advice =
         free
             ? String.format(

@@ -34,8 +34,5 @@ public record RequestError(String text) {
     return KnownError.in(text).map(KnownError::remedy);
   }
 
-  /** The error, followed by its remedy if there is one. */
-  public String withRemedy() {
-    return text + remedy().map(remedy -> "; " + remedy).orElse("");
-  }
+  
 }

@@ -8,7 +8,6 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.observe.Trouble;
-import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -85,7 +84,7 @@ final class Prefill {
     long total = set.keys().count();
     LongFunction<byte[]> values = values(set);
     if (cluster.managed()) {
-      writeOrAdvise(writer, total, set.keys()::key, values);
+      writer.write(total, set.keys()::key, values);
       return;
     }
     Time time = guards.time();
@@ -95,7 +94,7 @@ final class Prefill {
         long from = done;
         long count = Math.min(batch, total - from);
         long nextNs = time.nanoTime() + pace.time(count, set.data()).toNanos();
-        writeOrAdvise(writer, count, i -> set.keys().key(from + i), i -> values.apply(from + i));
+        writer.write(count, i -> set.keys().key(from + i), i -> values.apply(from + i));
         time.sleepUntil(nextNs);
         Optional<Trouble> trouble = monitor.check();
         if (trouble.isPresent()) {
@@ -111,16 +110,5 @@ final class Prefill {
       of.values().write(number, value);
       return value;
     };
-  }
-
-  private static void writeOrAdvise(
-      Writer writer, long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
-      throws ClusterException {
-    try {
-      writer.write(count, keys, values);
-    } catch (ClusterException e) {
-      RequestError error = new RequestError(String.valueOf(e.getMessage()));
-      throw error.remedy().isPresent() ? new ClusterException(error.withRemedy(), e) : e;
-    }
   }
 }

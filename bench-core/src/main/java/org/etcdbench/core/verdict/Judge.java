@@ -95,7 +95,7 @@ public final class Judge {
             maxErrorPct);
     String message =
         RequestError.mostFrequent(scenario)
-            .map(error -> error.withRemedy() + "; " + count)
+            .map(error -> error.text() + error.remedy().map("; "::concat).orElse("") + "; " + count)
             .orElse(count);
     findings.add(new Finding(tooMany ? Code.ERRORS : Code.SOME_ERRORS, message));
   }

@@ -40,4 +40,10 @@ class JoinCheckTest {
 
     assertThat(check.verdict()).isEqualTo(Verdict.PASS);
   }
+
+  @Test
+  void statesNoTransferRateForATinyDatabase() {
+    assertThat(JoinCheck.of(member(20_000, 20_000), 20_000, 0.02).found())
+        .endsWith("read a database of less than 1 MB from m2");
+  }
 }

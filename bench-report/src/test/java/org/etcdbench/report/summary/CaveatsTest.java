@@ -1,0 +1,47 @@
+package org.etcdbench.report.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.etcdbench.core.result.IterationResult;
+import java.util.Map;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.scenario.Scenario;
+import org.junit.jupiter.api.Test;
+import java.util.List;
+import org.etcdbench.core.result.RunResult;
+class CaveatsTest {
+
+  private static List<String> caveats(String error, Finding finding) {
+    ResultSamples samples = new ResultSamples();
+    Scenario put = ResultSamples.put(3);
+    IterationResult sample = samples.iteration(put, IterationResult.Kind.MEASUREMENT, 1, 1, 5);
+    IterationResult failed =
+        new IterationResult(
+            sample.kind(),
+            sample.index(),
+            sample.startedAt(),
+            sample.windowNs(),
+            sample.outcomes(),
+            Map.of(error, 5L),
+            0,
+            null);
+    List<RunResult> runs = List.of(samples.run(1, List.of(failed)));
+    return Summary.of(samples.row(put, runs, finding).build()).caveats();
+  }
+
+  @Test
+  void beginsWithTheErrorThatMadeATestInvalidAndItsRemedy() {
+    assertThat(
+            caveats(
+                "invalid argument: etcdserver: request is too large",
+                new Finding(Finding.Code.ERRORS, "5 failed")))
+        .startsWith(
+            "Requests failed with \"etcdserver: request is too large\": lower value-size, or raise etcd's --max-request-bytes.");
+  }
+
+  @Test
+  void leavesOutErrorsWithinTheLimit() {
+    assertThat(caveats("etcdserver: no leader", new Finding(Finding.Code.SOME_ERRORS, "5 failed")))
+        .isEmpty();
+  }
+}
