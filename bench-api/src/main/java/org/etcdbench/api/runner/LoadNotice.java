@@ -112,7 +112,9 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
     List<MemberStatus> members = cluster.statuses();
     return "Cluster: "
         + Decimals.count(cluster.size(), "member")
-        + (members.size() == cluster.size() ? "" : ", of which " + members.size() + " are used")
+        + (members.size() == cluster.size()
+            ? ""
+            : ", of which " + members.size() + (members.size() == 1 ? " is used" : " are used"))
         + ", etcd "
         + members.stream().map(MemberStatus::version).distinct().collect(Collectors.joining(", "))
         + ", at "

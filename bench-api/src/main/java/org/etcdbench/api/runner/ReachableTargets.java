@@ -74,7 +74,7 @@ record ReachableTargets(ExistingMembers cluster) {
               + ", because "
               + roles()
               + "; "
-              + reachableRole().map(role -> "set -p target=" + role.label() + ", or ").orElse("")
+              + (reaches(Target.ALL) ? "set -p target=all to use these endpoints, or " : "")
               + addEndpoints());
     }
     Set<String> learners =

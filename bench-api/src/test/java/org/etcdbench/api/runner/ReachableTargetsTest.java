@@ -104,10 +104,10 @@ class ReachableTargetsTest {
     assertThatThrownBy(() -> through(FOLLOWER).require(plan("leader")))
         .isInstanceOf(RunRefusedException.class)
         .hasMessage(
-            "no endpoint serves target leader, because the endpoints include only m2 (a follower); set -p target=followers, or list every member: --endpoints "
+            "no endpoint serves target leader, because the endpoints include only m2 (a follower); set -p target=all to use these endpoints, or list every member: --endpoints "
                 + String.join(",", url("m2"), url("m1"), url("m3")));
     assertThatThrownBy(() -> through(LEADER).require(plan("followers")))
-        .hasMessageContaining("m1 (the leader); set -p target=leader");
+        .hasMessageContaining("m1 (the leader); set -p target=all");
   }
 
   @Test

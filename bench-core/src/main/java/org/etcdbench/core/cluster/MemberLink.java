@@ -371,10 +371,13 @@ public final class MemberLink implements AutoCloseable {
   }
 
   private <T> Answer<T> refused(Throwable failure, long tookNs) {
+    // calls that need the root role fail with another code if the user does not exist
+    Status.Code code =
+        AccessFailures.unknownUser(failure)
+            ? Status.Code.PERMISSION_DENIED
+            : Status.fromThrowable(failure).getCode();
     return new Answer.Refused<>(
-        AccessFailures.reason(endpoint(), caller.access(), failure),
-        Status.fromThrowable(failure).getCode(),
-        tookNs);
+        AccessFailures.reason(endpoint(), caller.access(), failure), code, tookNs);
   }
 
   private String nameOf(Responder from) {

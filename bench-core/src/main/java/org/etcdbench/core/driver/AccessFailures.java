@@ -50,6 +50,8 @@ public final class AccessFailures {
   private static final List<String> NO_HTTP_2_OVER_TLS =
       List.of("did not agree to HTTP/2", "Failed ALPN negotiation", "no_application_protocol");
 
+  private static final String NO_SUCH_USER = "user name not found";
+
   /** See etcd's pull requests 14663, 21666 and 21811. */
   private static final String STATUS_NEEDS_ROOT =
       " is not permitted to read the member's status: etcd 3.4.42 to 3.4.45, 3.5.28 to"
@@ -97,6 +99,11 @@ public final class AccessFailures {
   /** The same for a failed call. */
   public static boolean tokenRefused(Throwable failure) {
     return tokenRefused(Status.fromThrowable(failure));
+  }
+
+  /** Whether the common name of a client certificate is not the name of an etcd user. */
+  public static boolean unknownUser(Throwable failure) {
+    return String.valueOf(Status.fromThrowable(failure).getDescription()).contains(NO_SUCH_USER);
   }
 
   /** Whether a member knows the user, but does not let it do this. */
@@ -231,6 +238,9 @@ public final class AccessFailures {
     if (words.contains("invalid user ID or password")) {
       return Optional.of(
           user + " does not exist or the password is wrong; etcd does not report which");
+    }
+    if (words.contains(NO_SUCH_USER)) {
+      return Optional.of(user + " does not exist in etcd");
     }
     if (words.contains("permission denied")) {
       return Optional.of(user + " is not permitted to do this (permission denied)");

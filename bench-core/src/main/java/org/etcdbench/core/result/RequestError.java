@@ -33,6 +33,4 @@ public record RequestError(String text) {
   public Optional<String> remedy() {
     return KnownError.in(text).map(KnownError::remedy);
   }
-
-  
 }

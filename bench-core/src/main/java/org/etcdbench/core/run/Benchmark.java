@@ -317,7 +317,7 @@ public final class Benchmark {
 
   private void warmUpAlone(List<String> members, int size)
       throws ClusterException, InterruptedException {
-    try (LoopbackCluster own = LoopbackCluster.start(members)) {
+    try (LoopbackCluster own = GeneratorWarmup.standIn(members)) {
       new GeneratorWarmup(time, own).run(plan, size);
     }
   }

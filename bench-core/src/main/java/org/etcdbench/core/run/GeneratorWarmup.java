@@ -81,7 +81,7 @@ final class GeneratorWarmup {
     }
     session.listener().generatorWarmup(plan.generatorWarmup());
     List<String> names = cluster.endpoints().stream().map(Endpoint::member).toList();
-    try (LoopbackCluster own = LoopbackCluster.start(names)) {
+    try (LoopbackCluster own = standIn(names)) {
       new GeneratorWarmup(session.time(), own).run(plan, members);
     }
     boolean sharesCpus = session.clusters().memberCpus().flatMap(MemberCpus::equalShare).isEmpty();
@@ -89,6 +89,12 @@ final class GeneratorWarmup {
       // members answer in other ways: until that code is compiled too, it takes CPUs from them
       new GeneratorWarmup(session.time(), cluster).run(plan, members);
     }
+  }
+
+  /** A stand-in for these members. It has a leader and a follower, even for a single endpoint. */
+  static LoopbackCluster standIn(List<String> members) throws ClusterException {
+    String first = members.get(0);
+    return LoopbackCluster.start(members.size() > 1 ? members : List.of(first, first + "-peer"));
   }
 
   /** Warms it up against a server of its own, unless the plan wants none. */

@@ -35,8 +35,9 @@ public final class LearnerChecks {
         : Optional.of(
             new Finding(
                 Code.LEARNER_LEFT_OUT,
-                learners.stream().sorted().collect(Collectors.joining(", "))
-                    + " received no load: learners do not serve writes or linearizable reads; to send serializable reads to a learner, set it as the target"));
+                "no load was sent to "
+                    + learners.stream().sorted().collect(Collectors.joining(", "))
+                    + ": learners do not serve writes or linearizable reads; to send serializable reads to a learner, set it as the target"));
   }
 
   /** Refuses a scenario that names a learner as its target and sends more than it can serve. */

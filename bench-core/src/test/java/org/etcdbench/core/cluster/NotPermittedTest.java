@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Test;
  */
 class NotPermittedTest {
   private Server server;
+  private volatile Status refusal =
+      Status.PERMISSION_DENIED.withDescription("etcdserver: permission denied");
 
   @BeforeEach
   void start() throws Exception {
@@ -51,14 +53,11 @@ class NotPermittedTest {
     server.shutdownNow();
   }
 
-  private static void refuse(StreamObserver<?> observer) {
-    observer.onError(
-        Status.PERMISSION_DENIED
-            .withDescription("etcdserver: permission denied")
-            .asRuntimeException());
+  private void refuse(StreamObserver<?> observer) {
+    observer.onError(refusal.asRuntimeException());
   }
 
-  private static final class ForRootAlone extends MaintenanceGrpc.MaintenanceImplBase {
+  private final class ForRootAlone extends MaintenanceGrpc.MaintenanceImplBase {
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> observer) {
       refuse(observer);
@@ -100,5 +99,17 @@ class NotPermittedTest {
       assertThat(operator.health()).hasSize(1).allMatch(MemberHealth::healthy);
       assertThatThrownBy(operator::alarms).isInstanceOf(NotPermittedException.class);
     }
+  }
+
+  @Test
+  void treatsAUserThatDoesNotExistAsOneWithoutTheRole() {
+    refusal = Status.FAILED_PRECONDITION.withDescription("etcdserver: user name not found");
+    ExistingClusters existing =
+        new ExistingClusters(
+            ExistingSettings.of(urls(), "it"), Access.OPEN, MemberFacts.NONE, Time.SYSTEM);
+
+    assertThatThrownBy(existing::size)
+        .isInstanceOf(NotPermittedException.class)
+        .hasMessageContaining("require the root role");
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.FakeCluster;
+import org.etcdbench.core.cluster.LoopbackCluster;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.Target;
 import org.junit.jupiter.api.Test;
@@ -61,5 +62,15 @@ class PinningTest {
         .containsExactly("m1=3", "m2=2", "m3=2");
     assertThat(Pinning.describe(Pinning.assign(Target.FOLLOWERS, MEMBERS, "m1", 1, Set.of())))
         .containsExactly("m2=1");
+  }
+
+  @Test
+  void findsAFollowerInTheWarmUpForASingleEndpoint() throws ClusterException {
+    try (LoopbackCluster standIn = GeneratorWarmup.standIn(List.of("m2"))) {
+      String leader = standIn.leadership().leader();
+
+      assertThat(Pinning.assign(Target.FOLLOWERS, standIn.endpoints(), leader, 1, Set.of()))
+          .hasSize(1);
+    }
   }
 }

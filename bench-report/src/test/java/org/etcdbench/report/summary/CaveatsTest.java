@@ -1,14 +1,16 @@
 package org.etcdbench.report.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.etcdbench.core.result.IterationResult;
+
+import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
-import java.util.List;
-import org.etcdbench.core.result.RunResult;
+
 class CaveatsTest {
 
   private static List<String> caveats(String error, Finding finding) {

@@ -246,6 +246,10 @@ public final class ExistingClusters implements ClusterProvider {
   private List<Endpoint> named() throws ClusterException {
     try (GrpcControlPlane unnamed = connect(unnamed())) {
       List<MemberStatus> statuses = requireAnswers(unnamed);
+      if (statuses.stream().allMatch(MemberStatus::learner)) {
+        throw new ClusterException(
+            "the endpoints include only learners, which reject writes; add the client URL of a voting member");
+      }
       unnamed.authenticate();
       GrpcProxies.refuse(unnamed.links());
       Map<String, Member> byId =
