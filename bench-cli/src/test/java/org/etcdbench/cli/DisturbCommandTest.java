@@ -51,6 +51,6 @@ class DisturbCommandTest {
 
   @Test
   void runSendsWhoeverHasEventsToDisturb() {
-    assertThat(refused("run failures").err()).contains("etcd-bench disturb failures");
+    assertThat(refused("run failures").err()).contains("replace run with disturb");
   }
 }

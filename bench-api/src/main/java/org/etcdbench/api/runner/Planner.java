@@ -180,7 +180,7 @@ record Planner(
   private void requireNoEvents(Plan plan) {
     if (!plan.source().script().isEmpty()) {
       throw new RunRefusedException(
-          "this profile contains events; run it with: etcd-bench disturb " + plan.source().name());
+          "this profile contains events; replace run with disturb in the command");
     }
   }
 

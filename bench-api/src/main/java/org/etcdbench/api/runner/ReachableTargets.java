@@ -105,7 +105,8 @@ record ReachableTargets(ExistingMembers cluster) {
   }
 
   private boolean reaches(Target target) {
-    return members().anyMatch(one -> target.selects(one.name(), one.leader(), one.learner()));
+    return members()
+        .anyMatch(one -> Target.selects(target, one.name(), one.leader(), one.learner()));
   }
 
   private Stream<MemberStatus> members() {

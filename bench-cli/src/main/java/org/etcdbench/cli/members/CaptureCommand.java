@@ -22,6 +22,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -154,7 +155,7 @@ public final class CaptureCommand implements Callable<Integer> {
           "profile written to "
               + file
               + "; preview it with: etcd-bench run "
-              + file
+              + ResultCommand.quoted(file.toString())
               + " --dry-run");
     } else {
       print(profile);

@@ -26,6 +26,7 @@ import org.etcdbench.core.cluster.local.StandingClusters.Life;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.report.operator.OperatorFormat;
 import org.etcdbench.report.operator.OperatorTables;
+import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -193,7 +194,8 @@ public final class UpCommand implements Callable<Integer> {
   private List<String> lines(List<String> urls, Map<String, String> access) {
     StringBuilder options = new StringBuilder();
     access.forEach(
-        (option, value) -> options.append(" --").append(option).append(' ').append(value));
+        (option, value) ->
+            options.append(" --").append(option).append(' ').append(ResultCommand.quoted(value)));
     return List.of(
         "To use it:",
         "  " + launcher() + " cluster status" + nameOption(),
@@ -212,7 +214,7 @@ public final class UpCommand implements Callable<Integer> {
     Path home = surroundings.home().toAbsolutePath().normalize();
     return home.equals(Path.of("").toAbsolutePath())
         ? "./etcd-bench"
-        : home.resolve("etcd-bench").toString();
+        : ResultCommand.quoted(home.resolve("etcd-bench").toString());
   }
 
   private int stay(StandingClusters clusters, StandingCluster cluster)

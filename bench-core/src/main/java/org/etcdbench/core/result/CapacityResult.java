@@ -178,7 +178,8 @@ public record CapacityResult(
                                 trial.verdict() == TrialVerdict.HOLDS
                                     || trial.exclusion().isPresent()))
         .max(
-            Comparator.comparingLong((Double perSec) -> Math.round(heldSeconds(perSec))).thenComparing(Comparator.naturalOrder()));
+            Comparator.comparingLong((Double perSec) -> Math.round(heldSeconds(perSec)))
+                .thenComparing(Comparator.naturalOrder()));
   }
 
   /** For how long a rate was held, over all its trials that did not overload, in seconds. */

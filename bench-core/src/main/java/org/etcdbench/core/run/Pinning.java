@@ -27,8 +27,11 @@ final class Pinning {
         members.stream()
             .filter(
                 one ->
-                    target.selects(
-                        one.member(), one.member().equals(leader), learners.contains(one.member())))
+                    Target.selects(
+                        target,
+                        one.member(),
+                        one.member().equals(leader),
+                        learners.contains(one.member())))
             .toList();
     if (meant.isEmpty()) {
       throw new ClusterException(

@@ -22,13 +22,11 @@ public sealed interface Target {
   String label();
 
   /** Whether a member gets connections. A learner is selected only by its name. */
-  default boolean selects(String member, boolean leader, boolean learner) {
-    return switch (label()) {
-      case "all" -> !learner;
-      case "leader" -> leader;
-      case "followers" -> !leader && !learner;
-      default -> member.equals(label());
-    };
+  static boolean selects(Target target, String member, boolean leader, boolean learner) {
+    if (target instanceof Named named) {
+      return member.equals(named.label());
+    }
+    return !learner && (target.equals(ALL) || leader == target.equals(LEADER));
   }
 
   /**

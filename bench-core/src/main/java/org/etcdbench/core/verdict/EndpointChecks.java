@@ -22,7 +22,7 @@ public final class EndpointChecks {
   public static Optional<Finding> leftOut(Target target, ClusterSnapshot cluster) {
     String names =
         cluster.others().stream()
-            .filter(one -> target.selects(one.name(), one.leader(), one.learner()))
+            .filter(one -> Target.selects(target, one.name(), one.leader(), one.learner()))
             .map(MemberStatus::name)
             .sorted()
             .collect(Collectors.joining(", "));

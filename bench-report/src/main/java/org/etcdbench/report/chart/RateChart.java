@@ -218,7 +218,7 @@ public record RateChart(
                   .formatted(Svg.number(x), Svg.number(y - Svg.FONT), Svg.number(frame.bottom())))
           .stroked(1)
           .end();
-      
+
       svg.label(
           Math.max(frame.left(), x - TextWidth.of(mark.text(), Svg.FONT) - 4), y, mark.text());
       svg.end();

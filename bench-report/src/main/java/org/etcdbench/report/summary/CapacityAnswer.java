@@ -1,7 +1,5 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.core.result.TrialVerdict;
-import org.etcdbench.core.result.CapacityTrial;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,8 +13,10 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityResult.End;
+import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
@@ -122,9 +122,9 @@ public record CapacityAnswer(
         .flatMap(perSec -> cause(result, search, perSec).stream())
         .filter(cause -> cause.kind() != Cause.Kind.NONE && cause.kind() != Cause.Kind.UNKNOWN)
         // otherwise the search found that the generator decided no trial that counts
-.filter(cause -> cause.kind() != Cause.Kind.GENERATOR || search.end() == End.GENERATOR)
-.findFirst()
-.map(Cause::text)
+        .filter(cause -> cause.kind() != Cause.Kind.GENERATOR || search.end() == End.GENERATOR)
+        .findFirst()
+        .map(Cause::text)
         .orElse("");
   }
 

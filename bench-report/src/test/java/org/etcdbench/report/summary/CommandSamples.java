@@ -61,22 +61,7 @@ public final class CommandSamples {
       ClusterKind kind, ProfileSource profile, @Nullable PeerDelayResult delay) {
     BenchResult sample = new ResultSamples().row(ResultSamples.put(3), 3, 1.6).build();
     ScenarioResult row = sample.scenarios().get(0);
-    ClusterSnapshot members =
-        ClusterSnapshot.of(
-            List.of(
-                new MemberStatus(
-                    "m1",
-                    (kind.tls() ? "https" : "http") + "://a:2379",
-                    "1",
-                    "3.6.4",
-                    true,
-                    false,
-                    1,
-                    1,
-                    1,
-                    1,
-                    1,
-                    List.of())));
+    ClusterSnapshot members = members(kind);
     List<RunResult> runs =
         row.runs().stream()
             .map(
@@ -135,5 +120,23 @@ public final class CommandSamples {
         result.profile(),
         result.environment(),
         result.scenarios());
+  }
+
+  private static ClusterSnapshot members(ClusterKind kind) {
+    return ClusterSnapshot.of(
+        List.of(
+            new MemberStatus(
+                "m1",
+                (kind.tls() ? "https" : "http") + "://a:2379",
+                "1",
+                "3.6.4",
+                true,
+                false,
+                1,
+                1,
+                1,
+                1,
+                1,
+                List.of())));
   }
 }

@@ -86,7 +86,12 @@ public final class LocalClusters implements ClusterProvider {
           settings, work, access, new Starter(settings, access, time, ports, guard, limits, relay));
     } catch (IOException e) {
       throw new ClusterException(
-          "cannot use the work directory " + settings.workRoot() + ": " + describe(e) + "; choose another with --work-dir or ETCD_BENCH_CACHE", e);
+          "cannot use the work directory "
+              + settings.workRoot()
+              + ": "
+              + describe(e)
+              + "; choose another with --work-dir or ETCD_BENCH_CACHE",
+          e);
     }
   }
 

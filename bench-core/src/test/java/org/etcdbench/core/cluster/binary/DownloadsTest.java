@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -27,7 +28,8 @@ import org.junit.jupiter.api.Test;
 /** Downloads from a server on loopback, with and without a proxy on loopback. */
 class DownloadsTest {
   private static final Duration LIMIT = Duration.ofSeconds(20);
-  private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
+  private static final InetSocketAddress ANY_PORT =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
   private HttpServer server;
   private HttpServer proxy;
