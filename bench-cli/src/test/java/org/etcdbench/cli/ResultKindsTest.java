@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.api.EtcdBench;
@@ -13,6 +14,8 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.result.store.Summaries;
 import org.etcdbench.report.trend.TestBed;
 import org.junit.jupiter.api.Test;
@@ -66,5 +69,36 @@ class ResultKindsTest {
         .extracting(ResultSummary::kind)
         .containsExactly(ResultKind.RUN, ResultKind.DISTURBANCE);
     assertThat(TestBed.of(both.get(0))).isNotEqualTo(TestBed.of(both.get(1)));
+  }
+
+  @Test
+  void gateExplainsWhyItCannotCheckACapacitySearch() throws Exception {
+    BenchResult search = new SyntheticResults("quick").capacity(1, 3);
+    Path earlier = keep(search, 1, search.scenarios());
+    Path later = keep(search, 2, search.scenarios().subList(0, 1));
+
+    assertThat(
+            CliRun.runBare("gate", "--baseline", earlier.toString(), later.toString())
+                .endsWith(ExitCode.NOT_COMPARABLE)
+                .err())
+        .contains("gate cannot check a capacity search", "--at-least");
+  }
+
+  private Path keep(BenchResult search, int day, List<ScenarioResult> rows) throws IOException {
+    Instant at = search.startedAt().plus(Duration.ofDays(day));
+    try (ResultStore store = ResultStore.create(folder, at, search.profile().name())) {
+      store.finish(
+          new BenchResult(
+              search.schemaVersion(),
+              store.id(),
+              search.status(),
+              at,
+              at.plusSeconds(60),
+              search.profile(),
+              search.environment(),
+              rows,
+              search.searches()));
+      return store.directory();
+    }
   }
 }

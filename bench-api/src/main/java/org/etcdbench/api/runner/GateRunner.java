@@ -122,6 +122,15 @@ public record GateRunner(
           "the result and the baseline use different profiles",
           gate.ofAnotherProfile());
     }
+    if (!gate.invalid().isEmpty()
+        && result.searches().stream().anyMatch(search -> search.asked().isEmpty())) {
+      return refuse(
+          result,
+          Kind.NOT_COMPARABLE,
+          "gate cannot check a capacity search, because each search tries different rates",
+          List.of(
+              "use compare or trend --fail-on-regression, or check a fixed rate with capacity --at-least RATE"));
+    }
     if (!gate.invalid().isEmpty()) {
       return refuse(result, Kind.INVALID, "invalid result", gate.invalid());
     }

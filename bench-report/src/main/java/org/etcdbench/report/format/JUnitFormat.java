@@ -37,6 +37,11 @@ final class JUnitFormat implements ReportFormat {
 
   @Override
   public void write(BenchResult result, Appendable out) throws IOException {
+    if (!result.searches().isEmpty()) {
+      // its rows are trials, some of which are meant to overload the cluster
+      CapacityJUnit.write(result, out);
+      return;
+    }
     String profile = result.profile().name();
     String className = "etcd-bench." + NOT_IN_CLASSES.matcher(profile).replaceAll("_");
     FindingsText findings = new FindingsText(result);

@@ -47,9 +47,15 @@ final class MarkdownFormat implements ReportFormat {
     ComparisonTable table = new ComparisonTable(comparison);
     out.append("## etcd-bench: " + Markdown.escape(result.profile().name()) + "\n\n");
     Summary summary = Summary.of(result, comparison, result.profile().objectives());
-    writeStanding(summary, out);
+    // a search has given its answer above, and its rows are only the evidence
+    boolean searched = !result.searches().isEmpty();
+    if (!searched) {
+      writeStanding(summary, out);
+    }
     writeMarks(summary, out);
-    writeAnswer(comparison, out);
+    if (!searched) {
+      writeAnswer(comparison, out);
+    }
     if (!comparison.groups().isEmpty()) {
       out.append('\n');
       table.markdown().write(out);

@@ -61,7 +61,7 @@ public final class ReportFormats {
       return BENCHMARK_ACTION;
     }
     return ALL.stream()
-        .filter(format -> format.name().equals(name))
+        .filter(format -> format.name().equals(name.equals("markdown") ? "md" : name))
         .findFirst()
         .map(List::of)
         .orElseThrow(

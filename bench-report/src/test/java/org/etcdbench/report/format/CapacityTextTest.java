@@ -49,6 +49,26 @@ class CapacityTextTest {
   }
 
   @Test
+  void theJUnitReportHasOneCaseForEachSearchRatherThanEachRate() throws IOException {
+    StringBuilder out = new StringBuilder();
+
+    ReportFormats.byName("junit").write(result(CapacitySamples.fitted()), out);
+
+    assertThat(out.toString()).contains("tests=\"1\"", "writes to the leader, members=3", "3,800");
+  }
+
+  @Test
+  void theMarkdownReportGivesOnlyTheAnswerOfTheSearch() throws IOException {
+    StringBuilder out = new StringBuilder();
+
+    ReportFormats.byName("markdown").write(result(CapacitySamples.fitted()), out);
+
+    assertThat(out.toString())
+        .contains("Plan for up to 3,800/s")
+        .doesNotContain("a reliable result needs");
+  }
+
+  @Test
   void jsonHasTheFiguresOfTheHeadline() throws IOException {
     StringBuilder out = new StringBuilder();
 
