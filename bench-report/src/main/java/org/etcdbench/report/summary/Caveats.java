@@ -12,7 +12,6 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MemberCpus;
-import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.Comparison;
@@ -29,7 +28,6 @@ final class Caveats {
   private static final double OTHERS_LIMIT_PCT = 15;
 
   private static final int FEW_TESTS = 2;
-  private static final int MAX_ERRORS = 2;
 
   /** Notes that change what a figure means, and so belong in the summary. */
   private static final Set<Finding.Code> WARNINGS =
@@ -81,7 +79,11 @@ final class Caveats {
   }
 
   private List<String> all(Comparison comparison, Optional<String> estimate) {
-    List<String> caveats = new ArrayList<>(errors());
+    List<String> caveats = new ArrayList<>();
+    // the standing of a complete result leads with them
+    if (results.stream().anyMatch(result -> result.status() != BenchResult.Status.COMPLETE)) {
+      caveats.addAll(RequestErrors.of(results).sentences());
+    }
     if (codes.contains(Finding.Code.NO_MEMBERS)) {
       caveats.add("No request reached a member: these results measure only the load generator.");
     }
@@ -99,28 +101,6 @@ final class Caveats {
       caveats.add("Data was stored in memory; writes to a disk would be slower.");
     }
     return caveats;
-  }
-
-  /** The errors that made tests invalid, with their remedies. */
-  private List<String> errors() {
-    return results.stream()
-        .flatMap(result -> result.scenarios().stream())
-        .filter(row -> row.verdict().findings().stream().anyMatch(Caveats::isErrors))
-        .flatMap(row -> RequestError.mostFrequent(row).stream())
-        .distinct()
-        .limit(MAX_ERRORS)
-        .map(
-            error ->
-                "Requests failed with \""
-                    + error.text()
-                    + "\""
-                    + error.remedy().map(remedy -> ": " + remedy).orElse("")
-                    + ".")
-        .toList();
-  }
-
-  private static boolean isErrors(Finding finding) {
-    return finding.code() == Finding.Code.ERRORS;
   }
 
   /** Each worker's latency where there are few tests, and in any case those that are far off. */

@@ -42,7 +42,12 @@ final class Standings {
     }
     List<Figures> bad = tests.stream().flatMap(test -> bad(test).stream()).toList();
     if (!bad.isEmpty()) {
-      return new Standing(Badge.INVALID, invalid(bad, tests), common(results, NextRun::again));
+      RequestErrors errors = RequestErrors.of(results);
+      return new Standing(
+          Badge.INVALID,
+          Stream.concat(errors.sentences().stream(), Stream.of(invalid(bad, tests)))
+              .collect(Collectors.joining(" ")),
+          errors.haveRemedy() ? "" : common(results, NextRun::again));
     }
     if (results.size() == 1 && GentleRun.skipsTargets(last)) {
       return new Standing(

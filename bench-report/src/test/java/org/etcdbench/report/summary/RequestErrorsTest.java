@@ -11,9 +11,9 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 
-class CaveatsTest {
+class RequestErrorsTest {
 
-  private static List<String> caveats(String error, Finding finding) {
+  private static Standing standing(String error, Finding finding) {
     ResultSamples samples = new ResultSamples();
     Scenario put = ResultSamples.put(3);
     IterationResult sample = samples.iteration(put, IterationResult.Kind.MEASUREMENT, 1, 1, 5);
@@ -28,22 +28,27 @@ class CaveatsTest {
             0,
             null);
     List<RunResult> runs = List.of(samples.run(1, List.of(failed)));
-    return Summary.of(samples.row(put, runs, finding).build()).caveats();
+    return Summary.of(samples.row(put, runs, finding).build()).standing();
   }
 
   @Test
-  void beginsWithTheErrorThatMadeATestInvalidAndItsRemedy() {
-    assertThat(
-            caveats(
-                "invalid argument: etcdserver: request is too large",
-                new Finding(Finding.Code.ERRORS, "5 failed")))
+  void theStandingBeginsWithTheErrorAndItsRemedyAndSuggestsNoRepeat() {
+    Standing standing =
+        standing(
+            "invalid argument: etcdserver: request is too large",
+            new Finding(Finding.Code.ERRORS, "5 failed"));
+
+    assertThat(standing.reason())
         .startsWith(
             "Requests failed with \"etcdserver: request is too large\": lower value-size, or raise etcd's --max-request-bytes.");
+    assertThat(standing.command()).isEmpty();
   }
 
   @Test
   void leavesOutErrorsWithinTheLimit() {
-    assertThat(caveats("etcdserver: no leader", new Finding(Finding.Code.SOME_ERRORS, "5 failed")))
-        .isEmpty();
+    assertThat(
+            standing("etcdserver: no leader", new Finding(Finding.Code.SOME_ERRORS, "5 failed"))
+                .reason())
+        .doesNotContain("no leader");
   }
 }
