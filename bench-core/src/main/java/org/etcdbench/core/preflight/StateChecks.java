@@ -43,11 +43,14 @@ record StateChecks(ClusterLook look) {
     List<Check> checks = new ArrayList<>();
     for (int i = 0; i < look.endpoints().size(); i++) {
       MemberHealth health = look.health().get(i);
-      boolean answered = look.snapshot().members().get(i).answered();
+      MemberStatus status = look.snapshot().members().get(i);
+      boolean answered = status.answered();
+      // a member may serve reads and still refuse its status to this user
+      String problem = health.healthy() ? String.join("; ", status.errors()) : health.error();
       String found =
-          health.healthy()
+          health.healthy() && answered
               ? "responded in " + SortedTimes.text(health.tookNs())
-              : health.error() + (answered ? "" : "; remaining checks of this member skipped");
+              : problem + (answered ? "" : "; remaining checks of this member skipped");
       checks.add(
           health(
               look.endpoints().get(i).member(),

@@ -30,6 +30,11 @@ public final class EtcdForTests {
   private static final Logger log = LoggerFactory.getLogger(EtcdForTests.class);
   private static final Map<String, EtcdBinary> FOUND = new HashMap<>();
 
+  /**
+   * Later patches need the root role for status requests, so tests must not depend on the cache.
+   */
+  private static final Map<String, String> PATCHES = Map.of("3.4", "3.4.23", "3.5", "3.5.16");
+
   private EtcdForTests() {}
 
   /** The default etcd, or whichever can be had; a test without one fails. */
@@ -58,7 +63,7 @@ public final class EtcdForTests {
     Map<String, String> environment = System.getenv();
     EtcdBinary found =
         EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), log::info)
-            .resolve(new BinaryRequest(null, version));
+            .resolve(new BinaryRequest(null, PATCHES.getOrDefault(version, version)));
     FOUND.put(version, found);
     return found;
   }

@@ -108,6 +108,22 @@ class StateChecksTest {
   }
 
   @Test
+  void saysWhyAMemberThatServesReadsRefusedItsStatus() throws Exception {
+    MemberStatus refused =
+        MemberStatus.silent("m1", M1.uri().toString(), "user reader is not permitted");
+    ClusterSnapshot snapshot =
+        new ClusterSnapshot(null, List.of(refused), List.of(), entries("m1"), List.of(), null, "");
+    List<MemberHealth> health = List.of(new MemberHealth(refused.endpoint(), true, 1_500_000, ""));
+    Fitness fitness = Fitness.of(snapshot, List.of(M1), MemberFacts.NONE, Set.of());
+
+    Check check =
+        new StateChecks(new ClusterLook(List.of(M1), health, snapshot, fitness)).health().get(0);
+
+    assertThat(check.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(check.found()).startsWith("user reader is not permitted");
+  }
+
+  @Test
   void warnsOfAMemberThatNoEndpointNamesAndFailsOneThatIsNotThere() throws Exception {
     ClusterSnapshot there =
         new ClusterSnapshot(
