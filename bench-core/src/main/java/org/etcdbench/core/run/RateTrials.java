@@ -139,14 +139,18 @@ final class RateTrials {
                         proposal.perSec())));
       }
     }
-    CapacityTrial shown = shown(proposal, trial, verdict(search, trial), run, recovery, excluded);
+    boolean counts =
+        excluded.isEmpty() && ended.filter(it -> it.end() != End.NOT_RECOVERED).isEmpty();
+    // the table must not show a verdict that the answer ignores
+    TrialVerdict verdict = counts ? verdict(search, trial) : TrialVerdict.UNDECIDED;
+    CapacityTrial shown = shown(proposal, trial, verdict, run, recovery, excluded);
     keep.accept(shown, run);
     listener.trialEnded(shown);
     Duration took = Duration.ofNanos(time.nanoTime() - beganNs);
-    if (excluded.isPresent()) {
-      search.skipped(took);
-    } else if (ended.filter(it -> it.end() != End.NOT_RECOVERED).isEmpty()) {
+    if (counts) {
       search.ended(trial, took);
+    } else {
+      search.skipped(took);
     }
     return ended;
   }
@@ -182,7 +186,7 @@ final class RateTrials {
         proposal.perSec(),
         run.run(),
         proposal.reason(),
-        excluded.isPresent() ? TrialVerdict.UNDECIDED : verdict,
+        verdict,
         trial.overloaded(),
         seconds,
         100 * worst.share(),

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.digits.Decimals;
@@ -102,6 +104,11 @@ record CapacitySentences(CapacityAnswer answer) {
         .map(CapacityResult::why)
         .filter(why -> !why.isEmpty())
         .forEach(why -> remarks.add(RowWords.capitalized(sentence(why))));
+    Optional<String> tooTight = belowIdleLatency(last);
+    if (tooTight.isPresent()) {
+      remarks.add(tooTight.get());
+      return remarks;
+    }
     last.longestHeld().ifPresent(perSec -> remarks.add(held(last, perSec)));
     List<CapacityEstimate> estimates = answer.estimates();
     if (estimates.size() > 1) {
@@ -141,6 +148,23 @@ record CapacitySentences(CapacityAnswer answer) {
         ? Optional.of(
             "The interval is too wide to rely on. Search for longer, or relax the target if low rates miss it too.")
         : Optional.empty();
+  }
+
+  /** A target that most requests miss even at the lowest rate has no bottleneck to report. */
+  private Optional<String> belowIdleLatency(CapacityResult search) {
+    return search.trials().stream()
+        .filter(trial -> answer.standing() == Standing.NONE && search.asked().isEmpty())
+        .min(Comparator.comparingDouble(CapacityTrial::perSec))
+        .flatMap(CapacityTrial::p50)
+        .filter(
+            ms ->
+                search.targets().stream()
+                    .anyMatch(slo -> slo.figure() != Slo.Figure.ERRORS && ms > slo.limit()))
+        .map(
+            ms ->
+                "Even the median latency at that rate was "
+                    + Amounts.time(ms)
+                    + ", so relax the target.");
   }
 
   private static Optional<String> steal(CapacityResult search) {

@@ -7,8 +7,10 @@ import static org.etcdbench.report.summary.CapacitySamples.search;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
 import org.etcdbench.report.summary.CapacityChange;
@@ -66,6 +68,26 @@ class CapacityTextTest {
     assertThat(out.toString())
         .contains("Plan for up to 3,800/s")
         .doesNotContain("a reliable result needs");
+  }
+
+  @Test
+  void aTargetBelowTheMedianAtTheLowestRateIsCalledTooTightRatherThanAnOverload() {
+    CapacityResult none = CapacitySamples.noneHolds(3, 15);
+    CapacityResult tight =
+        new CapacityResult(
+            none.scenario(),
+            1,
+            List.of(Slo.parse("p99<1ms")),
+            null,
+            null,
+            15.0,
+            false,
+            none.end(),
+            "",
+            none.trials());
+
+    assertThat(CapacityAnswer.of(result(tight)).get(0).remarks())
+        .containsExactly("Even the median latency at that rate was 19.7 ms, so relax the target.");
   }
 
   @Test
