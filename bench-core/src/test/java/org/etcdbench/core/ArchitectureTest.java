@@ -235,7 +235,13 @@ class ArchitectureTest {
             "scenario.."),
         knows("cluster.cpu..", "affinity..", "result", "time..", "scenario.."),
         knows(
-            "cluster.connected..", "cluster", "cluster.operate..", "access..", "driver", "result"),
+            "cluster.connected..",
+            "cluster",
+            "cluster.operate..",
+            "access..",
+            "driver",
+            "result",
+            "time.."),
         knows(
             "cluster.operate..",
             "cluster",
