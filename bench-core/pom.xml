@@ -190,6 +190,15 @@
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
+        <excludes>
+          <exclude>**/*.sh</exclude>
+        </excludes>
+      </resource>
+      <resource>
+        <directory>src/main/resources</directory>
+        <includes>
+          <include>**/*.sh</include>
+        </includes>
       </resource>
       <resource>
         <directory>../profiles</directory>

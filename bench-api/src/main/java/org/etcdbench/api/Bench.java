@@ -85,7 +85,7 @@ public final class Bench {
    *     each run, as with {@link EtcdBench#local}
    */
   public Bench measure(String name, OwnOperation operation) {
-    if (placement.local()) {
+    if (placement.isManaged()) {
       throw new IllegalArgumentException(
           "custom operations need fixed endpoints, but local members are restarted for each run; use EtcdBench.start");
     }
@@ -290,8 +290,8 @@ public final class Bench {
   }
 
   /**
-   * Applies events to local members while all tests run at their rates, and audits the writes. See
-   * {@link Result#lostWrites}. The events run once, or {@link #runs} times on new members.
+   * Applies events to managed members while all tests run at their rates, and audits the writes.
+   * See {@link Result#lostWrites}. The events run once, or {@link #runs} times on new members.
    *
    * @param events such as {@code kill-leader@30s}; if empty, the profile's events are used
    * @throws IllegalArgumentException if a setting is invalid, or an event would cause quorum loss
@@ -315,7 +315,7 @@ public final class Bench {
   }
 
   /**
-   * Runs the tests on local members of several etcd versions, alternating between the versions.
+   * Runs the tests on managed members of several etcd versions, alternating between the versions.
    * Compare the results with {@link Result#gate(Result)}.
    *
    * @return one result for each version, in the same order

@@ -26,7 +26,19 @@ public final class EtcdBench {
    * each run. Several cluster sizes alternate. The etcd binary is downloaded if none is found.
    */
   public static Bench local(int members, int... otherSizes) {
-    return new Bench(Placement.LOCAL)
+    return managed(Placement.LOCAL, members, otherSizes);
+  }
+
+  /**
+   * Creates a benchmark on managed members that are started on these hosts over SSH, with fresh
+   * data for each run. It needs as many hosts as the largest cluster has members.
+   */
+  public static Bench ssh(Hosts hosts, int members, int... otherSizes) {
+    return managed(Placement.LOCAL.on(hosts), members, otherSizes);
+  }
+
+  private static Bench managed(Placement placement, int members, int... otherSizes) {
+    return new Bench(placement)
         .set(
             "members",
             IntStream.concat(IntStream.of(members), IntStream.of(otherSizes)).boxed().toArray());
@@ -77,12 +89,21 @@ public final class EtcdBench {
    *     version
    */
   public static Members start(int members, String etcdVersion) {
-    Bench bench = local(members).measure("put");
-    Bench versioned = etcdVersion.isEmpty() ? bench : bench.set("etcd.version", etcdVersion);
+    Bench bench = local(members);
+    return start(etcdVersion.isEmpty() ? bench : bench.set("etcd.version", etcdVersion), members);
+  }
+
+  /** Like {@link #start(int)}, but on the first of these hosts. */
+  public static Members start(Hosts hosts, int members) {
+    return start(ssh(hosts, members), members);
+  }
+
+  private static Members start(Bench bench, int members) {
     return BenchException.unchecked(
         () ->
             new Members(
-                versioned.prepare(new Experiment.Run()).openClusters(new LogListener()), members));
+                bench.measure("put").prepare(new Experiment.Run()).openClusters(new LogListener()),
+                members));
   }
 
   /**

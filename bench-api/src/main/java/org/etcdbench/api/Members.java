@@ -3,12 +3,13 @@ package org.etcdbench.api;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.driver.Endpoint;
 
-/** A cluster on this machine that runs until it is closed or the process exits. */
+/** A managed cluster that runs until it is closed or the process exits. */
 public final class Members implements AutoCloseable {
   private final ClusterProvider provider;
   private final Cluster cluster;
@@ -26,6 +27,11 @@ public final class Members implements AutoCloseable {
   /** Returns the client URLs. */
   public List<URI> endpoints() {
     return cluster.endpoints().stream().map(Endpoint::uri).toList();
+  }
+
+  /** Returns the credentials that a client needs. Members on hosts use mutual TLS by default. */
+  public Access access() {
+    return cluster.access();
   }
 
   /**

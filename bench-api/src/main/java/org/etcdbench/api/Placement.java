@@ -20,10 +20,12 @@ import org.etcdbench.core.run.EtcdSecurity;
 /**
  * Where a {@link Bench} runs, and where it saves its results.
  *
- * @param urls the client URLs of an existing cluster; empty for local members
+ * @param managed where members are started if there are no URLs
+ * @param urls the client URLs of an existing cluster; empty for managed members
  * @param access overrides the profile's {@code access}
  */
 record Placement(
+    Site managed,
     List<URI> urls,
     Optional<Access> access,
     boolean gentle,
@@ -32,37 +34,45 @@ record Placement(
     Optional<Path> results,
     Optional<WorkerSeat> worker) {
 
+  private static final Site HERE = new Site.Local(LocalEtcd.ANY, EtcdSecurity.NONE);
+
   static final Placement LOCAL = of(List.of(), Optional.empty());
 
   static Placement of(List<URI> urls, Optional<Access> access) {
     return new Placement(
-        urls, access, false, false, OptionalLong.empty(), Optional.empty(), Optional.empty());
+        HERE, urls, access, false, false, OptionalLong.empty(), Optional.empty(), Optional.empty());
   }
 
-  boolean local() {
+  Placement on(Hosts hosts) {
+    return new Placement(
+        hosts.site(), urls, access, gentle, allowGrowth, quotaBytes, results, worker);
+  }
+
+  boolean isManaged() {
     return urls.isEmpty();
   }
 
   Placement protecting(boolean gentleLoad, boolean growth, OptionalLong quota) {
-    if (local()) {
+    if (isManaged()) {
       throw new IllegalArgumentException(
           "gentle, allowGrowth and quota apply only to an existing cluster");
     }
-    return new Placement(urls, access, gentleLoad, growth, quota, results, worker);
+    return new Placement(managed, urls, access, gentleLoad, growth, quota, results, worker);
   }
 
   Placement savingTo(Path folder) {
     return new Placement(
-        urls, access, gentle, allowGrowth, quotaBytes, Optional.of(folder), worker);
+        managed, urls, access, gentle, allowGrowth, quotaBytes, Optional.of(folder), worker);
   }
 
   Placement as(WorkerSeat seat) {
-    return new Placement(urls, access, gentle, allowGrowth, quotaBytes, results, Optional.of(seat));
+    return new Placement(
+        managed, urls, access, gentle, allowGrowth, quotaBytes, results, Optional.of(seat));
   }
 
   Site site() {
-    return local()
-        ? new Site.Local(LocalEtcd.ANY, EtcdSecurity.NONE)
+    return isManaged()
+        ? managed
         : new Site.Existing(
             ofProfile -> new Site.Existing.Endpoints(urls, access.orElseGet(() -> read(ofProfile))),
             new Safety(

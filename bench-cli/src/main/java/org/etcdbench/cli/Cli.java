@@ -11,6 +11,7 @@ import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.scenario.ByteSizes;
@@ -55,7 +56,8 @@ final class Cli {
   int run(String... args) {
     int code;
     try {
-      code = printing(Commands.neededBy(surroundings, args)).execute(args);
+      String[] words = HostOptions.keepingFileNames(args);
+      code = printing(Commands.neededBy(surroundings, words)).execute(words);
     } catch (OutOfMemoryError e) {
       // by now what took it is free again
       err.println(

@@ -161,6 +161,7 @@ class ArchitectureTest {
         "org.etcdbench.core.profile",
         "org.etcdbench.core.result..",
         "org.etcdbench.core.cluster.local",
+        "org.etcdbench.core.cluster.ssh",
         "org.etcdbench.core.observe.logs",
         "org.etcdbench.report.format",
         "org.etcdbench.report.format.jmh",

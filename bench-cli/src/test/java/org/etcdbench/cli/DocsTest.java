@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -133,7 +134,10 @@ class DocsTest {
   @MethodSource("calls")
   void doesWhatTheDocumentsTellToType(DocLines.Call call) {
     List<String> args = call.args().stream().map(DocsTest::resolved).toList();
-    if (List.of("capacity", "capture", "cluster", "disturb", "preflight").contains(args.get(0))) {
+    if (args.contains("--hosts")) {
+      commandLine().parseArgs(HostOptions.keepingFileNames(args.toArray(String[]::new)));
+    } else if (List.of("capacity", "capture", "cluster", "disturb", "preflight")
+        .contains(args.get(0))) {
       // what these do with real members is shown by their integration tests
       commandLine().parseArgs(args.toArray(String[]::new));
     } else if (args.get(0).equals("import")) {

@@ -233,6 +233,20 @@ class ArchitectureTest {
             "result",
             "time..",
             "scenario.."),
+        knows(
+            "cluster.ssh..",
+            "cluster",
+            "cluster.binary..",
+            "cluster.connected..",
+            "cluster.local..",
+            "cluster.operate..",
+            "observe.metrics..",
+            "access..",
+            "driver",
+            "result",
+            "scenario..",
+            "text..",
+            "time.."),
         knows("cluster.cpu..", "affinity..", "result", "time..", "scenario.."),
         knows(
             "cluster.connected..",
@@ -275,7 +289,13 @@ class ArchitectureTest {
             "io.netty..",
             "com.google.protobuf.."),
         only(
-            List.of("capture..", "profile..", "result..", "cluster.local..", "observe.logs.."),
+            List.of(
+                "capture..",
+                "profile..",
+                "result..",
+                "cluster.local..",
+                "cluster.ssh..",
+                "observe.logs.."),
             "com.fasterxml.jackson.."),
         only(List.of("record..", "result.."), "org.HdrHistogram.."),
         noClasses()
@@ -386,6 +406,7 @@ class ArchitectureTest {
             ".cluster.operate",
             ".cluster.reading",
             ".cluster.relay",
+            ".cluster.ssh",
             ".observe",
             ".observe.metrics",
             ".observe.logs",

@@ -28,12 +28,19 @@ public final class Await {
   /** The same, where the product promises a time limit. */
   public static <E extends Exception> void until(
       String what, Condition<E> condition, Duration limit) throws E, InterruptedException {
+    until(what, condition, limit, POLL);
+  }
+
+  /** The same for a condition that is expensive to check. */
+  public static <E extends Exception> void until(
+      String what, Condition<E> condition, Duration limit, Duration poll)
+      throws E, InterruptedException {
     long startedNs = Time.SYSTEM.nanoTime();
     while (!condition.holds()) {
       assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs))
           .as("waiting for %s", what)
           .isLessThan(limit);
-      Time.SYSTEM.sleep(POLL);
+      Time.SYSTEM.sleep(poll);
     }
   }
 }

@@ -1,6 +1,8 @@
 package org.etcdbench.api.runner;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,10 @@ import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.cluster.ssh.SshClusters;
+import org.etcdbench.core.cluster.ssh.SshMembers;
+import org.etcdbench.core.disturb.Action;
+import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.CpuShare;
@@ -27,10 +33,13 @@ final class ClusterFactory {
   /** The directory in a result that holds the certificates of its members. */
   static final String TLS = "tls";
 
+  private static final String FAILED_LOGS = "members";
+
   private final RunOptions options;
   private final Optional<ExistingMembers> existing;
   private final Map<List<Object>, EtcdBinary> binaries = new HashMap<>();
   private @Nullable CpuLimits limits;
+  private @Nullable SshClusters firstOnHosts;
 
   ClusterFactory(RunOptions options, Optional<ExistingMembers> existing) {
     this.options = options;
@@ -41,7 +50,10 @@ final class ClusterFactory {
     return existing;
   }
 
-  /** Providers share CPU limits, so each must be closed before those that were made earlier. */
+  /**
+   * Providers share CPU limits and hosts, so each must be closed before those that were made
+   * earlier.
+   */
   ClusterProvider provider(Job job, ResultDestination result, RunnerListener listener)
       throws ClusterException, InterruptedException {
     Plan plan = job.plan();
@@ -51,12 +63,15 @@ final class ClusterFactory {
     if (plan.drivers().contains(DriverKind.LOOPBACK)) {
       return new NoClusters();
     }
-    Path failedLogs = result.directory().resolve("members");
+    Path failedLogs = result.directory().resolve(FAILED_LOGS);
     if (job.site() instanceof Site.Containers containers) {
       return containers
           .factory()
           .prepare(
               plan, failedLogs, security(plan, containers.security(), result), listener::progress);
+    }
+    if (job.site() instanceof Site.Hosts hosts) {
+      return onHosts(job, hosts, members(plan, hosts, result, listener), listener);
     }
     Site.Local local = (Site.Local) job.site();
     EtcdBinary etcd = binary(local.etcd(), plan.etcdVersion(), listener::progress);
@@ -78,6 +93,51 @@ final class ClusterFactory {
             plan.machine()),
         limits(plan, listener),
         options.time());
+  }
+
+  private SshMembers members(
+      Plan plan, Site.Hosts hosts, ResultDestination result, RunnerListener listener)
+      throws ClusterException, InterruptedException {
+    List<EtcdBinary> upgrades = new ArrayList<>();
+    for (DisturbEvent event : HostPlanner.events(plan).toList()) {
+      if (event.action() == Action.UPGRADE) {
+        // planning has found and announced it
+        upgrades.add(upgradeTarget(event.version(), line -> {}));
+      }
+    }
+    return new SshMembers(
+        binary(hosts.etcd(), plan.etcdVersion(), listener::progress),
+        hosts.etcd().chosenByPath(options.environment()),
+        upgrades,
+        plan.etcdArgs(),
+        security(plan, hosts.security(), result),
+        result.directory().resolve(FAILED_LOGS));
+  }
+
+  private ClusterProvider onHosts(
+      Job job, Site.Hosts hosts, SshMembers members, RunnerListener listener)
+      throws ClusterException, InterruptedException {
+    if (firstOnHosts != null) {
+      return firstOnHosts.with(members);
+    }
+    SshClusters clusters =
+        SshClusters.connect(
+            hosts.ssh(),
+            members,
+            ResourceCheck.hostNeeds(job.plan()),
+            Collections.min(job.plan().sizes()),
+            new SshClusters.Context(
+                options.environment(), options.time(), listener::progress, listener::warning));
+    firstOnHosts = clusters;
+    try {
+      if (options.worker().isPresent()) {
+        clusters.publishFor(WorkerCoordinator.runName(options.worker().get(), job));
+      }
+      return clusters;
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      clusters.close();
+      throw e;
+    }
   }
 
   /** Finds each binary once, because planning may need it before the provider does. */

@@ -35,7 +35,7 @@ record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<Str
       jobs.add(new Job(job.name() + "-" + variant.name(), job.plan(), job.site()));
       scripts.add(
           new DisturbPlanner(
-                  ((Site.Local) job.site()).etcd(),
+                  LocalEtcd.of(job.site()).orElseThrow(),
                   clusters,
                   options.environment(),
                   progress,

@@ -74,4 +74,17 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
   public Path workRoot(Map<String, String> environment) {
     return workDir != null ? workDir : EtcdBinaries.defaultCacheDir(environment).resolve("work");
   }
+
+  /** Whether the user named a file, so that no other build of its version may replace it. */
+  public boolean chosenByPath(Map<String, String> environment) {
+    return binary != null || !environment.getOrDefault(EtcdBinaries.VARIABLE, "").isBlank();
+  }
+
+  /** The etcd of a site whose members are processes; empty for other sites. */
+  static Optional<LocalEtcd> of(Site site) {
+    if (site instanceof Site.Hosts hosts) {
+      return Optional.of(hosts.etcd());
+    }
+    return site instanceof Site.Local local ? Optional.of(local.etcd()) : Optional.empty();
+  }
 }

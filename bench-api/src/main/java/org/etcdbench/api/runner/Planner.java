@@ -78,6 +78,11 @@ record Planner(
     return existing.map(there -> new MemberNames(there.names())).orElse(MemberNames.ours());
   }
 
+  private Plan read(RunProfile profile) {
+    Plan plan = profile.plan(names());
+    return options.site() instanceof Site.Hosts hosts ? new HostPlanner(hosts).adapt(plan) : plan;
+  }
+
   private Plan withOwnTests(Plan plan) {
     return options.ownTests().map(own -> own.addTo(plan)).orElse(plan);
   }
@@ -120,7 +125,7 @@ record Planner(
     return withOwnTests(
         gentle
             ? GentleLoad.plan(profile.without("rate"), existing.orElseThrow().size(), names())
-            : profile.plan(names()));
+            : read(profile));
   }
 
   private Planned repeated(Experiment.Run asked, Plan plan, boolean gentle)
@@ -136,10 +141,10 @@ record Planner(
       existing.ifPresent(check::requireSameMembers);
       check.requireSameTests(
           planOf(sized(resumed.withStoredOverrides(resumed.profile())), gentle), plan);
-      if (options.site() instanceof Site.Local local
-          && !plan.drivers().contains(DriverKind.LOOPBACK)) {
+      Optional<LocalEtcd> etcd = LocalEtcd.of(options.site());
+      if (etcd.isPresent() && !plan.drivers().contains(DriverKind.LOOPBACK)) {
         check
-            .requireSameEtcd(clusters.binary(local.etcd(), plan.etcdVersion(), progress))
+            .requireSameEtcd(clusters.binary(etcd.get(), plan.etcdVersion(), progress))
             .ifPresent(warnings::add);
       }
     }
@@ -187,7 +192,7 @@ record Planner(
   private Planned capacity(Experiment.Capacity asked) throws InterruptedException {
     CapacityPlanner planner = new CapacityPlanner(asked);
     CapacityPlan search =
-        RunRefusedException.checked(() -> planner.plan(withOwnTests(profile().plan(names()))));
+        RunRefusedException.checked(() -> planner.plan(withOwnTests(read(profile()))));
     Plan plan = search.plan();
     Plan most = planner.atMost(search);
     return planned(
@@ -200,11 +205,13 @@ record Planner(
   }
 
   private Planned disturb(Experiment.Disturb asked) throws ClusterException, InterruptedException {
-    if (!(options.site() instanceof Site.Local local)) {
-      throw new RunRefusedException(
-          "disturb supports only members that run as local processes; remove --cluster docker");
-    }
-    Plan given = profile().plan(names());
+    LocalEtcd etcd =
+        LocalEtcd.of(options.site())
+            .orElseThrow(
+                () ->
+                    new RunRefusedException(
+                        "disturb supports only members that run as processes, locally or over SSH; remove --cluster docker"));
+    Plan given = read(profile());
     boolean cuts =
         DisturbPlanner.script(given).events().stream()
             .anyMatch(event -> event.action() == Action.CUT_OFF);
@@ -214,10 +221,10 @@ record Planner(
             : given;
     List<String> warnings = new ArrayList<>();
     DisturbPlan disturb =
-        new DisturbPlanner(local.etcd(), clusters, options.environment(), progress, warnings::add)
+        new DisturbPlanner(etcd, clusters, options.environment(), progress, warnings::add)
             .plan(plan, asked.allowQuorumLoss());
     return planned(
-        List.of(new Job(plan.source().name() + "-disturbed", plan, local)),
+        List.of(new Job(plan.source().name() + "-disturbed", plan, options.site())),
         disturb.expected().plus(DISTURB_OVERHEAD),
         List.of(),
         warnings,
@@ -252,7 +259,7 @@ record Planner(
   private Planned compare(List<Experiment.Compare.Variant> variants) throws InterruptedException {
     List<Job> jobs = new ArrayList<>();
     for (Experiment.Compare.Variant variant : variants) {
-      Plan plan = variant.profile().plan(names());
+      Plan plan = read(variant.profile());
       requireNoEvents(plan);
       jobs.add(new Job(plan.source().name() + "-" + variant.name(), plan, variant.site()));
     }

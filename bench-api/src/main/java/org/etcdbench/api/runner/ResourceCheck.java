@@ -2,17 +2,16 @@ package org.etcdbench.api.runner;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.cluster.ssh.HostNeeds;
 import org.etcdbench.core.observe.HostProbe;
 import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.ByteSizes;
-import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
@@ -22,7 +21,7 @@ import org.etcdbench.report.digits.Decimals;
  * Refuses a plan that cannot fit on this machine. Its estimates are lower bounds, so it refuses
  * nothing that could have run.
  *
- * @param managed whether the members run on this machine
+ * @param managed whether the members are started for the run
  * @param freeDiskBytes where they store their data; empty if that is unknown
  * @param memoryBytes physical memory; empty if that is unknown
  * @param heapBytes the most that the load generator may use
@@ -43,7 +42,9 @@ record ResourceCheck(
         job.site() instanceof Site.Local local
             ? freeBytes(local.etcd().workRoot(environment))
             : OptionalLong.empty(),
-        memory == 0 ? OptionalLong.empty() : OptionalLong.of(memory),
+        memory == 0 || job.site() instanceof Site.Hosts
+            ? OptionalLong.empty()
+            : OptionalLong.of(memory),
         Runtime.getRuntime().maxMemory());
   }
 
@@ -66,17 +67,8 @@ record ResourceCheck(
   }
 
   private void requireRoom(Scenario test, OptionalLong quotaBytes) {
-    List<Data> sets = ScenarioWrites.prefilled(test).toList();
-    double database =
-        sets.stream()
-            .mapToDouble(
-                data ->
-                    data.keySpace() * (data.keySizeBytes() + data.meanValueBytes() + RECORD_BYTES))
-            .sum();
-    double index =
-        sets.stream()
-            .mapToDouble(data -> (double) data.keySpace() * (data.keySizeBytes() + INDEX_BYTES))
-            .sum();
+    double database = databaseBytes(test);
+    double index = indexBytes(test);
     String members = " for " + Decimals.count(test.members(), "member");
     require(
         test,
@@ -133,5 +125,25 @@ record ResourceCheck(
               + " "
               + advice);
     }
+  }
+
+  /** What the preflight requires of each host. */
+  static HostNeeds hostNeeds(Plan plan) {
+    return new HostNeeds(
+        (long) plan.scenarios().stream().mapToDouble(ResourceCheck::databaseBytes).max().orElse(0),
+        (long) plan.scenarios().stream().mapToDouble(ResourceCheck::indexBytes).max().orElse(0));
+  }
+
+  private static double databaseBytes(Scenario test) {
+    return ScenarioWrites.prefilled(test)
+        .mapToDouble(
+            data -> data.keySpace() * (data.keySizeBytes() + data.meanValueBytes() + RECORD_BYTES))
+        .sum();
+  }
+
+  private static double indexBytes(Scenario test) {
+    return ScenarioWrites.prefilled(test)
+        .mapToDouble(data -> (double) data.keySpace() * (data.keySizeBytes() + INDEX_BYTES))
+        .sum();
   }
 }

@@ -107,6 +107,9 @@ record ResumeCheck(Resumption resumed) {
       throw resumed.refusal(
           "it was measured on " + cluster + "; add the same --image or --etcd-version");
     }
+    if (job.site() instanceof Site.Hosts && !cluster.startsWith(session.clusters().describe())) {
+      throw resumed.refusal("it was measured on " + cluster + "; use the same hosts and options");
+    }
     List<Fingerprint.Mismatch> mismatches =
         RepeatedBenchmark.mismatches(resumed.stored(), job.plan(), session);
     if (!mismatches.isEmpty()) {

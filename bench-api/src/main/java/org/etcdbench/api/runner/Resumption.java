@@ -136,11 +136,18 @@ public final class Resumption {
         }
         throw refusal("its members ran in containers; add --cluster docker");
       }
+      case SSH -> {
+        if (asked instanceof Site.Hosts hosts) {
+          yield new Site.Hosts(hosts.ssh(), etcd(hosts.etcd()), security(kind, hosts.security()));
+        }
+        throw refusal("it was measured on " + stored.environment().cluster() + "; add --hosts");
+      }
       case LOCAL, NONE -> {
         if (asked instanceof Site.Local local) {
           yield new Site.Local(etcd(local.etcd()), security(kind, local.security()));
         }
-        throw refusal("it was measured on local members; remove --endpoints or --cluster docker");
+        throw refusal(
+            "it was measured on local members; remove --endpoints, --hosts or --cluster docker");
       }
     };
   }

@@ -9,8 +9,8 @@ import org.etcdbench.core.run.Plan;
  *
  * @param plans one for each result
  * @param expected about how long it takes; for a capacity search, at most
- * @param notice lines to show before anything is written to an existing cluster; empty for managed
- *     members, and for workers other than the first
+ * @param notice lines to show before anything is written to an existing cluster or to hosts; empty
+ *     for members on this machine, and for workers other than the first
  * @param warnings to show before it starts
  */
 public record RunPreview(

@@ -65,7 +65,26 @@ public final class Runner {
         experiment instanceof Experiment.Disturb disturb && !disturb.variants().isEmpty()
             ? new DisturbVariants(options, clusters, progress).plan(disturb)
             : new Planner(options, existing, clusters, progress).plan(experiment);
-    return new Runner(options, planned, clusters);
+    return new Runner(options, withHostNotice(planned, options), clusters);
+  }
+
+  /** Only the process that the user started asks before it logs in to hosts. */
+  private static Planner.Planned withHostNotice(Planner.Planned planned, RunOptions options) {
+    boolean first =
+        Fork.of(options.environment()).isEmpty()
+            && options.worker().filter(seat -> seat.share().index() > 0).isEmpty();
+    if (!(options.site() instanceof Site.Hosts hosts) || !first) {
+      return planned;
+    }
+    RunPreview preview = planned.preview();
+    return new Planner.Planned(
+        planned.jobs(),
+        new RunPreview(
+            preview.plans(),
+            preview.expected(),
+            new HostPlanner(hosts).notice(preview.expected()),
+            preview.warnings()),
+        planned.body());
   }
 
   /** The version of etcd-bench that results record. */

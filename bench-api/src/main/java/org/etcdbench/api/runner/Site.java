@@ -10,6 +10,7 @@ import org.etcdbench.core.access.AccessSettings;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.local.LocalSecurity;
+import org.etcdbench.core.cluster.ssh.SshSettings;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,14 @@ public sealed interface Site {
    * @param security applies in addition to the profile's
    */
   record Local(LocalEtcd etcd, EtcdSecurity security) implements Site {}
+
+  /**
+   * Processes on the user's hosts, started over SSH.
+   *
+   * @param etcd selects the version; its work directory is not used
+   * @param security applies in addition to the profile's
+   */
+  record Hosts(SshSettings ssh, LocalEtcd etcd, EtcdSecurity security) implements Site {}
 
   /**
    * Containers on this machine. Their provider is an optional module, so the caller supplies it.

@@ -12,6 +12,7 @@ import java.util.UUID;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Board;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ssh.WorkerAccess;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.FurtherWorker;
@@ -46,9 +47,30 @@ record WorkerCoordinator(
         return lead(crew, lead);
       }
       listener.progress("All workers joined; worker 1 on " + crew.host(0) + " saves the result");
-      new FurtherWorker(crew, urls, access, options.time()).run(job.plan());
+      FurtherWorker worker =
+          job.site() instanceof Site.Hosts hosts
+              ? new FurtherWorker(crew, () -> published(hosts), options.time())
+              : new FurtherWorker(crew, urls, access, options.time());
+      worker.run(job.plan());
       return List.of();
     }
+  }
+
+  private FurtherWorker.Members published(Site.Hosts hosts)
+      throws ClusterException, InterruptedException {
+    WorkerAccess members =
+        WorkerAccess.fetch(
+            hosts.ssh(),
+            runName(seat, job),
+            seat.share().index(),
+            options.environment(),
+            options.time());
+    return new FurtherWorker.Members(members.urls(), members.access());
+  }
+
+  /** The name that all workers of a run share. */
+  static String runName(WorkerSeat seat, Job job) {
+    return seat.runName().orElse(job.plan().source().name());
   }
 
   private List<RunOutcome> lead(Crew crew, Lead lead)
@@ -93,7 +115,7 @@ record WorkerCoordinator(
         job.site() instanceof Site.Local local
             && local.security().equals(EtcdSecurity.NONE)
             && plan.security().equals(EtcdSecurity.NONE);
-    if (existing.isEmpty() && !open) {
+    if (existing.isEmpty() && !open && !(job.site() instanceof Site.Hosts)) {
       throw new RunRefusedException(
           "--worker: other workers cannot connect to members that worker 1 starts in containers or with --tls or --auth; start the cluster first and specify --endpoints");
     }
@@ -102,9 +124,12 @@ record WorkerCoordinator(
   private Crew gather(List<URI> urls, Access access) throws ClusterException, InterruptedException {
     BenchResult.ProfileSource source = job.plan().source();
     WorkerShare share = seat.share();
-    String name = seat.runName().orElse(source.name());
-    // members that worker 1 starts listen on its loopback
-    Object members = existing.isPresent() ? new TreeSet<>(urls) : machine();
+    String name = runName(seat, job);
+    // local members that worker 1 starts listen on its loopback
+    Object members =
+        existing.isPresent()
+            ? new TreeSet<>(urls)
+            : job.site() instanceof Site.Hosts hosts ? hosts.ssh().names() : machine();
     String work =
         List.of(job.name(), source.text(), new TreeSet<>(source.overrides()), members).toString();
     Hello hello =

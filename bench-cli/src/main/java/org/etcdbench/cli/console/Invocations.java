@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.Secrets;
+import org.etcdbench.core.cluster.ssh.HostList;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
@@ -32,7 +33,7 @@ public final class Invocations {
           "--verbose");
 
   private static final Set<String> READING_FILES =
-      Set.of("--cacert", "--cert", "--key", "--password-file", "--etcd");
+      Set.of("--cacert", "--cert", "--key", "--password-file", "--etcd", "--ssh-config");
 
   private Invocations() {}
 
@@ -71,6 +72,9 @@ public final class Invocations {
   private static Stream<String> inputFiles(Argument argument) {
     String option = argument.option();
     String value = String.valueOf(argument.value());
+    if ("--hosts".equals(option) && value.startsWith("@")) {
+      return Stream.of(HostList.fileOf(value));
+    }
     if (option != null && !READING_FILES.contains(option)) {
       return Stream.empty();
     }

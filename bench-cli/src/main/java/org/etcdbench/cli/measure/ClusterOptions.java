@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.etcdbench.api.runner.Fork;
@@ -16,8 +17,10 @@ import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.EtcdctlVariables;
 import org.etcdbench.cli.options.Heading;
+import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.cli.options.LeftoverOptions;
 import org.etcdbench.cli.options.Options;
+import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.MemberMachine;
@@ -31,14 +34,14 @@ import picocli.CommandLine.Spec;
 @Heading(Heading.Group.MANAGED)
 final class ClusterOptions {
   private static final Pattern SIZES =
-      Pattern.compile("(local|docker)(:\\s*\\d+(\\s*,\\s*\\d+)*)?");
+      Pattern.compile("(local|docker|ssh)(:\\s*\\d+(\\s*,\\s*\\d+)*)?");
 
   @Heading(Heading.Group.COMMON)
   @Option(
       names = "--cluster",
       paramLabel = "KIND[:SIZE,...]",
       description =
-          "Start managed members as processes (local) or in containers (docker). Optional cluster sizes, as in local:3,5,7, override those in the profile. Default: local.")
+          "Start managed members as processes (local), in containers (docker) or on the hosts of --hosts (ssh). Optional cluster sizes, as in local:3,5,7, override those in the profile. Default: local.")
   private @Nullable String cluster;
 
   @Heading(Heading.Group.COMMON)
@@ -74,6 +77,16 @@ final class ClusterOptions {
 
   @Mixin private EtcdOptions etcd = new EtcdOptions();
 
+  @Mixin private HostOptions hosts = new HostOptions();
+
+  @Heading(Heading.Group.HOSTS)
+  @Option(
+      names = "--placement",
+      paramLabel = "ORDER",
+      description =
+          "With --hosts: rotate uses other hosts in each repetition, so that one slow host is not mistaken for an effect of cluster size. fixed always puts N members on the first N hosts. Default: rotate.")
+  private HostSetup.@Nullable Order placement;
+
   @Mixin private WorkerOptions workers = new WorkerOptions();
 
   @Option(
@@ -103,10 +116,11 @@ final class ClusterOptions {
     }
     if (cluster != null && !SIZES.matcher(cluster).matches()) {
       throw new UsageException(
-          "--cluster must be local or docker, alone or with sizes as in local:3,7, got: '"
+          "--cluster must be local, docker or ssh, alone or with sizes as in local:3,7, got: '"
               + cluster
               + "'");
     }
+    checkHosts();
     checkImage();
     if (!endpoints.isEmpty() && etcd.given()) {
       throw new UsageException(
@@ -126,7 +140,7 @@ final class ClusterOptions {
               + " requires --endpoints: managed members always start without data");
     }
     checkAccess();
-    safety.check(existing());
+    safety.check(existing(), hosts.given());
     if (drivers.contains(DriverKind.LOOPBACK)
         && (existing() || etcd.binaryGiven() || image != null || tls || auth)) {
       throw new UsageException(
@@ -151,6 +165,23 @@ final class ClusterOptions {
       throw new UsageException(
           "peer-delay applies only to local members, because containers communicate over the container engine's network; remove --cluster docker, or set -p peer-delay=0ms");
     }
+  }
+
+  private void checkHosts() {
+    boolean ssh = cluster != null && cluster.startsWith("ssh");
+    if (ssh && !hosts.given()) {
+      throw new UsageException(
+          "--cluster ssh requires --hosts, such as --hosts h1,h2,h3 or --hosts @hosts.txt");
+    }
+    if (hosts.given() && (existing() || (cluster != null && !ssh))) {
+      throw new UsageException(
+          "--hosts starts members over SSH, so it cannot be used with "
+              + (existing() ? "--endpoints" : "--cluster " + cluster + "; use --cluster ssh"));
+    }
+    if (placement != null && !hosts.given()) {
+      throw new UsageException("--placement requires --hosts");
+    }
+    hosts.check(tls);
   }
 
   private void checkImage() {
@@ -216,6 +247,15 @@ final class ClusterOptions {
               safety.allowed(),
               safety.hashUpToBytes(),
               safety.quotaBytes()));
+    }
+    if (hosts.given()) {
+      return new Site.Hosts(
+          hosts.settings(
+              Objects.requireNonNullElse(placement, HostSetup.Order.ROTATE),
+              members.workDir(),
+              line -> command.commandLine().getErr().println("# WARNING: " + line)),
+          members.local(),
+          new EtcdSecurity(hosts.tls(), auth));
     }
     mentionEtcdctlEndpoints(surroundings.environment());
     EtcdSecurity security = new EtcdSecurity(tls, auth);

@@ -78,18 +78,23 @@ record RunSession(
     err().flush();
   }
 
-  /** Prints what will happen to an existing cluster, also with {@code --quiet}. */
+  /** Prints what will happen to an existing cluster or to hosts, also with {@code --quiet}. */
   void announce(Runner runner) {
     runner.preview().notice().forEach(line -> Verbosity.always(err()).println("# " + line));
     runner.preview().warnings().forEach(line -> say("WARNING: " + line));
   }
 
-  /** Asks before writing to an existing cluster, unless there is {@code --yes} or no terminal. */
+  /**
+   * Asks before writing to an existing cluster or to hosts, unless there is {@code --yes} or no
+   * terminal.
+   */
   void confirm(Runner runner) {
     if (!runner.preview().notice().isEmpty()
         && !cluster.safety().yes()
         && !surroundings.confirmation().ask("Start?")) {
-      throw new FailedException("cancelled; nothing was written to the cluster", null);
+      throw new FailedException(
+          "cancelled; nothing was written to the " + (cluster.existing() ? "cluster" : "hosts"),
+          null);
     }
   }
 

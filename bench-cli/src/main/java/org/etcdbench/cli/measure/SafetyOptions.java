@@ -37,7 +37,9 @@ final class SafetyOptions {
           "With --endpoints: protect other clients by stopping when a probe (a separate read) exceeds this latency limit or the leader changes. With disturb --observe, a slow probe pauses the load instead. Use 'never' to disable both checks. Default: p99>100ms.")
   private List<String> stopIf = new ArrayList<>();
 
-  @Option(names = "--yes", description = "With --endpoints: start without asking for confirmation.")
+  @Option(
+      names = "--yes",
+      description = "With --endpoints or --hosts: start without asking for confirmation.")
   private boolean yes;
 
   @Option(
@@ -90,9 +92,13 @@ final class SafetyOptions {
   private boolean disarm;
 
   /** Checks what picocli cannot. */
-  void check(boolean existing) {
+  void check(boolean existing, boolean onHosts) {
     hashUpToBytes();
     checkLoad(existing);
+    if (yes && !existing && !onHosts) {
+      throw new UsageException(
+          "--yes requires --endpoints or --hosts: runs on this machine never ask for confirmation");
+    }
     if (!existing && hashUpTo != null) {
       throw new UsageException(
           "--hash-up-to requires --endpoints: the data hashes of managed members are always compared");
@@ -127,10 +133,6 @@ final class SafetyOptions {
     if (!stopIf.isEmpty()) {
       throw new UsageException(
           "--stop-if requires --endpoints: managed members have no other clients");
-    }
-    if (yes) {
-      throw new UsageException(
-          "--yes requires --endpoints: runs on managed members never ask for confirmation");
     }
   }
 

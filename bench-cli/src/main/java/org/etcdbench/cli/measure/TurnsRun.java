@@ -85,6 +85,7 @@ final class TurnsRun {
             new Experiment.Compare(compared),
             variants.get(0).etcd(),
             false);
+    session.announce(runner);
     List<ProgressLine> lines = new ArrayList<>();
     for (int i = 0; i < variants.size(); i++) {
       Plan plan = runner.preview().plans().get(i);
@@ -100,6 +101,7 @@ final class TurnsRun {
     if (dryRun) {
       return ExitCode.OK;
     }
+    session.confirm(runner);
     List<RunOutcome> outcomes =
         session.run(runner, new CommandListener(session::say, surroundings.leftovers(), lines));
     lines.forEach(ProgressLine::erase);

@@ -11,23 +11,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.etcdbench.api.runner.HostInspection;
+import org.etcdbench.api.runner.LocalEtcd;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.options.Detail;
+import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.cli.options.LeftoverOptions;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ssh.SshClusters;
+import org.etcdbench.core.cluster.ssh.SshSettings;
 import org.etcdbench.core.preflight.ClusterChecks;
 import org.etcdbench.core.preflight.JoinCheck;
 import org.etcdbench.core.preflight.LeftoversCheck;
 import org.etcdbench.core.preflight.MachineChecks;
+import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.report.format.PlainTableText;
 import org.etcdbench.report.operator.OperatorFormat;
+import org.etcdbench.report.operator.OperatorTables;
 import org.etcdbench.report.operator.PreflightReport;
+import org.etcdbench.report.table.HostTables;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +56,8 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Examples:",
-      "  etcd-bench preflight --endpoints 10.0.0.1:2379 --dir /var/lib/etcd"
+      "  etcd-bench preflight --endpoints 10.0.0.1:2379 --dir /var/lib/etcd",
+      "  etcd-bench preflight --hosts @hosts.txt"
     })
 public final class PreflightCommand implements Callable<Integer> {
   /** Longer than anybody would wait for a table. */
@@ -57,6 +69,7 @@ public final class PreflightCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private TargetOptions options = new TargetOptions();
+  @Mixin private HostOptions hosts = new HostOptions();
   @Mixin private OutputOption output;
   @Mixin private Detail detail;
   @Mixin private LeftoverOptions leftovers = new LeftoverOptions();
@@ -74,7 +87,7 @@ public final class PreflightCommand implements Callable<Integer> {
       names = "--dir",
       paramLabel = "DIR",
       description =
-          "Measure fsync latency by writing 22 MiB to this directory. Choose a directory on the same disk as etcd's data.")
+          "Measure fsync latency by writing 22 MiB to this directory. Choose a directory on the same disk as etcd's data. With --hosts: the directory to check on each host.")
   private @Nullable Path directory;
 
   @Option(
@@ -110,6 +123,10 @@ public final class PreflightCommand implements Callable<Integer> {
     if (conns < 1 || conns > MOST_CONNS) {
       throw new UsageException("--conns must be >= 1 and <= " + MOST_CONNS + ", got: " + conns);
     }
+    hosts.check(false);
+    if (hosts.given()) {
+      return checkHosts();
+    }
     PreflightReport report = new PreflightReport(checks(watched));
     try {
       PrintWriter out = spec.commandLine().getOut();
@@ -122,6 +139,38 @@ public final class PreflightCommand implements Callable<Integer> {
       throw new FailedException("cannot print: " + e.getMessage(), e);
     }
     return report.fit() ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private int checkHosts() throws ClusterException, InterruptedException {
+    Optional<String> other =
+        Stream.of("--endpoints", "--for-join", "--conns", "--watch", LeftoverOptions.REMOVE)
+            .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+            .findFirst()
+            .or(options::given);
+    if (other.isPresent()) {
+      throw new UsageException(
+          "--hosts checks hosts without a cluster, so it cannot be used with " + other.get());
+    }
+    Consumer<String> warnings = line -> tell("WARNING: " + line);
+    SshSettings settings =
+        hosts.settings(HostSetup.Order.FIXED, Optional.ofNullable(directory), warnings);
+    HostSetup setup =
+        HostInspection.of(
+            settings,
+            LocalEtcd.ANY,
+            hosts.tls(),
+            new SshClusters.Context(
+                surroundings.environment(), surroundings.time(), this::tell, warnings));
+    try {
+      if (output.format() == OperatorFormat.TABLE) {
+        PlainTableText.write(HostTables.of(setup), spec.commandLine().getOut());
+      } else {
+        OperatorTables.hosts(setup).write(output.format(), spec.commandLine().getOut());
+      }
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    return ExitCode.OK;
   }
 
   private Duration watched() {

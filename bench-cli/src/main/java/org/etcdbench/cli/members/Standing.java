@@ -9,6 +9,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.cluster.local.StandingCluster;
 import org.etcdbench.core.cluster.local.StandingClusters;
+import org.etcdbench.core.cluster.ssh.StandingHosts;
 
 /** The clusters that {@code cluster up} started on this machine. */
 final class Standing {
@@ -20,7 +21,8 @@ final class Standing {
   static StandingClusters of(Surroundings surroundings) {
     return new StandingClusters(
         EtcdBinaries.defaultCacheDir(surroundings.environment()).resolve("clusters"),
-        surroundings.time());
+        surroundings.time(),
+        StandingHosts.remover(surroundings.environment(), surroundings.time()));
   }
 
   /** Whether all these URLs are of members that we started and that run. */

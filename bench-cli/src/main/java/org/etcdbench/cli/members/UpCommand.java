@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import org.etcdbench.api.runner.LocalEtcd;
 import org.etcdbench.api.runner.RunRefusedException;
 import org.etcdbench.cli.console.ExitCode;
@@ -16,6 +17,7 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.options.EtcdOptions;
+import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.local.LocalSecurity;
@@ -24,6 +26,10 @@ import org.etcdbench.core.cluster.local.StandingCluster;
 import org.etcdbench.core.cluster.local.StandingClusters;
 import org.etcdbench.core.cluster.local.StandingClusters.Life;
 import org.etcdbench.core.cluster.operate.Operator;
+import org.etcdbench.core.cluster.ssh.SshClusters;
+import org.etcdbench.core.cluster.ssh.SshSettings;
+import org.etcdbench.core.cluster.ssh.StandingHosts;
+import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.report.operator.OperatorFormat;
 import org.etcdbench.report.operator.OperatorTables;
 import org.etcdbench.report.summary.ResultCommand;
@@ -40,7 +46,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Start a local test cluster and print how to connect to it. The cluster runs until 'cluster down'.")
+        "Start a test cluster, on this machine or on hosts, and print how to connect to it. The cluster runs until 'cluster down'.")
 public final class UpCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(500);
 
@@ -54,6 +60,7 @@ public final class UpCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private EtcdOptions etcdOptions;
+  @Mixin private HostOptions hosts = new HostOptions();
   @Mixin private OutputOption output;
 
   @Option(
@@ -103,10 +110,11 @@ public final class UpCommand implements Callable<Integer> {
       throw new UsageException(
           "--members must be >= 1 and <= " + MAX_MEMBERS + ", got: " + members);
     }
+    hosts.check(tls);
     StandingClusters clusters = Standing.of(surroundings);
     try {
-      StandingCluster cluster = start(clusters);
-      return foreground ? stay(clusters, cluster) : tell(cluster);
+      requireNew(clusters);
+      return hosts.given() ? upOnHosts(clusters) : upHere(clusters);
     } catch (RunRefusedException e) {
       throw e;
     } catch (IllegalArgumentException e) {
@@ -114,8 +122,7 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private StandingCluster start(StandingClusters clusters)
-      throws ClusterException, InterruptedException {
+  private void requireNew(StandingClusters clusters) throws ClusterException {
     if (clusters.find(name).isPresent()) {
       throw new FailedException(
           "a cluster named "
@@ -127,23 +134,64 @@ public final class UpCommand implements Callable<Integer> {
               + "', or choose another --name",
           null);
     }
+  }
+
+  private int upHere(StandingClusters clusters) throws ClusterException, InterruptedException {
     LocalEtcd local = etcdOptions.local();
-    EtcdBinary etcd = local.find("", surroundings.environment(), line -> progress(line));
+    EtcdBinary etcd = local.find("", surroundings.environment(), this::progress);
     progress("starting " + members + " members");
-    LocalSettings settings =
-        new LocalSettings(
-            etcd.path(),
-            "etcd " + etcd.version(),
-            etcdArgs,
-            local.workRoot(surroundings.environment()),
-            local.workRoot(surroundings.environment()).resolve("failed"),
-            security());
-    return clusters.up(name, members, settings, foreground ? Life.ENDS_WITH_US : Life.OUTLIVES_US);
+    StandingCluster cluster = clusters.up(name, members, settings(etcd, local, tls), life());
+    return foreground ? stay(clusters, cluster, () -> cluster.running() > 0) : tell(cluster);
+  }
+
+  private int upOnHosts(StandingClusters clusters) throws ClusterException, InterruptedException {
+    SshSettings all = hosts.settings(HostSetup.Order.FIXED, etcdOptions.workDir(), this::warn);
+    if (members > all.hosts().size()) {
+      throw new UsageException(
+          members
+              + " members need "
+              + members
+              + " hosts, but --hosts lists "
+              + all.hosts().size()
+              + "; add hosts, or use --members "
+              + all.hosts().size());
+    }
+    Map<String, String> environment = surroundings.environment();
+    LocalEtcd local = etcdOptions.local();
+    EtcdBinary etcd = local.find("", environment, this::progress);
+    SshClusters.Context context =
+        new SshClusters.Context(environment, surroundings.time(), this::progress, this::warn);
+    try (StandingHosts starter =
+        new StandingHosts(all.first(members), etcd, local.chosenByPath(environment), context)) {
+      // --work-dir names a directory on the hosts
+      StandingCluster cluster =
+          clusters.up(name, settings(etcd, LocalEtcd.ANY, hosts.tls()), life(), starter);
+      return foreground ? stay(clusters, cluster, starter::running) : tell(cluster);
+    }
+  }
+
+  private Life life() {
+    return foreground ? Life.ENDS_WITH_US : Life.OUTLIVES_US;
+  }
+
+  private LocalSettings settings(EtcdBinary etcd, LocalEtcd local, boolean withTls) {
+    Path root = local.workRoot(surroundings.environment());
+    return new LocalSettings(
+        etcd.path(),
+        "etcd " + etcd.version(),
+        etcdArgs,
+        root,
+        root.resolve("failed"),
+        security(withTls));
+  }
+
+  private void warn(String line) {
+    progress("WARNING: " + line);
   }
 
   /** Its directory is the cluster's, which is not there yet. */
-  private @Nullable LocalSecurity security() {
-    return tls || auth ? new LocalSecurity(tls, auth, Path.of("access")) : null;
+  private @Nullable LocalSecurity security(boolean withTls) {
+    return withTls || auth ? new LocalSecurity(withTls, auth, Path.of("access")) : null;
   }
 
   private void progress(String line) {
@@ -217,12 +265,12 @@ public final class UpCommand implements Callable<Integer> {
         : ResultCommand.quoted(home.resolve("etcd-bench").toString());
   }
 
-  private int stay(StandingClusters clusters, StandingCluster cluster)
+  private int stay(StandingClusters clusters, StandingCluster cluster, BooleanSupplier running)
       throws ClusterException, InterruptedException {
     boolean told = false;
     try {
       tell(cluster);
-      while (cluster.running() > 0) {
+      while (running.getAsBoolean()) {
         surroundings.time().sleep(POLL);
       }
       // whoever ended them is removing the rest, and must not be disturbed

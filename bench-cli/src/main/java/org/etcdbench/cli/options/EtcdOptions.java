@@ -34,7 +34,7 @@ public final class EtcdOptions {
       names = "--work-dir",
       paramLabel = "DIR",
       description =
-          "Directory for the data of local members. Set it to benchmark another disk. Default: ~/.cache/etcd-bench/work.")
+          "Directory for the data of managed members; with --hosts, an existing directory on each host. Set it to benchmark another disk. Default: below ~/.cache/etcd-bench.")
   private @Nullable Path workDir;
 
   /** Whether any of them is given. */

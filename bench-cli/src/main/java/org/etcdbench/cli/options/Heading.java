@@ -15,6 +15,7 @@ public @interface Heading {
     COMMON("Options"),
     OUTPUT("Output"),
     MANAGED("Managed members"),
+    HOSTS("Members on your hosts"),
     EXISTING("Existing cluster"),
     ACCESS("TLS and authentication"),
     METRICS("Metrics"),

@@ -16,12 +16,12 @@ import org.etcdbench.core.scenario.OpenLoad;
 
 /**
  * Finds why a scenario's figures are what they are. What is at its limit, or takes most of the
- * time, is looked for in the order of {@link Kind}: what makes figures meaningless first, then what
- * members can only do one after the other, then what they share. The first that is found is the
- * cause, the others are named with it. Slow syncs and commits are hints: a busy machine makes them
- * too, so they are causes only where nothing else is found. A leader that stands still until its
- * share of the CPUs lets it run again takes that for a slow disk or network, so its own times count
- * for nothing then.
+ * time, is looked for in a fixed order: what makes figures meaningless first, then what members can
+ * only do one after the other, then what they share. The first that is found is the cause, the
+ * others are named with it. Slow syncs and commits are hints: a busy machine makes them too, so
+ * they are causes only where nothing else is found. A leader that stands still until its share of
+ * the CPUs lets it run again takes that for a slow disk or network, so its own times count for
+ * nothing then.
  */
 public final class Causes {
   private static final double NS_PER_MS = 1e6;
@@ -38,6 +38,9 @@ public final class Causes {
           new Rule(Kind.LEADER_CHANGE, Evidence::leaderChange),
           new Rule(Kind.TOO_MANY_REQUESTS, Evidence::tooManyRequests),
           new Rule(Kind.ERRORS, Evidence::errors),
+          new Rule(Kind.LEADER_LINK, evidence -> evidence.hosts().leaderLink()),
+          new Rule(Kind.CLIENT_LINK, evidence -> evidence.hosts().clientLink()),
+          new Rule(Kind.HOST_DISK, evidence -> evidence.hosts().slowDisk()),
           new Rule(Kind.LARGE_RANGES, Evidence::largeRanges),
           new Rule(Kind.LEADER_CPU, Evidence::leaderCpu),
           new Rule(Kind.APPLY, Evidence::apply),
@@ -78,7 +81,8 @@ public final class Causes {
             evidence.leaderHeldBack()
                 ? ""
                 : new TimeSplit(result.scenario(), indicators).text(responseMs),
-            indicators));
+            indicators,
+            evidence.hosts().slowDiskHost().orElse(null)));
   }
 
   private static void look(
@@ -114,7 +118,7 @@ public final class Causes {
     return medians;
   }
 
-  private static double median(List<Double> values) {
+  static double median(List<Double> values) {
     double[] sorted = values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
     int middle = sorted.length / 2;
     return sorted.length % 2 == 1

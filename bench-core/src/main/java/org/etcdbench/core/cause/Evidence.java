@@ -80,11 +80,17 @@ final class Evidence {
   private static final String ON_PURPOSE = "limited on purpose by the CPU quota: ";
 
   private final ScenarioResult result;
+  private final HostEvidence hosts;
   private final Map<Indicator, Double> indicators;
 
   Evidence(ScenarioResult result, Map<Indicator, Double> indicators) {
     this.result = result;
+    this.hosts = new HostEvidence(result);
     this.indicators = indicators;
+  }
+
+  HostEvidence hosts() {
+    return hosts;
   }
 
   /** Whether any member's metrics were read. */
@@ -302,6 +308,9 @@ final class Evidence {
               + busy(taken, stolen)
               + logged(LogEvents.Kind.LATE_HEARTBEAT));
     }
+    if (hosts.cpu().isPresent()) {
+      return hosts.cpu();
+    }
     Double leader = indicators.get(LEADER_CPU_PCT);
     Double most = indicators.get(LEADER_CPU_LIMIT_PCT);
     if (leader != null && most != null && leader > CPU_LIMIT_PCT / PERCENT * most) {
@@ -352,7 +361,8 @@ final class Evidence {
         result.scenario().writes()
             || result.scenario().readConsistency().equals(Optional.of(Consistency.LINEARIZABLE));
     double responseMs = responseMs();
-    return asksQuorum && responseMs > 0 && !leaderHeldBack()
+    // a full link lengthens round trips too
+    return asksQuorum && responseMs > 0 && !leaderHeldBack() && hosts.leaderLink().isEmpty()
         ? above(QUORUM_ROUND_TRIP_MS, NETWORK_LIMIT_PCT / PERCENT * responseMs)
             .map(
                 ms ->

@@ -31,4 +31,10 @@ final class Figures {
     }
     return String.format(Locale.ROOT, "%." + MOST_DIGITS + "f%%", pct);
   }
+
+  /** A network rate, in the unit of link speeds. */
+  static String bitRate(double bytesPerSec) {
+    double megabits = bytesPerSec * Byte.SIZE / 1e6;
+    return String.format(Locale.ROOT, megabits < TEN ? "%.1f Mbit/s" : "%,.0f Mbit/s", megabits);
+  }
 }

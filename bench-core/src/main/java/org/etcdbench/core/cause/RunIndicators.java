@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.GeneratorResult;
+import org.etcdbench.core.result.HostUse;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.MemberMetrics;
@@ -34,6 +35,7 @@ final class RunIndicators {
   static Map<Indicator, Double> of(RunResult run) {
     RunIndicators indicators = new RunIndicators();
     indicators.generator(run);
+    indicators.hosts(run);
     run.observations().ifPresent(observed -> indicators.observed(run, observed));
     return indicators.found;
   }
@@ -46,6 +48,18 @@ final class RunIndicators {
     if (elapsedNs > 0) {
       found.put(Indicator.GENERATOR_CPU_PCT, PERCENT * cpuNs / elapsedNs);
     }
+  }
+
+  private void hosts(RunResult run) {
+    List<HostRun> hosts = HostRun.of(run);
+    put(Indicator.HOST_BUSY_PCT, hosts.stream().mapToDouble(HostRun::busyPct).max());
+    put(
+        Indicator.LEADER_LINK_BYTES_PER_SEC,
+        hosts.stream()
+            .filter(HostRun::leads)
+            .flatMap(host -> host.network().stream())
+            .mapToDouble(HostUse.Network::sentBytesPerSec)
+            .findFirst());
   }
 
   private void observed(RunResult run, Observations observed) {
@@ -204,7 +218,7 @@ final class RunIndicators {
     return member.elapsed().toNanos() / NS_PER_S;
   }
 
-  private static OptionalDouble fsyncMeanMs(MemberMetrics member) {
+  static OptionalDouble fsyncMeanMs(MemberMetrics member) {
     return meanMs(member, MetricNames.WAL_FSYNC);
   }
 

@@ -80,6 +80,11 @@ public interface Cluster extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** The members' hosts; empty unless the members were started over SSH. */
+  default Optional<MemberHosts> hosts() {
+    return Optional.empty();
+  }
+
   /** Pauses and kills members, if they are ours to do that to. */
   default Optional<MemberControl> memberControl() {
     return Optional.empty();

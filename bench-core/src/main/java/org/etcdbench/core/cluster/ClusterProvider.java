@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster;
 
 import java.util.Optional;
 import org.etcdbench.core.result.ClusterKind;
+import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.PeerDelayResult;
 
@@ -42,11 +43,27 @@ public interface ClusterProvider extends AutoCloseable {
   Cluster open(int members, String name) throws ClusterException, InterruptedException;
 
   /**
-   * The same as {@link #open}, with members that share all CPUs whatever {@link #memberCpus} says.
+   * The same as {@link #open(int, String)}, with members that share all CPUs whatever {@link
+   * #memberCpus} says.
    */
   default Cluster openUnlimited(int members, String name)
       throws ClusterException, InterruptedException {
     return open(members, name);
+  }
+
+  /**
+   * The same as {@link #open(int, String)}, for a provider that places each repetition differently.
+   *
+   * @param repetition from 1
+   */
+  default Cluster open(int members, String name, int repetition)
+      throws ClusterException, InterruptedException {
+    return open(members, name);
+  }
+
+  /** The hosts that members are started on over SSH; empty for other members. */
+  default Optional<HostSetup> hosts() {
+    return Optional.empty();
   }
 
   /** Removes what was prepared for clusters, which must have been closed before. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why a scenario's figures are what they are: which resource was at its limit, and the evidence.
@@ -16,9 +17,24 @@ import java.util.OptionalDouble;
  * @param timeSplit where the mean response time went, as far as metrics tell, as one sentence;
  *     empty where they tell nothing
  * @param indicators what it was concluded from: medians over runs
+ * @param host the host of {@link Kind#HOST_DISK}; null if that is not among the causes
  */
 public record Cause(
-    Kind kind, List<Kind> also, String text, String timeSplit, Map<Indicator, Double> indicators) {
+    Kind kind,
+    List<Kind> also,
+    String text,
+    String timeSplit,
+    Map<Indicator, Double> indicators,
+    @Nullable String host) {
+  /** A cause that names no host. */
+  public Cause(
+      Kind kind,
+      List<Kind> also,
+      String text,
+      String timeSplit,
+      Map<Indicator, Double> indicators) {
+    this(kind, also, text, timeSplit, indicators, null);
+  }
 
   /** In more of its periods, and a member's own times are no longer those of disk and network. */
   public static final double HELD_BACK_LIMIT_PCT = 5;
@@ -32,6 +48,11 @@ public record Cause(
     EnumMap<Indicator, Double> ordered = new EnumMap<>(Indicator.class);
     ordered.putAll(indicators);
     indicators = Collections.unmodifiableMap(ordered);
+  }
+
+  /** The name of one of its kinds in tables, such as {@code disk of h5}. */
+  public String label(Kind of) {
+    return of == Kind.HOST_DISK && host != null ? "disk of " + host : of.label();
   }
 
   /** A figure that it was concluded from; empty if that is unknown. */
@@ -48,7 +69,7 @@ public record Cause(
     return indicator(Indicator.LEADER_THROTTLED_PCT).orElse(0) > HELD_BACK_LIMIT_PCT;
   }
 
-  /** What can hold a load back, in the order in which it is looked for. */
+  /** What can hold a load back. */
   public enum Kind {
     /** The generator itself: the figures are partly its own. */
     GENERATOR("generator"),
@@ -81,7 +102,13 @@ public record Cause(
     /** Nothing that was watched was at its limit. */
     NONE("none found"),
     /** Members' metrics were not there to be read, and nothing else explains the figures. */
-    UNKNOWN("unknown");
+    UNKNOWN("unknown"),
+    /** The outgoing link of the leader's host, over which it sends each entry to every follower. */
+    LEADER_LINK("leader's network link"),
+    /** The link between a member's host and its clients. */
+    CLIENT_LINK("network link to clients"),
+    /** The disk of one host, which is much slower than those of the others. */
+    HOST_DISK("disk of one host");
 
     private final String label;
 

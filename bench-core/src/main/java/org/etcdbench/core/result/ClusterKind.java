@@ -20,12 +20,14 @@ public record ClusterKind(Site site, boolean tls, boolean auth) {
     /** A cluster that was already running. */
     EXISTING,
     /** The loopback driver uses no members. */
-    NONE
+    NONE,
+    /** Processes on the user's hosts, started over SSH. */
+    SSH
   }
 
   /** Whether the members were started for the run. */
   public boolean managed() {
-    return site == Site.LOCAL || site == Site.DOCKER;
+    return site == Site.LOCAL || site == Site.DOCKER || site == Site.SSH;
   }
 
   /** Its value in fingerprints: {@code local with TLS}. */

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusterKind null in results that predate this field, see {@link #kindOfCluster()}
  * @param cpuTopology null where the system does not report it, and in results that predate this
  *     field
+ * @param hosts null unless the members were started over SSH
  */
 public record Environment(
     String toolVersion,
@@ -54,7 +55,53 @@ public record Environment(
     @Nullable MemberCpus memberCpus,
     @Nullable PeerDelayResult peerDelay,
     @Nullable ClusterKind clusterKind,
-    @Nullable CpuTopology cpuTopology) {
+    @Nullable CpuTopology cpuTopology,
+    @Nullable HostSetup hosts) {
+  /** With members that were not started over SSH. */
+  public Environment(
+      String toolVersion,
+      String driver,
+      String driverDetail,
+      String cluster,
+      String etcdVersion,
+      String etcdOrigin,
+      String osName,
+      String osVersion,
+      String arch,
+      String cpuModel,
+      int cpus,
+      long memoryBytes,
+      String jvm,
+      List<String> jvmArgs,
+      String dataFileSystem,
+      @Nullable Double cpuLimit,
+      @Nullable MemberCpus memberCpus,
+      @Nullable PeerDelayResult peerDelay,
+      @Nullable ClusterKind clusterKind,
+      @Nullable CpuTopology cpuTopology) {
+    this(
+        toolVersion,
+        driver,
+        driverDetail,
+        cluster,
+        etcdVersion,
+        etcdOrigin,
+        osName,
+        osVersion,
+        arch,
+        cpuModel,
+        cpus,
+        memoryBytes,
+        jvm,
+        jvmArgs,
+        dataFileSystem,
+        cpuLimit,
+        memberCpus,
+        peerDelay,
+        clusterKind,
+        cpuTopology,
+        null);
+  }
 
   /** Without a known CPU topology. */
   public Environment(
@@ -248,5 +295,10 @@ public record Environment(
   /** Whether the members belonged to a cluster that was already running. */
   public boolean existingCluster() {
     return kindOfCluster().filter(kind -> kind.site() == ClusterKind.Site.EXISTING).isPresent();
+  }
+
+  /** The members' hosts; empty unless the members were started over SSH. */
+  public Optional<HostSetup> hostSetup() {
+    return Optional.ofNullable(hosts);
   }
 }

@@ -111,6 +111,9 @@ public enum EnvironmentKey {
 
   /** Before shares were written down, managed members shared all CPUs. */
   private static String memberCpus(Environment environment) {
+    if (environment.hosts() != null) {
+      return "hosts with " + environment.hosts().hardware();
+    }
     boolean managed = environment.kindOfCluster().filter(ClusterKind::managed).isPresent();
     return environment
         .sharesOfMembers()

@@ -149,7 +149,9 @@ public record Finding(Code code, String message) {
     /** Members that the target includes received no requests, because they have no endpoint. */
     MEMBERS_LEFT_OUT(Severity.NOTE),
     /** Members serve gRPC through Go's HTTP server on a TLS port, which limits throughput. */
-    SHARED_TLS_PORT(Severity.NOTE);
+    SHARED_TLS_PORT(Severity.NOTE),
+    /** The members' hosts are unequal, so results depend on where the members ran. */
+    HOSTS_DIFFER(Severity.NOTE);
 
     private final Severity severity;
 

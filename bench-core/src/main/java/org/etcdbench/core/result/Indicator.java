@@ -54,5 +54,9 @@ public enum Indicator {
   /** What the leader sent to its peers, in bytes per second. */
   PEER_BYTES_PER_SEC,
   /** Applies that the members called slow, all together. */
-  SLOW_APPLIES
+  SLOW_APPLIES,
+  /** CPU usage of the busiest member's host, with steal time, in percent of all its CPUs. */
+  HOST_BUSY_PCT,
+  /** What the leader's host sent on its network interface, in bytes per second. */
+  LEADER_LINK_BYTES_PER_SEC
 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param sharedCluster its place on a cluster that several runs share; null if it had members of
  *     its own, or those that were there before
  * @param workers what each of them measured; null if one process sent all
+ * @param hosts where each member ran; null unless the members were started over SSH
  */
 public record RunResult(
     int run,
@@ -36,7 +37,38 @@ public record RunResult(
     @Nullable Observations observed,
     List<Finding> findings,
     @Nullable SharedCluster sharedCluster,
-    @Nullable WorkerResults workers) {
+    @Nullable WorkerResults workers,
+    @Nullable List<MemberHost> hosts) {
+  /** Of a run whose members were not started over SSH. */
+  public RunResult(
+      int run,
+      int position,
+      Instant startedAt,
+      String keyPrefix,
+      List<String> pinned,
+      ClusterSnapshot before,
+      ClusterSnapshot after,
+      List<IterationResult> iterations,
+      @Nullable Observations observed,
+      List<Finding> findings,
+      @Nullable SharedCluster sharedCluster,
+      @Nullable WorkerResults workers) {
+    this(
+        run,
+        position,
+        startedAt,
+        keyPrefix,
+        pinned,
+        before,
+        after,
+        iterations,
+        observed,
+        findings,
+        sharedCluster,
+        workers,
+        null);
+  }
+
   /** Of a run that one process sent. */
   public RunResult(
       int run,
@@ -105,6 +137,7 @@ public record RunResult(
     Objects.requireNonNull(after, "after is null");
     iterations = List.copyOf(iterations);
     findings = List.copyOf(findings);
+    hosts = hosts == null ? null : List.copyOf(hosts);
   }
 
   /** The same run with one more finding. */
@@ -123,7 +156,8 @@ public record RunResult(
         observed,
         more,
         sharedCluster,
-        workers);
+        workers,
+        hosts);
   }
 
   /** The same run, on a cluster that several runs share. */
@@ -140,7 +174,8 @@ public record RunResult(
         observed,
         findings,
         shared,
-        workers);
+        workers,
+        hosts);
   }
 
   /** The same run, as these sent it; empty for one process. */
@@ -157,7 +192,31 @@ public record RunResult(
         observed,
         findings,
         sharedCluster,
-        senders.orElse(null));
+        senders.orElse(null),
+        hosts);
+  }
+
+  /** The same run, with its members on these hosts; an empty list records none. */
+  public RunResult at(List<MemberHost> placement) {
+    return new RunResult(
+        run,
+        position,
+        startedAt,
+        keyPrefix,
+        pinned,
+        before,
+        after,
+        iterations,
+        observed,
+        findings,
+        sharedCluster,
+        workers,
+        placement.isEmpty() ? null : placement);
+  }
+
+  /** Where each member ran; empty unless the members were started over SSH. */
+  public List<MemberHost> placement() {
+    return hosts == null ? List.of() : hosts;
   }
 
   /** What each worker measured; empty if one process sent all. */

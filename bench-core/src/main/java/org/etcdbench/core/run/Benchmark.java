@@ -311,6 +311,7 @@ public final class Benchmark {
   /** Whether members of ours get less done while the generator needs more CPU time. */
   private boolean takesCpusFromMembers() {
     return sharing.waits()
+        && clusters.hosts().isEmpty()
         && clusters.memberCpus().flatMap(MemberCpus::equalShare).isEmpty()
         && !plan.drivers().equals(List.of(DriverKind.LOOPBACK));
   }

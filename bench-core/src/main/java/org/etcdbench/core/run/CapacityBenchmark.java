@@ -127,7 +127,7 @@ public final class CapacityBenchmark {
   private CapacityResult search(Scenario test, int search, Instant startedAt)
       throws ClusterException, InterruptedException {
     HeldCluster held =
-        new HeldCluster(clusters.open(test.members(), test.id() + ".s" + search), runs);
+        new HeldCluster(clusters.open(test.members(), test.id() + ".s" + search, search), runs);
     CapacityResult result;
     try {
       result = search(test, search, held, startedAt);

@@ -2,11 +2,14 @@ package org.etcdbench.core.run;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
+import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -23,7 +26,8 @@ final class Caveats {
         .sharedHost()
         .ifPresent(shared -> caveats.add(new Finding(Code.SHARED_HOST, shared.text())));
     String fileSystem = clusters.dataFileSystem();
-    if (MEMORY_FILE_SYSTEMS.contains(fileSystem)) {
+    clusters.hosts().flatMap(Caveats::unequal).ifPresent(caveats::add);
+    if (Stream.of(fileSystem.split(",", -1)).anyMatch(MEMORY_FILE_SYSTEMS::contains)) {
       caveats.add(
           new Finding(
               Code.DATA_IN_MEMORY,
@@ -36,5 +40,14 @@ final class Caveats {
               "no requests were sent to etcd: the results measure only the load generator"));
     }
     return caveats;
+  }
+
+  private static Optional<Finding> unequal(HostSetup hosts) {
+    List<String> differences = hosts.differences();
+    return differences.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Finding(
+                Code.HOSTS_DIFFER, "the hosts differ in " + String.join(", and in ", differences)));
   }
 }

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.MemberHosts;
 import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.disturb.WriteLedger;
 import org.etcdbench.core.driver.Endpoint;
@@ -166,16 +167,17 @@ final class DisturbedLoads implements AutoCloseable {
           row.team.lost().ifPresent(findings::add);
           RunResult result =
               new RunResult(
-                  run,
-                  (run - 1) * rows.size() + judged.size() + 1,
-                  row.iterations.get(0).startedAt(),
-                  cluster.keyPrefix(),
-                  row.pinned,
-                  before,
-                  after,
-                  row.iterations,
-                  null,
-                  findings);
+                      run,
+                      (run - 1) * rows.size() + judged.size() + 1,
+                      row.iterations.get(0).startedAt(),
+                      cluster.keyPrefix(),
+                      row.pinned,
+                      before,
+                      after,
+                      row.iterations,
+                      null,
+                      findings)
+                  .at(cluster.hosts().map(MemberHosts::placement).orElse(List.of()));
           session.listener().observed(scenario, run, row.series);
           judged.add(Judge.judgeDisturbed(scenario, result.by(row.team.results())));
         });

@@ -91,7 +91,8 @@ final class DisturbedRun {
     String failure = null;
     try {
       HeldCluster held =
-          new HeldCluster(session.clusters().open(plan.sizes().get(0), name), session.listener());
+          new HeldCluster(
+              session.clusters().open(plan.sizes().get(0), name, run), session.listener());
       use(held);
     } catch (InterruptedException e) {
       interrupted = true;

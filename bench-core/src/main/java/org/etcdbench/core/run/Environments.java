@@ -60,7 +60,8 @@ final class Environments {
         clusters.memberCpus().orElse(null),
         clusters.peerDelay().orElse(null),
         clusters.kind().orElse(null),
-        HostProbe.cpuTopology().orElse(null));
+        HostProbe.cpuTopology().orElse(null),
+        clusters.hosts().orElse(null));
   }
 
   private static boolean shared(Collection<? extends List<RunResult>> runs) {

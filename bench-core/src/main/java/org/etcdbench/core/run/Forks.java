@@ -112,6 +112,7 @@ public final class Forks {
         run.observed(),
         run.findings(),
         shared,
-        run.workers());
+        run.workers(),
+        run.hosts());
   }
 }

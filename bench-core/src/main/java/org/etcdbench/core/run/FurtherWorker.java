@@ -23,12 +23,15 @@ import org.etcdbench.core.workers.Order;
 import org.etcdbench.core.workers.Round;
 import org.etcdbench.core.workers.SharedLoad;
 import org.etcdbench.core.workload.WorkerShare;
+import org.jspecify.annotations.Nullable;
 
 /** A worker other than the first: sends its part of whatever that orders, and decides nothing. */
 public final class FurtherWorker {
   private final Crew crew;
   private final List<URI> existing;
   private final Access access;
+  private final @Nullable Published published;
+  private @Nullable Members fetched;
   private final Time time;
   private final Map<SharedLoad, FollowedLoad> loads = new HashMap<>();
   private final List<GrpcControlPlane> controls = new ArrayList<>();
@@ -40,10 +43,30 @@ public final class FurtherWorker {
    *     this machine
    */
   public FurtherWorker(Crew crew, List<URI> existing, Access access, Time time) {
+    this(crew, existing, access, null, time);
+  }
+
+  /** One for managed members on other machines. */
+  public FurtherWorker(Crew crew, Published members, Time time) {
+    this(crew, List.of(), Access.OPEN, members, time);
+  }
+
+  private FurtherWorker(
+      Crew crew, List<URI> existing, Access access, @Nullable Published published, Time time) {
     this.crew = crew;
     this.existing = List.copyOf(existing);
     this.access = access;
+    this.published = published;
     this.time = time;
+  }
+
+  /** The client URLs that members can have, and how to authenticate to them. */
+  public record Members(List<URI> urls, Access access) {}
+
+  /** Fetches what the first worker has published, which it does before its first order. */
+  public interface Published {
+    /** Called at most once if it succeeds. */
+    Members fetch() throws ClusterException, InterruptedException;
   }
 
   /**
@@ -100,6 +123,9 @@ public final class FurtherWorker {
       round.ready();
       return;
     }
+    if (published != null && fetched == null) {
+      fetched = published.fetch();
+    }
     requireMeant(order);
     FollowedLoad known = loads.get(order.load());
     FollowedLoad load =
@@ -116,7 +142,11 @@ public final class FurtherWorker {
     Stream<URI> urls = order.pinned().stream().map(Endpoint::uri);
     boolean meant =
         existing.isEmpty()
-            ? urls.allMatch(url -> "127.0.0.1".equals(url.getHost()))
+            ? urls.allMatch(
+                url ->
+                    fetched == null
+                        ? "127.0.0.1".equals(url.getHost())
+                        : fetched.urls().contains(url))
             : urls.allMatch(existing::contains)
                 && order.load().keyPrefix().startsWith("/etcd-bench/");
     if (!meant) {
@@ -127,15 +157,16 @@ public final class FurtherWorker {
 
   private FollowedLoad connect(Order order, WorkerShare share)
       throws ClusterException, InterruptedException {
+    Access credentials = fetched == null ? access : fetched.access();
     GrpcControlPlane control =
-        new GrpcControlPlane(order.pinned().stream().distinct().toList(), access, time);
+        new GrpcControlPlane(order.pinned().stream().distinct().toList(), credentials, time);
     controls.add(control);
     control.authenticate();
     Scenario scenario = order.load().scenario();
     Driver driver =
         ScenarioDrivers.open(
             scenario,
-            new DriverSettings(scenario.deadline(), access, control.tokens()),
+            new DriverSettings(scenario.deadline(), credentials, control.tokens()),
             existing.isEmpty(),
             !existing.isEmpty(),
             time);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.MemberHosts;
 import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.observe.CpuThrottling;
 import org.etcdbench.core.observe.RunObserver;
@@ -15,6 +16,7 @@ import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.MemberHost;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.SeriesPoint;
@@ -33,6 +35,8 @@ final class Observing implements AutoCloseable {
   private final List<SeriesPoint> load = new ArrayList<>();
   private long sentBefore;
   private @Nullable RunObserver observer;
+  private MemberHosts.@Nullable Watch hostWatch;
+  private List<MemberHost> hosts = List.of();
   private @Nullable Observed observed;
   private @Nullable Observations observations;
 
@@ -59,6 +63,7 @@ final class Observing implements AutoCloseable {
               cluster.logs(),
               cluster.processIds(),
               time);
+      hostWatch = cluster.hosts().map(MemberHosts::watch).orElse(null);
     }
   }
 
@@ -77,6 +82,9 @@ final class Observing implements AutoCloseable {
     if (running == null || observed != null) {
       return;
     }
+    if (hostWatch != null) {
+      hosts = hostWatch.end();
+    }
     Observed seen = running.end();
     observed = seen;
     observations =
@@ -92,6 +100,11 @@ final class Observing implements AutoCloseable {
   /** What was observed; empty if nothing was measured. */
   Optional<Observations> observations() {
     return Optional.ofNullable(observations);
+  }
+
+  /** Where the members ran, and how their hosts were used if anything was measured. */
+  List<MemberHost> hosts() {
+    return hosts.isEmpty() ? cluster.hosts().map(MemberHosts::placement).orElse(hosts) : hosts;
   }
 
   /** What must be known of the members. */
@@ -143,6 +156,9 @@ final class Observing implements AutoCloseable {
   /** Ends observing if that has not been done. */
   @Override
   public void close() {
+    if (hostWatch != null) {
+      hostWatch.close();
+    }
     if (observer != null && observed == null) {
       observer.close();
     }

@@ -312,4 +312,30 @@ public record Plan(
   public List<Integer> sizes() {
     return scenarios.stream().map(Scenario::members).distinct().toList();
   }
+
+  /**
+   * The same for members with a host each, which need no share of this machine's CPUs.
+   *
+   * @param added applies in addition to the profile's security
+   */
+  public Plan onHosts(EtcdSecurity added) {
+    EtcdSecurity both =
+        new EtcdSecurity(security.tls() || added.tls(), security.auth() || added.auth());
+    return new Plan(
+        source,
+        scenarios,
+        runs,
+        etcdVersion,
+        etcdArgs,
+        maxErrorPct,
+        generatorWarmup,
+        iterationLimit,
+        both,
+        observe,
+        stopRules,
+        MemberMachine.SHARED,
+        freshMembers,
+        warmUntilSteady,
+        forked);
+  }
 }

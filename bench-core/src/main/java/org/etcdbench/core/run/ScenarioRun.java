@@ -140,7 +140,8 @@ final class ScenarioRun {
     if (observed != null) {
       EndpointChecks.sharedTlsPort(
               after.members(),
-              url -> HttpProbe.servesHttp(url, observed.members(), cluster.access(), time))
+              url -> HttpProbe.servesHttp(url, observed.members(), cluster.access(), time),
+              cluster.hosts().isPresent())
           .ifPresent(findings::add);
     }
     return new MeasuredRun(
@@ -155,16 +156,17 @@ final class ScenarioRun {
       List<IterationResult> measured,
       @Nullable Observations observed) {
     return new RunResult(
-        run,
-        position,
-        startedAt,
-        cluster.keyPrefix(),
-        Pinning.describe(pinned),
-        before,
-        after,
-        measured,
-        observed,
-        findings);
+            run,
+            position,
+            startedAt,
+            cluster.keyPrefix(),
+            Pinning.describe(pinned),
+            before,
+            after,
+            measured,
+            observed,
+            findings)
+        .at(observing.hosts());
   }
 
   private void measure(RunGuards guards) throws ClusterException, InterruptedException {

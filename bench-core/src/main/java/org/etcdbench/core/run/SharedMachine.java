@@ -53,7 +53,8 @@ final class SharedMachine {
         run.observations().map(seen -> withOtherRuns(seen, otherRunsPct)).orElse(null),
         run.findings(),
         run.sharedCluster(),
-        run.workers());
+        run.workers(),
+        run.hosts());
   }
 
   private static IterationResult apportioned(IterationResult iteration, double share) {

@@ -87,7 +87,9 @@ final class Sharing {
     String name = entry.scenario().id() + ".r" + entry.run();
     int members = entry.scenario().members();
     Cluster cluster =
-        entry.unlimited() ? clusters.openUnlimited(members, name) : clusters.open(members, name);
+        entry.unlimited()
+            ? clusters.openUnlimited(members, name)
+            : clusters.open(members, name, entry.run());
     boolean sharable =
         fresh == FreshMembers.REPETITION
             && cluster.managed()

@@ -42,6 +42,16 @@ public final class EndpointChecks {
    */
   public static Optional<Finding> sharedTlsPort(
       List<MemberStatus> members, Predicate<URI> servesHttp) {
+    return sharedTlsPort(members, servesHttp, false);
+  }
+
+  /**
+   * The same, with advice that suits the members.
+   *
+   * @param onHosts whether they were started over SSH, where etcd-bench sets their addresses
+   */
+  public static Optional<Finding> sharedTlsPort(
+      List<MemberStatus> members, Predicate<URI> servesHttp, boolean onHosts) {
     List<String> names =
         members.stream()
             .filter(member -> member.endpoint().startsWith("https://"))
@@ -57,7 +67,8 @@ public final class EndpointChecks {
             Finding.Code.SHARED_TLS_PORT,
             "one TLS port serves both gRPC and HTTP"
                 + (names.size() == members.size() ? "" : " on " + String.join(", ", names))
-                + ", which limits throughput; separate them with etcd's --listen-client-http-urls"));
+                + ", which limits throughput; separate them with "
+                + (onHosts ? "a third port in --ports" : "etcd's --listen-client-http-urls")));
   }
 
   /** The flag was added in etcd 3.4.25 and 3.5.8. */

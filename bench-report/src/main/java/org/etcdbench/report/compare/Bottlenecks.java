@@ -21,8 +21,10 @@ public final class Bottlenecks {
   /** The labels of all causes, the main one first; empty if none was looked for. */
   public static List<String> labels(ScenarioResult row) {
     return row.foundCause().stream()
-        .flatMap(cause -> Stream.concat(Stream.of(cause.kind()), cause.also().stream()))
-        .map(kind -> isQuota(kind, row) ? "CPU quota (test setup)" : kind.label())
+        .flatMap(
+            cause ->
+                Stream.concat(Stream.of(cause.kind()), cause.also().stream())
+                    .map(kind -> isQuota(kind, row) ? "CPU quota (test setup)" : cause.label(kind)))
         .toList();
   }
 

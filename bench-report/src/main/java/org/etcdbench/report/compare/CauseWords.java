@@ -42,7 +42,7 @@ final class CauseWords {
     String evidence = figures.isEmpty() ? "" : " (" + String.join(", ", figures) + ")";
     String kinds =
         Stream.concat(Stream.of(cause.kind()), cause.also().stream())
-            .map(kind -> kind.label() + (kind == Cause.Kind.CPU ? shared : ""))
+            .map(kind -> cause.label(kind) + (kind == Cause.Kind.CPU ? shared : ""))
             .collect(Collectors.joining(" and "));
     return Optional.of("bottleneck: " + kinds + evidence);
   }
@@ -76,7 +76,16 @@ final class CauseWords {
       case APPLY -> percent("applying", cause, Indicator.APPLY_BUSY_PCT);
       case NETWORK -> ms("round trip", cause, Indicator.QUORUM_ROUND_TRIP_MS);
       case GENERATOR -> percent("generator CPU", cause, Indicator.GENERATOR_CPU_PCT);
-      case NO_SPACE,
+      case LEADER_LINK ->
+          figure(
+              "%s %.0f Mbit/s",
+              "sending",
+              cause.indicator(Indicator.LEADER_LINK_BYTES_PER_SEC).stream()
+                  .map(bytes -> bytes * Byte.SIZE / 1e6)
+                  .findFirst());
+      case CLIENT_LINK,
+          HOST_DISK,
+          NO_SPACE,
           ALARM,
           MEMBER,
           LEADER_CHANGE,
@@ -91,6 +100,9 @@ final class CauseWords {
 
   /** What its host took from it is as gone as what it used. */
   private static Stream<String> machine(Cause cause) {
+    if (cause.indicator(Indicator.HOST_BUSY_PCT).isPresent()) {
+      return percent("busiest host", cause, Indicator.HOST_BUSY_PCT);
+    }
     OptionalDouble busy = cause.indicator(Indicator.MACHINE_BUSY_PCT);
     double stolen = cause.indicator(Indicator.MACHINE_STOLEN_PCT).orElse(0);
     return figure(

@@ -15,6 +15,7 @@ import org.etcdbench.report.summary.Headline;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.table.HostTables;
 import org.etcdbench.report.text.Markdown;
 
 /**
@@ -66,6 +67,13 @@ final class MarkdownFormat implements ReportFormat {
     writeCauses(new CauseTable(comparison), comparison, out);
     writeFindings(new FindingsText(result), out);
     out.append('\n').append(Markdown.details("Environment", circumstances(result)));
+    StringBuilder hosts = new StringBuilder();
+    PlainTableText.write(HostTables.of(result), hosts);
+    if (!hosts.isEmpty()) {
+      out.append('\n')
+          .append(
+              Markdown.details("Hosts", Markdown.preformatted(hosts.toString().strip() + "\n")));
+    }
     String more = more(result, comparison);
     if (!more.isEmpty()) {
       String title = "Details: load generator, phases, cluster state and member logs";

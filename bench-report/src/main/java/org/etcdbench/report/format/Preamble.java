@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.PeerDelayResult;
 import org.etcdbench.report.compare.ResultNames;
@@ -28,7 +29,8 @@ final class Preamble {
     addDrivers(environment);
     add("Cluster", environment.cluster());
     add("Between members", apart(environment.peerDelay()));
-    add("Host", host(environment));
+    add(environment.hosts() == null ? "Host" : "Generator host", host(environment));
+    add("Member hosts", environment.hostSetup().map(HostSetup::overview).orElse(""));
     add("Member CPUs", environment.sharesOfMembers().map(MemberCpus::sentence).orElse(""));
     add("VM version", environment.jvm());
     add("VM options", String.join(" ", environment.jvmArgs()));
@@ -102,7 +104,9 @@ final class Preamble {
     String model = environment.cpuModel().isBlank() ? "" : "(" + environment.cpuModel() + ")";
     String memory = environment.memoryBytes() > 0 ? gib(environment.memoryBytes()) : "";
     String disk =
-        environment.dataFileSystem().isBlank() ? "" : "data on " + environment.dataFileSystem();
+        environment.dataFileSystem().isBlank() || environment.hosts() != null
+            ? ""
+            : "data on " + environment.dataFileSystem();
     return join(", ", join(" ", cpus, model), memory, kernel, disk);
   }
 

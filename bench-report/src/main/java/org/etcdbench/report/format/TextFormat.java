@@ -10,6 +10,7 @@ import org.etcdbench.report.format.jmh.JmhTable;
 import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.table.HostTables;
 
 /**
  * The full report for a terminal: all capacity trials or disturb events, the environment, JMH's
@@ -55,6 +56,7 @@ final class TextFormat implements ReportFormat {
     ComparisonText.writeTables(rows, out);
     out.append('\n');
     new PhaseTable(result).write(out);
+    PlainTableText.write(HostTables.of(result), out);
     new ClusterText(result).write(out);
     new MemberLogText(result).write(out);
     new FindingsText(result).write(out);

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.table.HostTables;
 
 /**
  * One page about one result, in one file: no network, nothing that scripts or styles are needed
@@ -104,6 +105,18 @@ public final class HtmlReport {
       HeatPart.of(reading).ifPresent(sections::add);
       CausePart.of(reading).ifPresent(sections::add);
       sections.add(CheckPart.of(reading));
+    }
+    List<Block> hosts =
+        HostTables.of(reading.result()).stream()
+            .<Block>map(table -> new Block.Grid(Table.of(table)))
+            .toList();
+    if (!hosts.isEmpty()) {
+      sections.add(
+          new Section(
+              "hosts",
+              "Hosts",
+              "Where the members ran, and how much of each host's CPU, disk and network they used.",
+              hosts));
     }
     sections.add(EnvironmentPart.of(reading));
     return sections;

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.report.table.PlainTable;
 
 /**
  * A table.
@@ -78,6 +80,18 @@ record Table(String caption, String note, List<Head> heads, List<Body> bodies) {
     static Cell of(String text) {
       return new Cell(text, "", Tone.NEUTRAL);
     }
+  }
+
+  static Table of(PlainTable table) {
+    return plain(
+        table.title(),
+        table.note(),
+        IntStream.range(0, table.headings().size())
+            .mapToObj(i -> new Head(table.headings().get(i), "", i >= table.textColumns()))
+            .toList(),
+        table.rows().stream()
+            .map(row -> new Line(false, row.stream().map(Cell::of).toList()))
+            .toList());
   }
 
   /** A table without groups. */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import org.etcdbench.core.result.HostInfo;
+import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.DataHashes;
@@ -189,5 +191,28 @@ public final class OperatorTables {
   private static <R> Field<R> texts(
       String header, String name, Function<R, List<String>> texts, String separator) {
     return new Field<>(header, name, row -> String.join(separator, texts.apply(row)), texts::apply);
+  }
+
+  /** What the preflight found out about hosts. */
+  public static Listing<HostInfo> hosts(HostSetup setup) {
+    Map<String, @Nullable Object> facts = new LinkedHashMap<>();
+    facts.put("differences", setup.differences());
+    facts.put("sharing", setup.sharing().orElse(null));
+    return Listing.of(
+            "hosts",
+            List.of(
+                Field.<HostInfo>of("HOST", "name", HostInfo::name),
+                Field.<HostInfo>of("ADDRESS", "address", HostInfo::address),
+                Field.<HostInfo>of("ZONE", "zone", HostInfo::zone),
+                Field.<HostInfo>of("ARCH", "arch", HostInfo::arch),
+                Field.<HostInfo>of("FILE SYSTEM", "fileSystem", HostInfo::fileSystem),
+                Field.<HostInfo>of("CPUS", "cpus", HostInfo::cpus),
+                size("MEMORY", "memoryBytes", HostInfo::memoryBytes),
+                size("FREE", "freeBytes", HostInfo::freeBytes),
+                Field.<HostInfo>of("SYNC MS", "syncMs", HostInfo::syncMs),
+                Field.<HostInfo>of("", "generatorRoundTripMs", HostInfo::generatorRoundTripMs),
+                Field.<HostInfo>of("", "roundTripMs", HostInfo::roundTripMs)),
+            setup.hosts())
+        .withFacts(facts, "");
   }
 }

@@ -27,6 +27,8 @@ final class Caveats {
   /** The kernel's work for members and generator is among it: up to 7% on a machine that rests. */
   private static final double OTHERS_LIMIT_PCT = 15;
 
+  private static final String SEPARATE_MACHINES = "; for that, see docs/guides/ssh.md.";
+
   private static final int FEW_TESTS = 2;
 
   /** Notes that change what a figure means, and so belong in the summary. */
@@ -35,7 +37,8 @@ final class Caveats {
           Finding.Code.LEASES_STAGGERED,
           Finding.Code.LEARNER_LEFT_OUT,
           Finding.Code.MEMBERS_LEFT_OUT,
-          Finding.Code.SHARED_TLS_PORT);
+          Finding.Code.SHARED_TLS_PORT,
+          Finding.Code.HOSTS_DIFFER);
 
   private final List<BenchResult> results;
   private final Set<Finding.Code> codes = EnumSet.noneOf(Finding.Code.class);
@@ -147,6 +150,9 @@ final class Caveats {
 
   /** What members had of their machine, and what that makes of the figures. */
   private String machine(Comparison comparison) {
+    if (results.stream().anyMatch(result -> result.environment().hosts() != null)) {
+      return RowWords.capitalized(shared) + ", so " + NO_CAPACITY;
+    }
     if (results.stream().noneMatch(Caveats::managed)) {
       return shared.replaceFirst("[.]$", "") + ", so " + NO_CAPACITY;
     }
@@ -157,7 +163,8 @@ final class Caveats {
     boolean equal =
         shares.stream().map(MemberCpus::label).distinct().count() == 1
             && tests().anyMatch(shares.get(0)::appliesTo);
-    return equal ? equalMachines(shares.get(0), comparison) : oneMachine();
+    return (equal ? equalMachines(shares.get(0), comparison) : oneMachine())
+        .replaceFirst("[.]$", SEPARATE_MACHINES);
   }
 
   private Stream<Scenario> tests() {

@@ -192,7 +192,10 @@ final class KeyFigures {
   Optional<KeyFigure> modeled(KeyFigure measured) {
     KeyFigure.Source source = measured.source();
     Comparison.Row base = source.base();
-    return base != null && effects.comparesSizes() && !effects.hadShare(source.row())
+    return base != null
+            && effects.comparesSizes()
+            && !effects.hadShare(source.row())
+            && !effects.onHosts(source.row())
         ? modeled(source.group(), base, source.row())
         : Optional.empty();
   }

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -51,6 +52,11 @@ final class MachineEffects {
         .isPresent();
   }
 
+  /** Whether the row's members were started on the user's hosts. */
+  boolean onHosts(Comparison.Row row) {
+    return environment(row).hosts() != null;
+  }
+
   /** Whether a quota that etcd-bench set determined the throughput of any row. */
   boolean limitedByOwnQuota() {
     return comparison.groups().stream()
@@ -69,6 +75,12 @@ final class MachineEffects {
   private boolean queuesForCpus(Comparison.Row row) {
     Environment environment = environment(row);
     Scenario test = row.result().scenario();
+    if (environment.hosts() != null) {
+      return involvesSeveralMembers(test)
+          && row.result().runs().stream()
+              .map(RunResult::placement)
+              .anyMatch(environment.hosts()::crowded);
+    }
     double cpus = Objects.requireNonNullElse(environment.cpuLimit(), (double) environment.cpus());
     return !environment.existingCluster()
         && !results.get(row.source()).imported()

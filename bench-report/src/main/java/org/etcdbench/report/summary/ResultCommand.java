@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterKind;
+import org.etcdbench.core.result.HostInfo;
+import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.core.result.MemberStatus;
@@ -95,6 +97,19 @@ public final class ResultCommand {
     if (kind.site() == ClusterKind.Site.EXISTING) {
       List<String> urls = endpoints(result);
       return with("--endpoints", urls.isEmpty() ? "URL,..." : String.join(",", urls));
+    }
+    Optional<HostSetup> hosts = result.environment().hostSetup();
+    if (hosts.isPresent()) {
+      ResultCommand listed =
+          with(
+              "--hosts",
+              String.join(",", hosts.get().hosts().stream().map(HostInfo::name).toList()));
+      ResultCommand placed =
+          hosts.get().order() == HostSetup.Order.FIXED
+              ? listed.with("--placement", "fixed")
+              : listed;
+      ResultCommand secured = kind.tls() ? placed : placed.with("--no-tls");
+      return kind.auth() ? secured.with("--auth") : secured;
     }
     ResultCommand site =
         kind.site() == ClusterKind.Site.DOCKER ? with("--cluster", "docker") : this;

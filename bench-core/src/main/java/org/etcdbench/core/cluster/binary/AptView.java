@@ -49,6 +49,18 @@ final class AptView {
     return new AptView(commands, directory, options);
   }
 
+  /** The same sources as a machine of this Debian architecture sees them. */
+  AptView forArchitecture(String architecture) {
+    // without the last two, apt would rebuild the machine's own cache for this architecture
+    return with(
+        directory,
+        options(
+            "APT::Architecture=" + architecture,
+            "APT::Architectures=" + architecture,
+            "Dir::Cache::pkgcache=",
+            "Dir::Cache::srcpkgcache="));
+  }
+
   /** The same sources with lists of our own, which {@link #update} fills. */
   AptView withPrivateLists(String name) throws IOException {
     Path home = Files.createDirectories(directory.resolve(name));

@@ -20,7 +20,7 @@ final class BinaryCache {
   private static final String ORIGIN = "origin";
 
   private final Path root;
-  private final VersionProbe probe;
+  private final Probe probe;
 
   /**
    * A cache.
@@ -28,8 +28,19 @@ final class BinaryCache {
    * @param cacheDir the directory that is all ours; need not exist
    */
   BinaryCache(Path cacheDir, VersionProbe probe) {
-    this.root = cacheDir.toAbsolutePath().resolve("etcd");
+    this(cacheDir, "etcd", probe::versionOf);
+  }
+
+  /** A cache in another subdirectory, for binaries that may not run on this machine. */
+  BinaryCache(Path cacheDir, String subdirectory, Probe probe) {
+    this.root = cacheDir.toAbsolutePath().resolve(subdirectory);
     this.probe = probe;
+  }
+
+  /** Tells the version of a binary. */
+  @FunctionalInterface
+  interface Probe {
+    EtcdVersion versionOf(Path executable) throws UnavailableException, InterruptedException;
   }
 
   /** Lays an etcd's files out in a directory that is empty. */

@@ -21,13 +21,29 @@ final class DistributionSource implements EtcdSource {
   private final AptMachine machine;
   private final BinaryCache cache;
   private final Consumer<String> progress;
+  private final Optional<String> architecture;
 
   DistributionSource(
       Commands commands, AptMachine machine, BinaryCache cache, Consumer<String> progress) {
+    this(commands, machine, cache, progress, Optional.empty());
+  }
+
+  /**
+   * Packages for any architecture.
+   *
+   * @param architecture as Debian names it; empty for that of this machine
+   */
+  DistributionSource(
+      Commands commands,
+      AptMachine machine,
+      BinaryCache cache,
+      Consumer<String> progress,
+      Optional<String> architecture) {
     this.commands = commands;
     this.machine = machine;
     this.cache = cache;
     this.progress = progress;
+    this.architecture = architecture;
   }
 
   @Override
@@ -41,7 +57,8 @@ final class DistributionSource implements EtcdSource {
       commands.require(program);
     }
     try (Scratch scratch = Scratch.temporary()) {
-      return new Search(AptView.machine(commands, scratch.path()), wanted).run();
+      AptView own = AptView.machine(commands, scratch.path());
+      return new Search(architecture.map(own::forArchitecture).orElse(own), wanted).run();
     } catch (IOException e) {
       throw new UnavailableException("cannot be read or saved: " + e, e);
     }

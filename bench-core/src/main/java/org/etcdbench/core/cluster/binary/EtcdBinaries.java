@@ -21,7 +21,9 @@ public final class EtcdBinaries {
   public static final String DEFAULT_VERSION = "3.5.16";
 
   private static final String OPTION = "--etcd";
-  private static final String VARIABLE = "ETCD_BENCH_ETCD";
+
+  /** The environment variable that names a binary. */
+  public static final String VARIABLE = "ETCD_BENCH_ETCD";
 
   private final VersionProbe probe;
   private final BinaryCache cache;

@@ -13,16 +13,16 @@ import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.cluster.operate.Snapshots;
 
 /**
- * Members of ours, which share this machine with the generator, and all of whose data is ours.
+ * Managed members, all of whose data is ours.
  *
  * @param <M> what runs a member
  */
 public abstract class OwnCluster<M extends OwnMember> extends ConnectedCluster {
   private final List<M> members;
-  private final String sharing;
+  private final Optional<SharedHost> sharing;
 
   /**
-   * Of members that run.
+   * Of members that share this machine with the generator.
    *
    * @param members may change later, but for the endpoints that loads know
    * @param sharing who shares the machine, as a sentence
@@ -33,6 +33,25 @@ public abstract class OwnCluster<M extends OwnMember> extends ConnectedCluster {
       GrpcControlPlane control,
       Snapshots snapshots,
       String sharing) {
+    this(
+        members,
+        access,
+        control,
+        snapshots,
+        Optional.of(SharedHost.ofAll(members.stream().map(OwnMember::endpoint).toList(), sharing)));
+  }
+
+  /**
+   * Of members on any machines.
+   *
+   * @param sharing empty if each member and the generator have their own machine
+   */
+  protected OwnCluster(
+      List<M> members,
+      Access access,
+      GrpcControlPlane control,
+      Snapshots snapshots,
+      Optional<SharedHost> sharing) {
     super(members.stream().map(OwnMember::endpoint).toList(), access, control, snapshots);
     this.members = Collections.unmodifiableList(members);
     this.sharing = sharing;
@@ -50,7 +69,7 @@ public abstract class OwnCluster<M extends OwnMember> extends ConnectedCluster {
 
   @Override
   public final Optional<SharedHost> sharedHost() {
-    return Optional.of(SharedHost.ofAll(endpoints(), sharing));
+    return sharing;
   }
 
   @Override

@@ -20,8 +20,8 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What secures the clusters of one provider, wherever on this machine their members run, and lets
- * us in all the same. Safe for use by several threads.
+ * What secures the clusters of one provider, wherever their members run, and lets us in all the
+ * same. Safe for use by several threads.
  */
 public final class LocalAccess {
   /** Lets everybody in. */
@@ -44,7 +44,8 @@ public final class LocalAccess {
    * Makes certificates and a password, as far as they are asked for, and writes them down.
    *
    * @param security what is asked for; empty if everybody is let in
-   * @param names host names under which members reach each other, beside those of loopback
+   * @param names host names and IP addresses under which members reach each other, beside those of
+   *     loopback
    * @throws ClusterException if the files cannot be written
    */
   public static LocalAccess of(Optional<LocalSecurity> security, List<String> names, Time time)

@@ -17,6 +17,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -39,6 +40,8 @@ final class LocalCertificates {
 
   private static final String ISSUED =
       "-signer ca -ext bc:c=ca:false -ext ku:c=digitalSignature -ext eku=";
+  private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+
   private static final int PASSWORD_BITS = 128;
 
   private final String password = new BigInteger(PASSWORD_BITS, new SecureRandom()).toString();
@@ -54,7 +57,7 @@ final class LocalCertificates {
    * Writes {@code ca.crt} and {@code .crt} and {@code .key} of {@code server} and of {@code
    * client}.
    *
-   * @param names host names of members, beside those of loopback
+   * @param names host names and IP addresses of members, beside those of loopback
    */
   static void write(Path directory, List<String> names, Instant now) throws IOException {
     Path store = directory.resolve("keys.p12");
@@ -72,7 +75,9 @@ final class LocalCertificates {
       throws IOException, GeneralSecurityException {
     // of names that a member could be meant by, etcd looks up one after the other: its own first
     String hosts =
-        names.stream().map(name -> "dns:" + name + ",").collect(Collectors.joining())
+        names.stream()
+                .map(name -> (IP_ADDRESS.matcher(name).matches() ? "ip:" : "dns:") + name + ",")
+                .collect(Collectors.joining())
             + "dns:localhost,ip:127.0.0.1,ip:::1";
     make("ca", "local authority", "-ext bc:c=ca:true,pathlen:0 -ext ku:c=keyCertSign");
     make("server", "member", ISSUED + "serverAuth,clientAuth -ext san=" + hosts);

@@ -65,9 +65,10 @@ public record StandingCluster(
     return new StandingCluster(name, startedAt, etcd, directory, security, running);
   }
 
-  /** How many of its members' processes run. */
+  /** How many of its members' processes run. Members on other machines are assumed to. */
   public int running() {
-    return processes().size();
+    return processes().size()
+        + (int) members.stream().filter(member -> member.host() != null).count();
   }
 
   /** Those of its processes that run; also those of a start that was killed. */

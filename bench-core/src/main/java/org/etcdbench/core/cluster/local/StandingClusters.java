@@ -12,9 +12,8 @@ import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.time.Time;
 
 /**
- * Local clusters to play with, which outlive the command that starts them until another ends them.
- * A file for each, in one directory, says which processes they are; several commands may use it at
- * once.
+ * Clusters to play with, which outlive the command that starts them until another ends them. A file
+ * for each, in one directory, says which processes they are; several commands may use it at once.
  */
 public final class StandingClusters {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,39}");
@@ -22,6 +21,7 @@ public final class StandingClusters {
 
   private final Path directory;
   private final Time time;
+  private final Remover remover;
 
   /**
    * Those of one directory.
@@ -29,8 +29,35 @@ public final class StandingClusters {
    * @param directory where the files are; need not exist
    */
   public StandingClusters(Path directory, Time time) {
+    this(directory, time, cluster -> {});
+  }
+
+  /** The same for clusters that may have members on other machines. */
+  public StandingClusters(Path directory, Time time, Remover remover) {
     this.directory = directory;
     this.time = time;
+    this.remover = remover;
+  }
+
+  /** Starts members, which may be on other machines. */
+  public interface Elsewhere {
+    /**
+     * Returns when they are healthy.
+     *
+     * @param directory the cluster's own, for whatever a {@link Remover} must know
+     */
+    List<StandingMember> start(LocalSettings settings, Path directory, Life life)
+        throws ClusterException, IOException, InterruptedException;
+  }
+
+  /** Removes a cluster's members from other machines. */
+  public interface Remover {
+    /**
+     * Returns when they are gone.
+     *
+     * @param directory the cluster's own
+     */
+    void remove(Path directory) throws ClusterException, IOException, InterruptedException;
   }
 
   /** How long members live. */
@@ -58,6 +85,12 @@ public final class StandingClusters {
       throw new IllegalArgumentException(
           "peer-delay is not supported for members that keep running after etcd-bench exits");
     }
+    return up(name, settings, life, (own, data, any) -> startHere(name, members, own, data, life));
+  }
+
+  /** The same as {@link #up(String, int, LocalSettings, Life)} for members that another starts. */
+  public StandingCluster up(String name, LocalSettings settings, Life life, Elsewhere starter)
+      throws ClusterException, InterruptedException {
     try (StandingFile file = StandingFile.lock(directory, checked(name))) {
       Optional<StandingCluster> there = StandingFile.read(directory, name);
       if (there.isPresent() && !there.get().members().isEmpty()) {
@@ -69,8 +102,7 @@ public final class StandingClusters {
         requireOurs(there.get());
         remove(file, there.get());
       }
-      Tie tie = life == Life.OUTLIVES_US ? Outliving.best() : DeathGuard.best();
-      return start(file, name, members, settings, tie);
+      return start(file, name, settings, life, starter);
     } catch (IOException e) {
       throw new ClusterException(
           "cannot start the cluster " + name + ": " + LocalClusters.describe(e), e);
@@ -81,8 +113,20 @@ public final class StandingClusters {
     return cluster.running() + " of " + cluster.members().size() + " members running";
   }
 
+  private List<StandingMember> startHere(
+      String name, int members, LocalSettings settings, Path data, Life life)
+      throws ClusterException, InterruptedException {
+    Tie tie = life == Life.OUTLIVES_US ? Outliving.best() : DeathGuard.best();
+    LocalAccess access = LocalAccess.of(settings.secured(), List.of(), time);
+    LocalCluster cluster =
+        new Starter(settings, access, time, Ports.FREE, tie, CpuLimits.NONE, null)
+            .start(data, members, name);
+    cluster.leave();
+    return cluster.members().stream().map(StandingMember::of).toList();
+  }
+
   private StandingCluster start(
-      StandingFile file, String name, int members, LocalSettings settings, Tie tie)
+      StandingFile file, String name, LocalSettings settings, Life life, Elsewhere starter)
       throws ClusterException, IOException, InterruptedException {
     Path root = Files.createDirectories(settings.workRoot()).toRealPath();
     Path data = Files.createTempDirectory(root, PREFIX + name + "-");
@@ -93,13 +137,7 @@ public final class StandingClusters {
     try {
       // first of all: should we be killed, this is how what we started is found
       file.write(starting);
-      LocalAccess access = LocalAccess.of(own.secured(), List.of(), time);
-      LocalCluster cluster =
-          new Starter(own, access, time, Ports.FREE, tie, CpuLimits.NONE, null)
-              .start(data, members, name);
-      cluster.leave();
-      StandingCluster standing =
-          starting.withMembers(cluster.members().stream().map(StandingMember::of).toList());
+      StandingCluster standing = starting.withMembers(starter.start(own, data, life));
       file.write(standing);
       up = true;
       return standing;
@@ -110,8 +148,9 @@ public final class StandingClusters {
     }
   }
 
-  private static void remove(StandingFile file, StandingCluster cluster)
-      throws IOException, InterruptedException {
+  private void remove(StandingFile file, StandingCluster cluster)
+      throws ClusterException, IOException, InterruptedException {
+    remover.remove(cluster.directory());
     Processes.kill(cluster.processes());
     WorkDirectory.delete(cluster.directory());
     file.delete();

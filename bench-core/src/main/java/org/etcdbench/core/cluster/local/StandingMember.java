@@ -3,6 +3,7 @@ package org.etcdbench.core.cluster.local;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member of a cluster that outlives the command that started it.
@@ -10,8 +11,13 @@ import java.util.Optional;
  * @param name the member's name
  * @param url its client URL
  * @param pid its process, or the one that guards it
+ * @param host the name of its host; null if it runs on this machine
  */
-public record StandingMember(String name, URI url, long pid) {
+public record StandingMember(String name, URI url, long pid, @Nullable String host) {
+  /** A member on this machine. */
+  public StandingMember(String name, URI url, long pid) {
+    this(name, url, pid, null);
+  }
 
   /** Checks that nothing is missing. */
   public StandingMember {
@@ -33,6 +39,9 @@ public record StandingMember(String name, URI url, long pid) {
    * from their clock, which may be set.
    */
   Optional<ProcessHandle> process(Processes of) {
-    return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(of::owns);
+    return ProcessHandle.of(pid)
+        .filter(any -> host == null)
+        .filter(ProcessHandle::isAlive)
+        .filter(of::owns);
   }
 }

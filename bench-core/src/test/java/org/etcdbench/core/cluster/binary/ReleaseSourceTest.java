@@ -62,6 +62,35 @@ class ReleaseSourceTest {
   }
 
   @Test
+  void cachesABinaryForAnotherArchitectureWithoutRunningIt(@TempDir Path dir) throws Exception {
+    Path etcd = Files.createDirectories(dir.resolve("etcd-v9.9.9-linux-arm64")).resolve("etcd");
+    Files.write(etcd, HexFormat.of().parseHex("7f454c460201010000000000000000000200b700"));
+    COMMANDS.run(
+        Duration.ofSeconds(20),
+        dir,
+        List.of("/bin/tar", "-czf", "arm.tar.gz", "etcd-v9.9.9-linux-arm64"));
+    byte[] release = Files.readAllBytes(dir.resolve("arm.tar.gz"));
+    files.put("/releases/v9.9.9/etcd-v9.9.9-linux-arm64.tar.gz", release);
+    files.put(
+        SUMS,
+        (sha256(release) + "  etcd-v9.9.9-linux-arm64.tar.gz\n").getBytes(StandardCharsets.UTF_8));
+    LinuxBinaries binaries =
+        new LinuxBinaries(
+            Map.of("PATH", "/usr/bin:/bin", "ETCD_BENCH_CACHE", dir.resolve("cache").toString()),
+            step -> {},
+            base());
+
+    EtcdBinary found = binaries.find(LinuxArch.ARM64, "9.9.9");
+    files.clear();
+
+    assertThat(found.path())
+        .isEqualTo(dir.resolve("cache/etcd-linux-arm64/9.9.9/etcd"))
+        .hasSameBinaryContentAs(etcd);
+    assertThat(binaries.find(LinuxArch.ARM64, "9.9.9")).isEqualTo(found);
+    assertThat(LinuxArch.AMD64.runs(found.path())).isFalse();
+  }
+
+  @Test
   void keepsNothingWhenTheChecksumIsWrong(@TempDir Path dir) throws Exception {
     byte[] release = release(dir, "9.9.9");
     publish(release, "0".repeat(64));

@@ -1,0 +1,95 @@
+package org.etcdbench.api.runner;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.ssh.SshSettings;
+import org.etcdbench.core.disturb.Action;
+import org.etcdbench.core.disturb.DisturbEvent;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.report.digits.Decimals;
+
+/** Adapts a plan to members on the user's hosts, and refuses what hosts cannot do. */
+record HostPlanner(Site.Hosts site) {
+  Plan adapt(Plan plan) {
+    if (plan.drivers().contains(DriverKind.LOOPBACK)) {
+      throw new RunRefusedException(
+          "the loopback driver sends no requests to etcd, so it needs no hosts");
+    }
+    if (!plan.machine().peerDelay().none()) {
+      throw new RunRefusedException(
+          "peer-delay applies only to local members, because hosts use their real network; set -p peer-delay=0ms");
+    }
+    if (plan.machine().cpus() instanceof CpuShare.Cpus) {
+      throw new RunRefusedException(
+          "member-cpus cannot limit members on hosts, because each has its whole host; set -p member-cpus=shared");
+    }
+    events(plan)
+        .filter(event -> event.action() == Action.CUT_OFF || event.action() == Action.RECONNECT)
+        .findFirst()
+        .ifPresent(
+            event -> {
+              throw new RunRefusedException(
+                  "event "
+                      + event.text()
+                      + ": the network between hosts cannot be cut without root; use pause and resume, or local members");
+            });
+    int listed = site.ssh().hosts().size();
+    int needed = largestSize(plan);
+    if (needed > listed) {
+      throw new RunRefusedException(
+          (needed > Collections.max(plan.sizes())
+                  ? "the events grow the cluster to " + needed + " members, which need "
+                  : needed + " members need ")
+              + needed
+              + " hosts, but only "
+              + listed
+              + (listed == 1 ? " is" : " are")
+              + " listed ("
+              + site.ssh().names()
+              + "); add hosts, or choose smaller sizes, as in --cluster ssh:"
+              + (listed == 1 ? "1" : "1," + listed));
+    }
+    return plan.onHosts(site.security());
+  }
+
+  static Stream<DisturbEvent> events(Plan plan) {
+    return plan.source().script().isEmpty()
+        ? Stream.empty()
+        : DisturbPlanner.script(plan).events().stream();
+  }
+
+  private static int largestSize(Plan plan) {
+    return DisturbPlanner.cpuDemand(plan).largest();
+  }
+
+  /** The announcement before the first login. */
+  List<String> notice(Duration expected) {
+    SshSettings ssh = site.ssh();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "This starts etcd on "
+            + Decimals.count(ssh.hosts().size(), "host")
+            + " ("
+            + ssh.names()
+            + ") and loads their CPUs, disks and network for about "
+            + Decimals.count(Math.max(1, expected.plusSeconds(30).toMinutes()), "minute")
+            + ".");
+    lines.add(
+        "Members listen on ports "
+            + ssh.ports().all().stream().map(String::valueOf).collect(Collectors.joining(", "))
+            + ". They are stopped afterwards, and their data is deleted.");
+    if (!site.security().tls()) {
+      lines.add("TLS is off, so anyone who can reach these ports can use the members.");
+    }
+    if (ssh.allowOtherEtcd()) {
+      lines.add("Any other etcd on these hosts will be slowed down.");
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,248 @@
+package org.etcdbench.core.cause;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import org.etcdbench.core.result.HostUse;
+import org.etcdbench.core.result.ScenarioResult;
+
+/**
+ * What the observation of the members' hosts says about a test; each method returns its evidence.
+ */
+final class HostEvidence {
+  /** Framing takes 6% of an Ethernet link, and a load does not fill it evenly. */
+  private static final double LINK_LIMIT_PCT = 85;
+
+  /** Of the samples. A burst after a pause fills the queues only briefly. */
+  private static final double BACKLOG_LIMIT_PCT = 60;
+
+  /** Unacknowledged data is normal for one round trip; it must wait several times as long. */
+  private static final double QUEUE_ROUND_TRIPS = 3;
+
+  private static final double SHORTEST_QUEUE_MS = 3;
+
+  /**
+   * A receiver that does not read also fills the sender's queue, and then has this share unread.
+   */
+  private static final double UNREAD_SHARE = 0.2;
+
+  private static final double LEAST_CLIENT_QUEUE_BYTES = 64 << 10;
+
+  /** A disk stands out if its syncs take this many times those of the median other host. */
+  private static final double SLOW_DISK_FACTOR = 3;
+
+  private static final double SLOW_DISK_EXTRA_MS = 2;
+
+  /**
+   * Of the mean latency. Under load, a write waits for the sync in progress and then for its own.
+   */
+  private static final double SLOW_DISK_SHARE = 0.4;
+
+  private static final double PERCENT = 100;
+
+  private final ScenarioResult result;
+  private final List<HostRun> all;
+
+  HostEvidence(ScenarioResult result) {
+    this.result = result;
+    this.all = result.measuredRuns().stream().flatMap(run -> HostRun.of(run).stream()).toList();
+  }
+
+  /** The first host of each run for which this holds, if there is one in most runs. */
+  private List<HostRun> inMostRuns(Predicate<HostRun> holds) {
+    List<HostRun> found =
+        result.measuredRuns().stream()
+            .flatMap(run -> HostRun.of(run).stream().filter(holds).limit(1))
+            .toList();
+    return 2 * found.size() > result.measuredRuns().size() ? found : List.of();
+  }
+
+  Optional<String> leaderLink() {
+    List<HostRun> found =
+        inMostRuns(
+            host ->
+                host.leads()
+                    && result.scenario().writes()
+                    && !host.others().isEmpty()
+                    && (isAtLinkSpeed(host) || hasPeerBacklog(host)));
+    return Optional.of(found)
+        .filter(any -> !any.isEmpty())
+        .map(
+            hosts ->
+                "limited by the leader's network link: "
+                    + sending(hosts)
+                    + "; the leader sends every write to each of its "
+                    + followers());
+  }
+
+  private String followers() {
+    int count = result.scenario().members() - 1;
+    return count + (count == 1 ? " follower" : " followers");
+  }
+
+  Optional<String> clientLink() {
+    List<HostRun> found =
+        inMostRuns(
+            host ->
+                hasClientBacklog(host)
+                    || (isAtLinkSpeed(host) && !(host.leads() && result.scenario().writes())));
+    return Optional.of(found)
+        .filter(any -> !any.isEmpty())
+        .map(hosts -> "limited by the network between members and clients: " + sending(hosts));
+  }
+
+  private static boolean isAtLinkSpeed(HostRun host) {
+    return linkUsedPct(host) >= LINK_LIMIT_PCT;
+  }
+
+  /** Zero if the speed is unknown. */
+  private static double linkUsedPct(HostRun host) {
+    return host.network()
+        .flatMap(
+            link ->
+                Optional.ofNullable(link.speedBytesPerSec())
+                    .map(speed -> PERCENT * link.sentBytesPerSec() / speed))
+        .orElse(0.0);
+  }
+
+  /** Finds a limit that the interface does not report, such as that of a cloud instance. */
+  private static boolean hasPeerBacklog(HostRun host) {
+    double unread =
+        host.others().stream()
+            .flatMap(other -> other.queues().stream())
+            .mapToDouble(HostUse.Queues::unreadBytes)
+            .sum();
+    return host.queues()
+            .filter(
+                queues ->
+                    queues.backlogPct() >= BACKLOG_LIMIT_PCT
+                        && unread < UNREAD_SHARE * queues.toPeersBytes())
+            .isPresent()
+        && waitsLongerThanItTravels(host);
+  }
+
+  private static boolean hasClientBacklog(HostRun host) {
+    return host.queues()
+            .filter(
+                queues ->
+                    queues.toClientsBytes()
+                        >= Math.max(LEAST_CLIENT_QUEUE_BYTES, queues.toPeersBytes()))
+            .isPresent()
+        && host.use().sendQueueMs().orElse(0) > host.meanLatencyMs() / 2
+        && waitsLongerThanItTravels(host);
+  }
+
+  private static boolean waitsLongerThanItTravels(HostRun host) {
+    return host.use().sendQueueMs().orElse(0)
+        > Math.max(SHORTEST_QUEUE_MS, QUEUE_ROUND_TRIPS * host.use().idleRoundTripMs());
+  }
+
+  private static String sending(List<HostRun> hosts) {
+    double usedPct = median(hosts, HostEvidence::linkUsedPct);
+    return names(hosts)
+        + " sent "
+        + Figures.bitRate(
+            median(hosts, host -> host.network().map(HostUse.Network::sentBytesPerSec).orElse(0.0)))
+        + (usedPct >= LINK_LIMIT_PCT
+            ? ", " + Figures.pct(usedPct) + " of the link's speed"
+            : ", and data waited "
+                + Figures.ms(median(hosts, host -> host.use().sendQueueMs().orElse(0)))
+                + " to be delivered");
+  }
+
+  /** CPU usage of a host that does not run the generator. */
+  Optional<String> cpu() {
+    List<HostRun> leaders = inMostRuns(host -> host.leads() && isBusy(host));
+    List<HostRun> found = leaders.isEmpty() ? inMostRuns(HostEvidence::isBusy) : leaders;
+    return Optional.of(found)
+        .filter(any -> !any.isEmpty())
+        .map(
+            hosts ->
+                "CPU-bound: CPU usage of "
+                    + (leaders.isEmpty()
+                        ? names(hosts)
+                        : "the leader's host (" + names(hosts) + ")")
+                    + " was "
+                    + Figures.pctAbove(median(hosts, HostRun::busyPct), Evidence.CPU_LIMIT_PCT));
+  }
+
+  private static boolean isBusy(HostRun host) {
+    return host.busyPct() > Evidence.CPU_LIMIT_PCT && !host.run().sharedGeneratorsHost();
+  }
+
+  /** The only host whose disk is slow and delays writes, in most of the runs that used it. */
+  Optional<String> slowDiskHost() {
+    if (!result.scenario().writes()) {
+      return Optional.empty();
+    }
+    List<String> slow =
+        all.stream()
+            .collect(Collectors.groupingBy(HostRun::host, TreeMap::new, Collectors.toList()))
+            .entrySet()
+            .stream()
+            .filter(
+                runs ->
+                    2 * runs.getValue().stream().filter(HostEvidence::hasSlowDisk).count()
+                        > runs.getValue().size())
+            .filter(runs -> runs.getValue().stream().anyMatch(HostEvidence::delaysWrites))
+            .map(Map.Entry::getKey)
+            .toList();
+    return slow.size() == 1 ? Optional.of(slow.get(0)) : Optional.empty();
+  }
+
+  Optional<String> slowDisk() {
+    return slowDiskHost()
+        .map(
+            name -> {
+              List<HostRun> runs =
+                  all.stream()
+                      .filter(host -> host.host().equals(name) && delaysWrites(host))
+                      .toList();
+              int total = result.measuredRuns().size();
+              return "limited by the disk of "
+                  + name
+                  + (runs.size() < total ? " in " + runs.size() + " of " + total + " runs" : "")
+                  + ": a WAL sync took "
+                  + Figures.ms(median(runs, host -> host.syncMs().orElse(0)))
+                  + " there, and "
+                  + Figures.ms(median(runs, HostEvidence::otherSyncMs))
+                  + " on the other hosts";
+            });
+  }
+
+  private static boolean hasSlowDisk(HostRun host) {
+    double others = otherSyncMs(host);
+    return others > 0
+        && host.syncMs().orElse(0)
+            > Math.max(SLOW_DISK_FACTOR * others, others + SLOW_DISK_EXTRA_MS);
+  }
+
+  /**
+   * A slow follower delays only the requests that it serves itself, unless every member must vote.
+   */
+  private static boolean delaysWrites(HostRun host) {
+    int members = host.others().size() + 1;
+    return hasSlowDisk(host)
+        && (host.leads() || host.served() || members == 2)
+        && host.syncMs().orElse(0) > SLOW_DISK_SHARE * host.meanLatencyMs();
+  }
+
+  /** Zero if unknown. */
+  private static double otherSyncMs(HostRun host) {
+    List<HostRun> known =
+        host.others().stream().filter(other -> other.syncMs().isPresent()).toList();
+    return known.isEmpty() ? 0 : median(known, other -> other.syncMs().orElseThrow());
+  }
+
+  private static double median(List<HostRun> hosts, ToDoubleFunction<HostRun> value) {
+    return Causes.median(hosts.stream().map(value::applyAsDouble).toList());
+  }
+
+  private static String names(List<HostRun> hosts) {
+    return hosts.stream().map(HostRun::host).distinct().sorted().collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,23 @@
+package org.etcdbench.core.cluster;
+
+import java.util.List;
+import org.etcdbench.core.result.MemberHost;
+
+/** The hosts of a cluster whose members run on other machines. Safe for use by several threads. */
+public interface MemberHosts {
+  /** Where each member that the cluster ever had was started, without observations. */
+  List<MemberHost> placement();
+
+  /** Starts observing the hosts. Call it while no load runs. */
+  Watch watch();
+
+  /** An observation of all hosts. */
+  interface Watch extends AutoCloseable {
+    /** Ends it, and returns the placement with what was observed. Call it while no load runs. */
+    List<MemberHost> end();
+
+    /** Ends it without a result. */
+    @Override
+    void close();
+  }
+}

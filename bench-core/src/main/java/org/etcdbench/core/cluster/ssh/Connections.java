@@ -1,0 +1,141 @@
+package org.etcdbench.core.cluster.ssh;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.binary.EtcdBinaries;
+import org.etcdbench.core.cluster.local.WorkDirectory;
+import org.etcdbench.core.time.Time;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connections to a list of hosts. It renews their leases until it is closed. */
+final class Connections implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(Connections.class);
+  private static final Duration RENEWAL = Duration.ofSeconds(5);
+  private static final Duration CLEANUP = Duration.ofSeconds(10);
+
+  /** A socket's path has at most 103 bytes on macOS, and ssh appends 17 to it while it binds. */
+  private static final int LONGEST_DIRECTORY_BYTES = 80;
+
+  private static final int RUN_ID_BYTES = 6;
+
+  private final SshClient client;
+  private final Time time;
+  private final WorkDirectory work;
+  private final Path sockets;
+  private final String id;
+  private final List<SshConnection> open = new CopyOnWriteArrayList<>();
+  private final Thread renewer = new Thread(this::renew, "ssh-leases");
+
+  private Connections(SshClient client, Time time, WorkDirectory work, Path sockets) {
+    this.client = client;
+    this.time = time;
+    this.work = work;
+    this.sockets = sockets;
+    byte[] random = new byte[RUN_ID_BYTES];
+    new SecureRandom().nextBytes(random);
+    this.id = HexFormat.of().formatHex(random);
+  }
+
+  /**
+   * Without any connection yet.
+   *
+   * @param config null for the user's own SSH configuration
+   */
+  static Connections create(@Nullable Path config, Map<String, String> environment, Time time)
+      throws ClusterException {
+    SshClient client = SshClient.find(config, environment);
+    Path root = EtcdBinaries.defaultCacheDir(environment).resolve("work");
+    try {
+      WorkDirectory work = WorkDirectory.create(root, WorkDirectory.Estate.NOTHING);
+      boolean fits =
+          work.path().toString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_DIRECTORY_BYTES;
+      Path sockets =
+          fits ? work.path() : Files.createTempDirectory(Path.of("/tmp"), "etcd-bench-ssh-");
+      Connections connections = new Connections(client, time, work, sockets);
+      connections.renewer.setDaemon(true);
+      connections.renewer.start();
+      return connections;
+    } catch (IOException e) {
+      throw new ClusterException(
+          "cannot use the directory "
+              + root
+              + ": "
+              + e.getMessage()
+              + "; choose another with ETCD_BENCH_CACHE",
+          e);
+    }
+  }
+
+  /** A local directory that is deleted with this. */
+  Path scratch() {
+    return work.path();
+  }
+
+  /** Starts to connect, with a new directory on the host. Hosts may share a file system. */
+  synchronized SshConnection connect(SshHost host) throws HostException {
+    return connect(host, "run-" + id + "-" + (open.size() + 1));
+  }
+
+  /** Starts to connect, with the directory of this name. */
+  synchronized SshConnection connect(SshHost host, String run) throws HostException {
+    SshConnection connection =
+        new SshConnection(client, host, run, sockets.resolve("s" + (open.size() + 1)));
+    open.add(connection);
+    return connection;
+  }
+
+  private void renew() {
+    try {
+      while (true) {
+        time.sleep(RENEWAL);
+        open.forEach(SshConnection::renewLease);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Waits until the hosts have cleaned up. A host that does not respond cleans up by itself. */
+  @Override
+  public void close() {
+    boolean interrupted = Thread.interrupted();
+    renewer.interrupt();
+    open.forEach(SshConnection::release);
+    long deadlineNs = time.nanoTime() + CLEANUP.toNanos();
+    try {
+      for (SshConnection connection : open) {
+        if (!connection.awaitRelease(Duration.ofNanos(Math.max(0, deadlineNs - time.nanoTime())))) {
+          log.warn(
+              "{} did not confirm the cleanup; it stops its member and deletes the data by itself within a minute",
+              connection.host().name());
+        }
+      }
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
+    open.forEach(SshConnection::abandon);
+    deleteFiles();
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void deleteFiles() {
+    try (work) {
+      WorkDirectory.delete(sockets);
+    } catch (IOException e) {
+      log.debug("cannot delete {}", sockets, e);
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package org.etcdbench.core.cluster.ssh;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.etcdbench.core.cluster.ClusterException;
+
+/** Collects what is wrong with the hosts, so that all of it is reported at once. */
+final class HostProblems {
+  private final List<String> problems = new ArrayList<>();
+
+  synchronized void add(ClusterException problem) {
+    problems.add(String.valueOf(problem.getMessage()));
+  }
+
+  synchronized boolean isEmpty() {
+    return problems.isEmpty();
+  }
+
+  /** Throws if there is any. */
+  synchronized void requireNone() throws ClusterException {
+    if (!problems.isEmpty()) {
+      throw new ClusterException(
+          problems.stream()
+              .sorted()
+              .map(problem -> "\n  " + problem.replace("\n", "\n    "))
+              .collect(
+                  Collectors.joining("", "the hosts are not ready, so nothing was measured:", "")));
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package org.etcdbench.core.cluster.ssh;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * An Ansible inventory in INI format: groups, {@code :children}, {@code :vars} and numeric ranges.
+ * As in Ansible, a host's variables override those of its groups, and a group's override those of
+ * its parents.
+ */
+final class Inventory {
+  private static final String ALL = "all";
+  private static final int MOST_HOSTS = 10_000;
+  private static final int MOST_GROUPS = 1_000;
+  private static final Pattern SECTION =
+      Pattern.compile("\\s*\\[([\\w.-]+)(?::(vars|children))?\\]\\s*(?:[#;].*)?");
+  private static final Pattern RANGE = Pattern.compile("\\[(\\d{1,6}):(\\d{1,6})\\]");
+
+  private record Group(Set<String> hosts, Set<String> children, Map<String, String> variables) {}
+
+  private final Map<String, HostEntry> hosts = new LinkedHashMap<>();
+  private final Map<String, Group> groups = new LinkedHashMap<>();
+  private final Set<String> ignored = new TreeSet<>();
+  private int listed;
+
+  /** Whether a text has sections or Ansible's variables. */
+  static boolean recognizes(List<String> lines) {
+    return lines.stream()
+        .anyMatch(
+            line ->
+                SECTION.matcher(line).matches()
+                    || line.split("#", 2)[0].toLowerCase(Locale.ROOT).contains("ansible_"));
+  }
+
+  Inventory(String source, List<String> lines) {
+    Group group = group(ALL);
+    String kind = "hosts";
+    for (int i = 0; i < lines.size(); i++) {
+      String place = source + ", line " + (i + 1);
+      Matcher section = SECTION.matcher(lines.get(i));
+      if (section.matches()) {
+        group = group(section.group(1));
+        kind = Objects.requireNonNullElse(section.group(2), "hosts");
+      } else if (kind.equals("vars")) {
+        addVariable(lines.get(i), group.variables());
+      } else {
+        for (HostLine line : HostLine.split(place, lines.get(i), false)) {
+          if (kind.equals("children")) {
+            group.children().add(line.first());
+          } else {
+            addHosts(line, group);
+          }
+        }
+      }
+      if (groups.size() > MOST_GROUPS) {
+        throw new IllegalArgumentException(
+            place + ": an inventory can have at most " + MOST_GROUPS + " groups");
+      }
+    }
+  }
+
+  private Group group(String name) {
+    return groups.computeIfAbsent(
+        name, any -> new Group(new LinkedHashSet<>(), new LinkedHashSet<>(), new HashMap<>()));
+  }
+
+  /** The value is the rest of the line. */
+  private void addVariable(String line, Map<String, String> variables) {
+    String[] parts = line.split("=", 2);
+    if (parts.length == 2) {
+      set(
+          parts[0].strip().toLowerCase(Locale.ROOT),
+          parts[1].strip().replaceFirst("^([\"'])(.*)\\1$", "$2"),
+          variables);
+    }
+  }
+
+  private void set(String key, String value, Map<String, String> variables) {
+    if (HostEntry.isRead(key)) {
+      variables.put(key, value);
+    } else if (key.matches("ansible_(ssh_(common_|extra_)?args|ssh_pass|password)")) {
+      ignored.add(key);
+    }
+  }
+
+  private void addHosts(HostLine line, Group group) {
+    Map<String, String> variables = new HashMap<>();
+    line.settings().forEach((key, value) -> set(key, value, variables));
+    for (String name : expanded(line)) {
+      hosts
+          .computeIfAbsent(name, any -> new HostEntry(line, name, new HashMap<>()))
+          .settings()
+          .putAll(variables);
+      group.hosts().add(name);
+    }
+  }
+
+  private List<String> expanded(HostLine line) {
+    List<String> names = expand(line);
+    listed += names.size();
+    if (listed > MOST_HOSTS) {
+      throw line.error("an inventory can list at most " + MOST_HOSTS + " hosts");
+    }
+    return names;
+  }
+
+  /** The hosts of a pattern such as {@code etcd[01:07]}; leading zeros are kept. */
+  static List<String> expand(HostLine line) {
+    String pattern = line.first();
+    Matcher range = RANGE.matcher(pattern);
+    if (!range.find()) {
+      return List.of(pattern);
+    }
+    int first = Integer.parseInt(range.group(1));
+    int last = Integer.parseInt(range.group(2));
+    if (last < first || last - first >= MOST_HOSTS) {
+      throw line.error(
+          "a range must ascend and have at most " + MOST_HOSTS + " hosts, got: " + range.group());
+    }
+    String form = "%0" + range.group(1).length() + "d";
+    return IntStream.rangeClosed(first, last)
+        .mapToObj(
+            n ->
+                pattern.substring(0, range.start())
+                    + String.format(Locale.ROOT, form, n)
+                    + pattern.substring(range.end()))
+        .toList();
+  }
+
+  /** Variables that would change how Ansible connects, and have no effect here. */
+  Set<String> ignored() {
+    return ignored;
+  }
+
+  Set<String> groups() {
+    return groups.keySet();
+  }
+
+  /** The names of a group's hosts, including those of its children, in order. */
+  Set<String> hostsOf(String group) {
+    if (group.equals(ALL)) {
+      return hosts.keySet();
+    }
+    Set<String> names = new LinkedHashSet<>();
+    family(group).forEach(name -> names.addAll(group(name).hosts()));
+    return names;
+  }
+
+  /** A group and its descendants. */
+  private Set<String> family(String group) {
+    Set<String> seen = new LinkedHashSet<>();
+    Deque<String> waiting = new ArrayDeque<>(List.of(group));
+    while (!waiting.isEmpty()) {
+      String name = waiting.remove();
+      if (groups.containsKey(name) && seen.add(name)) {
+        waiting.addAll(group(name).children());
+      }
+    }
+    return seen;
+  }
+
+  /** These hosts, with the variables of their groups. */
+  List<HostEntry> entries(Set<String> names) {
+    Map<String, Set<String>> families = new HashMap<>();
+    groups.forEach(
+        (name, group) -> {
+          if (!name.equals(ALL) && !group.variables().isEmpty()) {
+            families.put(name, family(name));
+          }
+        });
+    // a parent's family is larger than that of its child, so its variables are set first
+    List<String> order = new ArrayList<>(new TreeSet<>(families.keySet()));
+    order.sort(Comparator.comparing(name -> -families.getOrDefault(name, Set.of()).size()));
+    List<HostEntry> entries = new ArrayList<>();
+    for (String name : names) {
+      Map<String, String> variables = new HashMap<>(group(ALL).variables());
+      order.stream()
+          .filter(
+              group ->
+                  families.getOrDefault(group, Set.of()).stream()
+                      .anyMatch(one -> group(one).hosts().contains(name)))
+          .forEach(group -> variables.putAll(group(group).variables()));
+      HostEntry own = Objects.requireNonNull(hosts.get(name));
+      variables.putAll(own.settings());
+      entries.add(new HostEntry(own.line(), name, variables));
+    }
+    return entries;
+  }
+}

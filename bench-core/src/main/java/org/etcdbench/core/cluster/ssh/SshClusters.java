@@ -1,0 +1,217 @@
+package org.etcdbench.core.cluster.ssh;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.binary.LinuxBinaries;
+import org.etcdbench.core.result.ClusterKind;
+import org.etcdbench.core.result.HostInfo;
+import org.etcdbench.core.result.HostSetup;
+import org.etcdbench.core.time.Time;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts a fresh cluster on the user's hosts for every run, one at a time. Members are named m1,
+ * m2, and so on. They stop and their data is deleted when this process ends, for whatever reason.
+ */
+public final class SshClusters implements ClusterProvider {
+  private static final Logger log = LoggerFactory.getLogger(SshClusters.class);
+
+  private final HostPool pool;
+  private final Deployment deployment;
+  private final Rotation rotation;
+  private final Context context;
+  private final boolean ownsPool;
+
+  /**
+   * What connecting needs of this process.
+   *
+   * @param environment for ssh and for downloads
+   * @param progress receives a line for each slow step; may be called by several threads
+   * @param warnings receives what limits the results or could not be checked; may be called by
+   *     several threads
+   */
+  public record Context(
+      Map<String, String> environment,
+      Time time,
+      Consumer<String> progress,
+      Consumer<String> warnings) {
+    private void report(HostSetup setup) {
+      progress.accept("The hosts are ready: " + setup.overview());
+      setup
+          .sharing()
+          .ifPresent(text -> warnings.accept("The results will not measure capacity: " + text));
+      setup.differences().forEach(text -> warnings.accept("The hosts differ in " + text));
+    }
+
+    Deployment deployment(SshMembers members, List<Host> hosts, String directory)
+        throws ClusterException {
+      return new Deployment(
+          members, hosts, directory, new LinuxBinaries(environment, progress), time, progress);
+    }
+  }
+
+  private SshClusters(
+      HostPool pool, Deployment deployment, Rotation rotation, Context context, boolean ownsPool) {
+    this.pool = pool;
+    this.deployment = deployment;
+    this.rotation = rotation;
+    this.context = context;
+    this.ownsPool = ownsPool;
+  }
+
+  /**
+   * Connects to the hosts, installs etcd and runs the preflight.
+   *
+   * @param smallest the smallest cluster size that will be opened
+   * @throws ClusterException with every problem of every host
+   */
+  public static SshClusters connect(
+      SshSettings settings, SshMembers members, HostNeeds needs, int smallest, Context context)
+      throws ClusterException, InterruptedException {
+    context
+        .progress()
+        .accept(
+            "Checking "
+                + settings.hosts().size()
+                + (settings.hosts().size() == 1 ? " host" : " hosts")
+                + " over SSH");
+    Connections connections =
+        Connections.create(settings.config(), context.environment(), context.time());
+    boolean ready = false;
+    try {
+      HostProblems problems = new HostProblems();
+      List<Host> surveyed =
+          new HostSurvey(settings, needs, context.time(), problems).run(connections);
+      if (surveyed.isEmpty()) {
+        problems.requireNone();
+      }
+      Deployment deployment = context.deployment(members, surveyed, "tls");
+      List<Host> installed =
+          Parallel.collect(
+              surveyed,
+              host -> {
+                host.ssh().run("create " + host.facts().runDirectory(), List.of("create"));
+                deployment.install(host);
+                return host;
+              },
+              problems::add);
+      List<Preflight.Timings> timings =
+          new Preflight(deployment, connections.scratch(), problems, context.warnings())
+              .run(installed);
+      problems.requireNone();
+      HostPool pool = new HostPool(connections, settings.order(), timings);
+      context.report(pool.setup());
+      ready = true;
+      return new SshClusters(
+          pool, deployment, new Rotation(settings.order(), smallest), context, true);
+    } finally {
+      if (!ready) {
+        connections.close();
+      }
+    }
+  }
+
+  /** A provider of other members on the same hosts. Close it before this one. */
+  public SshClusters with(SshMembers members) throws ClusterException, InterruptedException {
+    Deployment other = context.deployment(members, pool.hosts(), pool.newDirectory("tls"));
+    Parallel.each(pool.hosts(), other::install);
+    return new SshClusters(pool, other, rotation, context, false);
+  }
+
+  /** Lets the other workers of a run get the members' URLs and credentials from any host. */
+  public void publishFor(String runName) throws ClusterException, InterruptedException {
+    WorkerAccess.publish(runName, pool.hosts(), deployment);
+  }
+
+  @Override
+  public String describe() {
+    HostSetup setup = pool.setup();
+    return "members started over SSH on "
+        + setup.hosts().stream().map(HostInfo::name).collect(Collectors.joining(", "))
+        + (setup.order() == HostSetup.Order.FIXED ? " in this order" : " in rotation")
+        + deployment.access().describe()
+        + (pool.hosts().get(0).ports().http() == null ? "" : ", a separate HTTP port");
+  }
+
+  @Override
+  public Optional<ClusterKind> kind() {
+    return Optional.of(deployment.access().kind(ClusterKind.Site.SSH));
+  }
+
+  @Override
+  public String etcdOrigin() {
+    return deployment.copiesOf(deployment.members().etcd().path()).origin();
+  }
+
+  @Override
+  public String dataFileSystem() {
+    return pool.setup().hosts().stream()
+        .map(HostInfo::fileSystem)
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(","));
+  }
+
+  @Override
+  public Optional<HostSetup> hosts() {
+    return Optional.of(pool.setup());
+  }
+
+  @Override
+  public Cluster open(int members, String name) throws ClusterException, InterruptedException {
+    return open(members, name, 1);
+  }
+
+  @Override
+  public Cluster open(int members, String name, int repetition)
+      throws ClusterException, InterruptedException {
+    return start(members, repetition, false);
+  }
+
+  SshCluster start(int members, int repetition, boolean outlives)
+      throws ClusterException, InterruptedException {
+    List<Host> hosts = rotation.of(pool.hosts(), repetition);
+    if (members > hosts.size()) {
+      throw new ClusterException(
+          members + " members need " + members + " hosts, but there are only " + hosts.size());
+    }
+    String directory = pool.newDirectory("cluster");
+    RemoteLauncher launcher =
+        new RemoteLauncher(
+            deployment,
+            directory,
+            pool.connections().scratch().resolve(directory),
+            deployment.members().args(),
+            outlives);
+    return SshCluster.start(pool, launcher, hosts, members);
+  }
+
+  List<Host> connectedHosts() {
+    return pool.hosts();
+  }
+
+  @Override
+  public void close() {
+    try {
+      deployment.access().forget();
+    } catch (IOException e) {
+      log.warn("cannot delete an obsolete password file: {}", e.getMessage());
+    }
+    disconnect();
+  }
+
+  /** Like {@link #close}, but keeps the password. */
+  void disconnect() {
+    if (ownsPool) {
+      pool.connections().close();
+    }
+  }
+}

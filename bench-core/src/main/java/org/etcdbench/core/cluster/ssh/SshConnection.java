@@ -1,0 +1,249 @@
+package org.etcdbench.core.cluster.ssh;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One multiplexed connection to a host. Its first session holds a lease: when that session's input
+ * ends or stays silent, the host kills our members and deletes their data by itself. Safe for use
+ * by several threads.
+ */
+final class SshConnection {
+  private static final Logger log = LoggerFactory.getLogger(SshConnection.class);
+
+  /** How long a host waits for a renewal. It leaves half of the promised minute for the cleanup. */
+  static final Duration LEASE = Duration.ofSeconds(30);
+
+  /** For a login, and for a command that may wait for a busy disk. */
+  static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private static final Duration EXIT = Duration.ofSeconds(2);
+  private static final Duration UPLOAD = Duration.ofMinutes(10);
+
+  /** What ssh exits with if it fails itself. */
+  static final int SSH_FAILED = 255;
+
+  /** Every login shell, including csh and fish, reads these two commands alike. */
+  private static final String RUN_SCRIPT = "sh -s";
+
+  private static final String RECEIVE_FILE = "sh -c 'IFS= read -r file && cat >\"$file\"'";
+
+  private final SshClient client;
+  private final SshHost host;
+  private final String run;
+  private final Path socket;
+  private final AtomicInteger commands = new AtomicInteger();
+  private final Set<SshSession> sessions = ConcurrentHashMap.newKeySet();
+  private final SshSession lease;
+  private volatile boolean connected;
+
+  /**
+   * Starts to connect.
+   *
+   * @param run the name of this connection's directory on the host
+   * @param socket a free path in a private directory, which also gets temporary files
+   */
+  SshConnection(SshClient client, SshHost host, String run, Path socket) throws HostException {
+    this.client = client;
+    this.host = host;
+    this.run = run;
+    this.socket = socket;
+    try {
+      this.lease = SshSession.start(client.command(host, socket, true, RUN_SCRIPT), errorFile());
+    } catch (IOException e) {
+      throw new HostException(host, "cannot run ssh: " + e.getMessage());
+    }
+    lease.send(script(List.of("lease", Long.toString(LEASE.toSeconds()))));
+  }
+
+  SshHost host() {
+    return host;
+  }
+
+  /** The name of this connection's directory on the host. */
+  String runName() {
+    return run;
+  }
+
+  private Path errorFile() {
+    return socket.resolveSibling(socket.getFileName() + "-" + commands.incrementAndGet() + ".err");
+  }
+
+  private String script(List<String> call) {
+    return HostScript.calling(
+        Stream.concat(
+                Stream.of(Objects.requireNonNullElse(host.directory(), ""), run), call.stream())
+            .toList());
+  }
+
+  /** Waits for the login. */
+  void await() throws HostException, InterruptedException {
+    if (lease.line(PATIENCE).isPresent()) {
+      connected = true;
+      return;
+    }
+    boolean ended = lease.await(EXIT);
+    String said = lease.complaint();
+    if (lease.started()) {
+      throw new HostException(host, said);
+    }
+    String reason =
+        !said.isEmpty()
+            ? said
+            : ended
+                ? "the host's shell exited"
+                : "no response within " + PATIENCE.toSeconds() + " s";
+    throw new HostException(
+        host,
+        "cannot log in ("
+            + reason
+            + "); this command must succeed without a prompt: "
+            + client.login(host));
+  }
+
+  void renewLease() {
+    if (connected) {
+      lease.send("\n");
+    }
+  }
+
+  /** Why the connection has ended; empty while it is open. */
+  Optional<String> lost() {
+    if (lease.exitCode().isEmpty()) {
+      return Optional.empty();
+    }
+    String said = lease.complaint();
+    return Optional.of("the SSH connection was lost" + (said.isEmpty() ? "" : " (" + said + ")"));
+  }
+
+  /**
+   * Like {@link #lost}, after a session has failed: the connection's process may end just after it.
+   */
+  Optional<String> lostAfterFailure() {
+    try {
+      lease.await(EXIT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return lost();
+  }
+
+  /**
+   * Starts a function of the script that keeps running.
+   *
+   * @param errors a file to which its stderr is appended
+   */
+  SshSession start(List<String> call, Path errors) throws HostException {
+    SshSession session = open(RUN_SCRIPT, errors);
+    session.send(script(call));
+    return session;
+  }
+
+  SshSession start(List<String> call) throws HostException {
+    return start(call, errorFile());
+  }
+
+  private SshSession open(String command, Path errors) throws HostException {
+    // otherwise ssh would open a second connection, without a lease
+    Optional<String> lost = lost();
+    if (lost.isPresent()) {
+      throw new HostException(host, lost.get());
+    }
+    try {
+      SshSession session = SshSession.start(client.command(host, socket, false, command), errors);
+      sessions.removeIf(earlier -> earlier.exitCode().isPresent());
+      sessions.add(session);
+      return session;
+    } catch (IOException e) {
+      throw new HostException(host, "cannot run ssh: " + e.getMessage());
+    }
+  }
+
+  /**
+   * Runs a function of the script, and returns its output.
+   *
+   * @param purpose completes "cannot" in a message
+   */
+  List<String> run(String purpose, List<String> call) throws HostException, InterruptedException {
+    Path errors = errorFile();
+    return finish(purpose, start(call, errors), errors, PATIENCE);
+  }
+
+  /** Copies a file to an absolute path on the host. */
+  void upload(String purpose, Path file, String target) throws HostException, InterruptedException {
+    Path errors = errorFile();
+    SshSession session = open(RECEIVE_FILE, errors);
+    session.send(target + "\n");
+    session.send(file);
+    finish(purpose, session, errors, UPLOAD);
+  }
+
+  private List<String> finish(String purpose, SshSession session, Path errors, Duration limit)
+      throws HostException, InterruptedException {
+    try {
+      session.endInput();
+      if (!session.await(limit)) {
+        throw new HostException(
+            host, "cannot " + purpose + ": no response within " + limit.toSeconds() + " s");
+      }
+      int code = session.exitCode().orElseThrow();
+      if (code != 0) {
+        String said = session.complaint();
+        Optional<String> lost = code == SSH_FAILED ? lostAfterFailure() : Optional.empty();
+        throw new HostException(
+            host,
+            "cannot " + purpose + ": " + lost.orElse(said.isEmpty() ? "exit code " + code : said));
+      }
+      List<String> output = new ArrayList<>();
+      for (Optional<String> line = session.line(EXIT);
+          line.isPresent();
+          line = session.line(EXIT)) {
+        output.add(line.get());
+      }
+      return output;
+    } finally {
+      session.kill();
+      delete(errors);
+    }
+  }
+
+  private static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      log.debug("cannot delete {}", file, e);
+    }
+  }
+
+  /** Ends the lease, so that the host starts its cleanup. */
+  void release() {
+    connected = false;
+    sessions.forEach(SshSession::kill);
+    lease.endInput();
+    if (!lease.started()) {
+      lease.kill();
+    }
+  }
+
+  /** Waits for the cleanup, and returns whether the host confirmed it. */
+  boolean awaitRelease(Duration limit) throws InterruptedException {
+    return !lease.started() || (lease.await(limit) && lease.exitCode().orElseThrow() != SSH_FAILED);
+  }
+
+  /** Ends the local processes. */
+  void abandon() {
+    lease.kill();
+  }
+}

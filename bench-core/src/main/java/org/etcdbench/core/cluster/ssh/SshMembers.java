@@ -1,0 +1,31 @@
+package org.etcdbench.core.cluster.ssh;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.etcdbench.core.cluster.binary.EtcdBinary;
+import org.etcdbench.core.cluster.local.LocalSecurity;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the members on hosts are made of.
+ *
+ * @param etcd the binary on this machine, which determines the version
+ * @param chosenByPath whether the user named that file, so that no other build may replace it
+ * @param upgrades the binaries that events restart members with
+ * @param args further arguments for every member
+ * @param security null for members without TLS and authentication
+ * @param failedLogs where to save the logs of members that do not start
+ */
+public record SshMembers(
+    EtcdBinary etcd,
+    boolean chosenByPath,
+    List<EtcdBinary> upgrades,
+    List<String> args,
+    @Nullable LocalSecurity security,
+    Path failedLogs) {
+  /** Copies the lists. */
+  public SshMembers {
+    upgrades = List.copyOf(upgrades);
+    args = List.copyOf(args);
+  }
+}

@@ -1,0 +1,19 @@
+package org.etcdbench.report.table;
+
+import java.util.List;
+
+/**
+ * A table of texts that every format for people shows alike.
+ *
+ * @param note explains the columns; may be empty
+ * @param textColumns how many of the first columns hold text; the others hold figures
+ * @param rows each with a cell for every heading
+ */
+public record PlainTable(
+    String title, String note, List<String> headings, int textColumns, List<List<String>> rows) {
+  /** Copies the lists. */
+  public PlainTable {
+    headings = List.copyOf(headings);
+    rows = List.copyOf(rows);
+  }
+}
