@@ -47,7 +47,7 @@ final class SshConnection {
   private final AtomicInteger commands = new AtomicInteger();
   private final Set<SshSession> sessions = ConcurrentHashMap.newKeySet();
   private final SshSession lease;
-  private volatile boolean connected;
+  private volatile boolean leased;
 
   /**
    * Starts to connect.
@@ -91,7 +91,7 @@ final class SshConnection {
   /** Waits for the login. */
   void await() throws HostException, InterruptedException {
     if (lease.line(PATIENCE).isPresent()) {
-      connected = true;
+      leased = true;
       return;
     }
     boolean ended = lease.await(EXIT);
@@ -114,7 +114,7 @@ final class SshConnection {
   }
 
   void renewLease() {
-    if (connected) {
+    if (leased) {
       lease.send("\n");
     }
   }
@@ -229,17 +229,14 @@ final class SshConnection {
 
   /** Ends the lease, so that the host starts its cleanup. */
   void release() {
-    connected = false;
     sessions.forEach(SshSession::kill);
     lease.endInput();
-    if (!lease.started()) {
-      lease.kill();
-    }
   }
 
   /** Waits for the cleanup, and returns whether the host confirmed it. */
-  boolean awaitRelease(Duration limit) throws InterruptedException {
-    return !lease.started() || (lease.await(limit) && lease.exitCode().orElseThrow() != SSH_FAILED);
+boolean awaitRelease(Duration limit) throws InterruptedException {
+    // the process itself stays for as long as a member that outlives us holds its session
+    return !leased || lease.line(limit).isPresent();
   }
 
   /** Ends the local processes. */

@@ -37,7 +37,7 @@ lease() {
     command -v "$program" >/dev/null || fail "the program $program is missing; install it"
   done
   trap '' HUP PIPE
-  trap '[ -e "$run/keep" ] || remove "$run" >/dev/null 2>&1' EXIT
+  trap '[ -e "$run/keep" ] || remove "$run" >/dev/null 2>&1; echo released' EXIT
   trap exit INT TERM
   echo connected
   while timeout "$1" sh -c 'read -r _'; do
