@@ -257,7 +257,8 @@ reach() {
       if command -v bash >/dev/null; then
         result=$(BASH_ENV='' timeout 5 bash --norc -c "$HANDSHAKES" bash "$1" "$2" 2>/dev/null) || result=closed
       elif command -v nc >/dev/null; then
-        timeout 5 nc -z "$1" "$2" >/dev/null 2>&1 && result=open || result=closed
+        # some builds of BusyBox have no -z
+        { timeout 5 nc -z "$1" "$2" || timeout 5 nc -w 2 "$1" "$2"; } >/dev/null 2>&1 && result=open || result=closed
       else
         result=unknown
       fi
