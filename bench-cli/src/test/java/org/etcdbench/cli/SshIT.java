@@ -1,4 +1,5 @@
 package org.etcdbench.cli;
+import org.etcdbench.core.tier.Components;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -217,6 +218,17 @@ class SshIT {
           .doesNotContain("h3:");
     } finally {
       hosts.exec("h1", "ip route delete prohibit " + address);
+    }
+  }
+
+  @Test
+  void checksAndCleansUpAHostThatHasOnlyBusyBox() {
+    Path busybox = Components.program("busybox");
+    hosts.exec("h4", "cd /home/bench; mkdir bb; " + busybox + " --install -s bb; cp .bashrc saved; echo PATH=/home/bench/bb >>.bashrc");
+    try {
+      assertThat(cli("preflight --hosts h3,h4").endsWith(ExitCode.OK).err()).contains("h4 has no bash, so its round-trip times were not measured");
+    } finally {
+      hosts.exec("h4", "cd /home/bench; mv saved .bashrc");
     }
   }
 

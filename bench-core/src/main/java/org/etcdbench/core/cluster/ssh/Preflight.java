@@ -119,7 +119,9 @@ record Preflight(
 
   private Probe stop(Probe probe) throws HostException, InterruptedException {
     probe.launcher().discard(new RemoteLauncher.Place(0, probe.host()));
-    probe.member().awaitEnd();
+    if (!probe.member().awaitEnd()) {
+      throw probe.host().problem("cannot stop etcd, so the host could not clean up after a run; kill process " + probe.member().pid());
+    }
     return probe;
   }
 

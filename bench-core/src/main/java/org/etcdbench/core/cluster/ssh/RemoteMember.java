@@ -128,11 +128,11 @@ final class RemoteMember implements OwnMember {
     }
   }
 
-  /** Waits for the end of a killed member, so that its ports are free. */
-  void awaitEnd() throws InterruptedException {
-    if (!session.await(KILL)) {
-      session.kill();
-    }
+  /** Waits for the end of a killed member, so that its ports are free. Returns whether it ended. */
+boolean awaitEnd() throws InterruptedException {
+    boolean ended = session.await(KILL);
+    session.kill();
+    return ended;
   }
 
   private void signal(String verb, String name) throws HostException, InterruptedException {

@@ -57,14 +57,15 @@ facts() {
   printf 'parent=%s\nrun=%s\n' "$parent" "$run"
   disk_facts
   network_facts
-  for process in $(grep -lsx etcd /proc/[0-9]*/comm); do
+  for process in $(etcd_processes); do
     # both are one file if the process is in this network namespace
     # shellcheck disable=SC3013 # dash, bash and BusyBox have -ef
-    if [ "${process%/comm}/net/dev" -ef /proc/self/net/dev ]; then
-      process=${process%/comm}
-      echo "etcd=${process#/proc/}"
-    fi
+    if [ "/proc/$process/net/dev" -ef /proc/self/net/dev ]; then echo "etcd=$process"; fi
   done
+}
+
+etcd_processes() {
+  grep -lsx etcd /proc/[0-9]*/comm | awk -F / '{ print $3 }'
 }
 
 # shellcheck disable=SC3067 # dash, bash and BusyBox have -O
@@ -206,9 +207,8 @@ signal() {
 
 # members_in DIRECTORY: prints their process ids
 members_in() {
-  for process in $(printf '%s\n' "--data-dir=$1" | grep -lsF -f - /proc/[0-9]*/cmdline); do
-    process=${process%/cmdline}
-    ! is_member "${process#/proc/}" "$1" || echo "${process#/proc/}"
+  for process in $(etcd_processes); do
+    ! is_member "$process" "$1" || echo "$process"
   done
 }
 
