@@ -120,7 +120,7 @@ public final class Hosts {
     return new Hosts(other, tls);
   }
 
-  Site site() {
+  Site.Hosts site() {
     return new Site.Hosts(ssh, LocalEtcd.ANY, new EtcdSecurity(tls, false));
   }
 }

@@ -189,6 +189,18 @@ public final class Result {
     return GateDecision.of(GateRunner.DEFAULT.judge(details, GateBaseline.of(baseline.details)));
   }
 
+  /**
+   * Predicts writes to the leader at larger cluster sizes, as {@code etcd-bench predict} does.
+   *
+   * @return one prediction for each test and size, starting with the lightest load
+   * @throws IllegalArgumentException if the result has no valid test of puts to the leader with the
+   *     metrics of all members, or no measured size is below the given ones
+   * @throws BenchException if a host cannot be measured
+   */
+  public List<Prediction> predict(ScaleOut scaleOut) {
+    return Prediction.of(details, scaleOut.from(details));
+  }
+
   /** Returns the full contents of {@code run.json}. */
   public BenchResult details() {
     return details;

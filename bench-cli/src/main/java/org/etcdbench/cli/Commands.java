@@ -24,6 +24,7 @@ import org.etcdbench.cli.members.UpCommand;
 import org.etcdbench.cli.results.CompareCommand;
 import org.etcdbench.cli.results.GateCommand;
 import org.etcdbench.cli.results.ImportCommand;
+import org.etcdbench.cli.results.PredictCommand;
 import org.etcdbench.cli.results.ReportCommand;
 import org.etcdbench.cli.results.TrendCommand;
 import picocli.CommandLine;
@@ -48,6 +49,7 @@ final class Commands {
         new Entry(WorkersCommand.class, () -> new WorkersCommand(with)),
         new Entry(ReportCommand.class, () -> new ReportCommand(with)),
         new Entry(CompareCommand.class, () -> new CompareCommand(with)),
+        new Entry(PredictCommand.class, () -> new PredictCommand(with)),
         new Entry(GateCommand.class, () -> new GateCommand()),
         new Entry(TrendCommand.class, () -> new TrendCommand()),
         new Entry(ImportCommand.class, () -> new ImportCommand(with)),

@@ -144,7 +144,7 @@ final class DocLines {
   }
 
   private static boolean measuresNothing(Call call) {
-    return Set.of("import", "report", "compare").contains(call.args().get(0))
+    return Set.of("import", "report", "compare", "predict").contains(call.args().get(0))
         && call.args().stream()
             .skip(1)
             .filter(word -> word.contains("/"))

@@ -140,6 +140,9 @@ class DocsTest {
         .contains(args.get(0))) {
       // what these do with real members is shown by their integration tests
       commandLine().parseArgs(args.toArray(String[]::new));
+    } else if (args.get(0).equals("predict") && !args.get(1).contains("reference")) {
+      // the results of this test have no members
+      commandLine().parseArgs(args.toArray(String[]::new));
     } else if (args.get(0).equals("import")) {
       List<String> all = new ArrayList<>(args);
       all.addAll(List.of("--out", directory.resolve("imported").toString()));

@@ -1,20 +1,27 @@
 package org.etcdbench.cli;
-import org.etcdbench.core.tier.Components;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Hosts;
 import org.etcdbench.api.Members;
+import org.etcdbench.api.Result;
+import org.etcdbench.api.runner.HostInspection;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.ssh.HostList;
+import org.etcdbench.core.cluster.ssh.MemberPorts;
+import org.etcdbench.core.cluster.ssh.SshClusters;
+import org.etcdbench.core.cluster.ssh.SshSettings;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.ClusterKind;
@@ -26,7 +33,10 @@ import org.etcdbench.core.result.MemberHost;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.report.scaleout.NewMembers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -224,9 +234,14 @@ class SshIT {
   @Test
   void checksAndCleansUpAHostThatHasOnlyBusyBox() {
     Path busybox = Components.program("busybox");
-    hosts.exec("h4", "cd /home/bench; mkdir bb; " + busybox + " --install -s bb; cp .bashrc saved; echo PATH=/home/bench/bb >>.bashrc");
+    hosts.exec(
+        "h4",
+        "cd /home/bench; mkdir bb; "
+            + busybox
+            + " --install -s bb; cp .bashrc saved; echo PATH=/home/bench/bb >>.bashrc");
     try {
-      assertThat(cli("preflight --hosts h3,h4").endsWith(ExitCode.OK).err()).contains("h4 has no bash, so its round-trip times were not measured");
+      assertThat(cli("preflight --hosts h3,h4").endsWith(ExitCode.OK).err())
+          .contains("h4 has no bash, so its round-trip times were not measured");
     } finally {
       hosts.exec("h4", "cd /home/bench; mv saved .bashrc");
     }
@@ -251,6 +266,44 @@ class SshIT {
       CliRun.run("cluster", "health", "--name", name).endsWith(ExitCode.OK);
     } finally {
       CliRun.run("cluster", "down", "--name", name).endsWith(ExitCode.OK);
+    }
+  }
+
+  @Test
+  void measuresCandidatesAgainstTheLeaderOfAnExistingCluster() throws Exception {
+    try (Members theirs = EtcdBench.start(Hosts.of("h1", "h2").sshConfig(hosts.sshConfig()), 2)) {
+      Result measured =
+          theirs
+              .bench()
+              .measure("put")
+              .set("target", "leader")
+              .clients(1)
+              .runs(1)
+              .warmup(Duration.ofSeconds(1))
+              .time(Duration.ofSeconds(1))
+              .run();
+      SshSettings candidate =
+          new SshSettings(
+              HostList.of("hosts", "h3").hosts(),
+              hosts.sshConfig(),
+              HostSetup.Order.FIXED,
+              false,
+              MemberPorts.DEFAULT);
+
+      List<NewMembers.Candidate> found =
+          HostInspection.candidates(
+              measured.details(),
+              candidate,
+              false,
+              new SshClusters.Context(System.getenv(), Time.SYSTEM, line -> {}, line -> {}));
+
+      assertThat(found)
+          .singleElement()
+          .matches(
+              one ->
+                  one.name().equals(Optional.of("h3"))
+                      && one.syncMs().isPresent()
+                      && one.roundTripMs().isPresent());
     }
   }
 

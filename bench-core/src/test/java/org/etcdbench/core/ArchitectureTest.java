@@ -98,7 +98,7 @@ class ArchitectureTest {
         knows("result", "result.member..", "scenario.."),
         knows("result.store..", "result", "result.member..", "scenario..", "text.."),
         knows("result.member.."),
-        knows("cause..", "result", "scenario.."),
+        knows("cause..", "result", "result.member..", "scenario.."),
         knows("record..", "result", "scenario.."),
         knows(
             "observe",

@@ -74,6 +74,9 @@ final class ClusterFactory {
       return onHosts(job, hosts, members(plan, hosts, result, listener), listener);
     }
     Site.Local local = (Site.Local) job.site();
+    if (!plan.machine().whatIf().syncDelay().none()) {
+      requireSyncDelay();
+    }
     EtcdBinary etcd = binary(local.etcd(), plan.etcdVersion(), listener::progress);
     PeerDelay delay = plan.machine().peerDelay();
     if (!delay.none()) {
@@ -176,6 +179,14 @@ final class ClusterFactory {
       limits = prepared;
       return prepared;
     } catch (IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  private void requireSyncDelay() throws InterruptedException {
+    try {
+      LocalClusters.requireSyncDelay(options.environment());
+    } catch (ClusterException e) {
       throw RunRefusedException.because(e);
     }
   }

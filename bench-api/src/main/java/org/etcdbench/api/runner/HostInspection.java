@@ -1,9 +1,14 @@
 package org.etcdbench.api.runner;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.local.LocalSecurity;
@@ -12,10 +17,16 @@ import org.etcdbench.core.cluster.ssh.HostNeeds;
 import org.etcdbench.core.cluster.ssh.SshClusters;
 import org.etcdbench.core.cluster.ssh.SshMembers;
 import org.etcdbench.core.cluster.ssh.SshSettings;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.HostSetup;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.report.scaleout.NewMembers;
 
 /** Runs the preflight of hosts by itself. */
 public final class HostInspection {
+  private static final Pattern PEER_URL =
+      Pattern.compile("https?://\\[?(\\w[\\w.:-]*?|::1)\\]?:([1-5]?\\d{1,4}|6[0-4]\\d{3})/?");
+
   private HostInspection() {}
 
   /**
@@ -23,12 +34,80 @@ public final class HostInspection {
    *
    * @throws ClusterException with every problem of every host
    */
-  public static HostSetup of(
-      SshSettings settings, LocalEtcd etcd, boolean tls, SshClusters.Context context)
+  public static HostSetup of(SshSettings settings, boolean tls, SshClusters.Context context)
+      throws ClusterException, InterruptedException {
+    return inspect(settings, tls, context, clusters -> clusters.hosts().orElseThrow());
+  }
+
+  /**
+   * Measures hosts as new members for the cluster of a result. Of that cluster, it only opens TCP
+   * connections to the leader's peer port, and only if the cluster was not started by etcd-bench.
+   *
+   * @throws ClusterException with every problem of every host
+   */
+  public static List<NewMembers.Candidate> candidates(
+      BenchResult result, SshSettings settings, boolean tls, SshClusters.Context context)
+      throws ClusterException, InterruptedException {
+    Optional<InetSocketAddress> leader = leaderOf(result);
+    if (leader.isEmpty()) {
+      context
+          .warnings()
+          .accept(
+              "The measured leader cannot be reached from the hosts, so only their disks are measured; give their distance with --round-trip");
+    }
+    return inspect(
+        settings,
+        tls,
+        context,
+        clusters -> {
+          Map<String, Double> roundTripsMs =
+              leader.isPresent() ? clusters.roundTripsMs(leader.get()) : Map.of();
+          return clusters.hosts().orElseThrow().hosts().stream()
+              .map(
+                  host ->
+                      new NewMembers.Candidate(
+                          Optional.of(host.name()),
+                          OptionalDouble.of(host.syncMs()),
+                          Stream.ofNullable(roundTripsMs.get(host.name()))
+                              .mapToDouble(Double::doubleValue)
+                              .findFirst()))
+              .toList();
+        });
+  }
+
+  /** Managed members are gone, and a loopback address would be the candidate's own. */
+  private static Optional<InetSocketAddress> leaderOf(BenchResult result) {
+    return result.scenarios().stream()
+        .filter(row -> result.environment().existingCluster())
+        .flatMap(row -> row.runs().stream())
+        .map(RunResult::after)
+        .flatMap(
+            cluster ->
+                cluster.listed().orElse(List.of()).stream()
+                    .filter(
+                        member ->
+                            cluster.answered().stream()
+                                .anyMatch(
+                                    status -> status.leader() && status.id().equals(member.id()))))
+        .flatMap(member -> member.peerUrls().stream().limit(1))
+        .map(PEER_URL::matcher)
+        .filter(url -> url.matches() && !url.group(1).matches("localhost|127\\..*|::1"))
+        .map(
+            url -> InetSocketAddress.createUnresolved(url.group(1), Integer.parseInt(url.group(2))))
+        .reduce((earlier, later) -> later);
+  }
+
+  private interface Question<T> {
+    T ask(SshClusters clusters) throws ClusterException, InterruptedException;
+  }
+
+  private static <T> T inspect(
+      SshSettings settings, boolean tls, SshClusters.Context context, Question<T> question)
       throws ClusterException, InterruptedException {
     Map<String, String> environment = context.environment();
+    LocalEtcd etcd = LocalEtcd.ANY;
     EtcdBinary binary = etcd.find("", environment, context.progress());
-    Path root = LocalEtcd.ANY.workRoot(environment);
+    Path root = etcd.workRoot(environment);
     try (WorkDirectory work = WorkDirectory.create(root, WorkDirectory.Estate.NOTHING);
         SshClusters clusters =
             SshClusters.connect(
@@ -43,7 +122,7 @@ public final class HostInspection {
                 HostNeeds.NONE,
                 1,
                 context)) {
-      return clusters.hosts().orElseThrow();
+      return question.ask(clusters);
     } catch (IOException e) {
       throw new ClusterException("cannot use the directory " + root + ": " + e.getMessage(), e);
     }

@@ -29,6 +29,13 @@ record HostPlanner(Site.Hosts site) {
       throw new RunRefusedException(
           "member-cpus cannot limit members on hosts, because each has its whole host; set -p member-cpus=shared");
     }
+    plan.machine()
+        .whatIf()
+        .refusalElsewhere()
+        .ifPresent(
+            refusal -> {
+              throw new RunRefusedException(refusal);
+            });
     events(plan)
         .filter(event -> event.action() == Action.CUT_OFF || event.action() == Action.RECONNECT)
         .findFirst()

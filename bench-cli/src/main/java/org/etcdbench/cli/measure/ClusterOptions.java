@@ -161,6 +161,10 @@ final class ClusterOptions {
 
   /** Checks what a profile wants of members that we start. */
   void check(MemberMachine machine) {
+    Optional<String> refusal = machine.whatIf().refusalElsewhere();
+    if (docker() && refusal.isPresent()) {
+      throw new UsageException(refusal.get());
+    }
     if (docker() && !machine.peerDelay().none()) {
       throw new UsageException(
           "peer-delay applies only to local members, because containers communicate over the container engine's network; remove --cluster docker, or set -p peer-delay=0ms");

@@ -14,7 +14,6 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.HostInspection;
-import org.etcdbench.api.runner.LocalEtcd;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Surroundings;
@@ -157,7 +156,6 @@ public final class PreflightCommand implements Callable<Integer> {
     HostSetup setup =
         HostInspection.of(
             settings,
-            LocalEtcd.ANY,
             hosts.tls(),
             new SshClusters.Context(
                 surroundings.environment(), surroundings.time(), this::tell, warnings));

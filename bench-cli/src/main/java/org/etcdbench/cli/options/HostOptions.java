@@ -27,7 +27,7 @@ public final class HostOptions {
       names = HOSTS,
       paramLabel = "HOST,...|@FILE",
       description =
-          "Start members over SSH on these Linux hosts, one on each. Write a host as [user@]host[:port]. @FILE reads one host per line, or an Ansible INI inventory; @FILE:GROUP selects one of its groups.")
+          "Linux hosts to use over SSH, one for each member. Write a host as [user@]host[:port]. @FILE reads one host per line, or an Ansible INI inventory; @FILE:GROUP selects one of its groups.")
   private @Nullable String hosts;
 
   @Option(

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.etcdbench.api.runner.ResultFiles;
@@ -19,6 +20,7 @@ import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparability;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
@@ -161,16 +163,42 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   private static ComparedKey telling(List<BenchResult> results) {
-    return results.size() == 1
-        ? new ComparedKey.OfScenario(Comparison.mostTelling(results.get(0)))
-        : new ComparedKey.OfResult();
+    if (results.size() == 1) {
+      return new ComparedKey.OfScenario(Comparison.mostTelling(results.get(0)));
+    }
+    List<List<Optional<String>>> sizes =
+        results.stream()
+            .map(
+                result ->
+                    result.scenarios().stream()
+                        .map(row -> row.key(ScenarioKey.MEMBERS))
+                        .distinct()
+                        .toList())
+            .toList();
+    // one cluster before and after it was resized
+    boolean resized =
+        sizes.stream().allMatch(own -> own.size() == 1 && own.get(0).isPresent())
+            && Set.copyOf(sizes).size() == results.size()
+            && results.stream().allMatch(result -> result.searches().isEmpty());
+    return resized ? new ComparedKey.OfScenario(ScenarioKey.MEMBERS) : new ComparedKey.OfResult();
   }
 
   private Comparison comparison(ComparedKey key, List<BenchResult> results) {
     List<RowPattern> patterns = rows.patterns();
     Comparison all = Options.read("--by", () -> Comparison.by(key, results));
     Comparison chosen = Options.read(RowChoice.ROWS, () -> all.withRows(patterns));
-    String value = base;
+    // the first result is the baseline, also after a cluster has shrunk
+    boolean resized = by == null && results.size() > 1 && key.ofScenario().isPresent();
+    String value =
+        base == null && resized
+            ? results
+                .get(0)
+                .scenarios()
+                .get(0)
+                .key(ScenarioKey.MEMBERS)
+                .filter(chosen.values()::contains)
+                .orElse(null)
+            : base;
     return value == null ? chosen : Options.read("--base", () -> chosen.withBase(value));
   }
 

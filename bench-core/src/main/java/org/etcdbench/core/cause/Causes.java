@@ -40,7 +40,8 @@ public final class Causes {
           new Rule(Kind.ERRORS, Evidence::errors),
           new Rule(Kind.LEADER_LINK, evidence -> evidence.hosts().leaderLink()),
           new Rule(Kind.CLIENT_LINK, evidence -> evidence.hosts().clientLink()),
-          new Rule(Kind.HOST_DISK, evidence -> evidence.hosts().slowDisk()),
+          new Rule(Kind.SLOW_DISKS, evidence -> evidence.quorum().slowDisks()),
+          new Rule(Kind.DISTANT_MEMBERS, evidence -> evidence.quorum().distantMembers()),
           new Rule(Kind.LARGE_RANGES, Evidence::largeRanges),
           new Rule(Kind.LEADER_CPU, Evidence::leaderCpu),
           new Rule(Kind.APPLY, Evidence::apply),
@@ -82,7 +83,7 @@ public final class Causes {
                 ? ""
                 : new TimeSplit(result.scenario(), indicators).text(responseMs),
             indicators,
-            evidence.hosts().slowDiskHost().orElse(null)));
+            evidence.quorum().slowDiskNames()));
   }
 
   private static void look(

@@ -81,12 +81,18 @@ final class Evidence {
 
   private final ScenarioResult result;
   private final HostEvidence hosts;
+  private final QuorumEvidence quorum;
   private final Map<Indicator, Double> indicators;
 
   Evidence(ScenarioResult result, Map<Indicator, Double> indicators) {
     this.result = result;
     this.hosts = new HostEvidence(result);
+    this.quorum = new QuorumEvidence(result);
     this.indicators = indicators;
+  }
+
+  QuorumEvidence quorum() {
+    return quorum;
   }
 
   HostEvidence hosts() {
@@ -212,7 +218,7 @@ final class Evidence {
 
   /** Syncs that leave no time for more of them, or that are most of what a write takes. */
   Optional<String> walFsync() {
-    if (!writes() || leaderHeldBack()) {
+    if (!writes() || leaderHeldBack() || quorum.slowDisks().isPresent()) {
       return Optional.empty();
     }
     List<String> found =
@@ -271,7 +277,7 @@ final class Evidence {
 
   /** A hint only: a sync on a machine without a free CPU is as slow as one on a slow disk. */
   Optional<String> slowSyncs() {
-    if (!writes() || leaderHeldBack() || walFsync().isPresent()) {
+    if (!writes() || leaderHeldBack() || walFsync().isPresent() || quorum.slowDisks().isPresent()) {
       return Optional.empty();
     }
     Optional<String> slow =
@@ -362,7 +368,11 @@ final class Evidence {
             || result.scenario().readConsistency().equals(Optional.of(Consistency.LINEARIZABLE));
     double responseMs = responseMs();
     // a full link lengthens round trips too
-    return asksQuorum && responseMs > 0 && !leaderHeldBack() && hosts.leaderLink().isEmpty()
+    return asksQuorum
+            && responseMs > 0
+            && !leaderHeldBack()
+            && hosts.leaderLink().isEmpty()
+            && quorum.distantMembers().isEmpty()
         ? above(QUORUM_ROUND_TRIP_MS, NETWORK_LIMIT_PCT / PERCENT * responseMs)
             .map(
                 ms ->

@@ -1,9 +1,7 @@
 package org.etcdbench.core.cause;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -32,24 +30,12 @@ final class HostEvidence {
 
   private static final double LEAST_CLIENT_QUEUE_BYTES = 64 << 10;
 
-  /** A disk stands out if its syncs take this many times those of the median other host. */
-  private static final double SLOW_DISK_FACTOR = 3;
-
-  private static final double SLOW_DISK_EXTRA_MS = 2;
-
-  /**
-   * Of the mean latency. Under load, a write waits for the sync in progress and then for its own.
-   */
-  private static final double SLOW_DISK_SHARE = 0.4;
-
   private static final double PERCENT = 100;
 
   private final ScenarioResult result;
-  private final List<HostRun> all;
 
   HostEvidence(ScenarioResult result) {
     this.result = result;
-    this.all = result.measuredRuns().stream().flatMap(run -> HostRun.of(run).stream()).toList();
   }
 
   /** The first host of each run for which this holds, if there is one in most runs. */
@@ -172,70 +158,6 @@ final class HostEvidence {
 
   private static boolean isBusy(HostRun host) {
     return host.busyPct() > Evidence.CPU_LIMIT_PCT && !host.run().sharedGeneratorsHost();
-  }
-
-  /** The only host whose disk is slow and delays writes, in most of the runs that used it. */
-  Optional<String> slowDiskHost() {
-    if (!result.scenario().writes()) {
-      return Optional.empty();
-    }
-    List<String> slow =
-        all.stream()
-            .collect(Collectors.groupingBy(HostRun::host, TreeMap::new, Collectors.toList()))
-            .entrySet()
-            .stream()
-            .filter(
-                runs ->
-                    2 * runs.getValue().stream().filter(HostEvidence::hasSlowDisk).count()
-                        > runs.getValue().size())
-            .filter(runs -> runs.getValue().stream().anyMatch(HostEvidence::delaysWrites))
-            .map(Map.Entry::getKey)
-            .toList();
-    return slow.size() == 1 ? Optional.of(slow.get(0)) : Optional.empty();
-  }
-
-  Optional<String> slowDisk() {
-    return slowDiskHost()
-        .map(
-            name -> {
-              List<HostRun> runs =
-                  all.stream()
-                      .filter(host -> host.host().equals(name) && delaysWrites(host))
-                      .toList();
-              int total = result.measuredRuns().size();
-              return "limited by the disk of "
-                  + name
-                  + (runs.size() < total ? " in " + runs.size() + " of " + total + " runs" : "")
-                  + ": a WAL sync took "
-                  + Figures.ms(median(runs, host -> host.syncMs().orElse(0)))
-                  + " there, and "
-                  + Figures.ms(median(runs, HostEvidence::otherSyncMs))
-                  + " on the other hosts";
-            });
-  }
-
-  private static boolean hasSlowDisk(HostRun host) {
-    double others = otherSyncMs(host);
-    return others > 0
-        && host.syncMs().orElse(0)
-            > Math.max(SLOW_DISK_FACTOR * others, others + SLOW_DISK_EXTRA_MS);
-  }
-
-  /**
-   * A slow follower delays only the requests that it serves itself, unless every member must vote.
-   */
-  private static boolean delaysWrites(HostRun host) {
-    int members = host.others().size() + 1;
-    return hasSlowDisk(host)
-        && (host.leads() || host.served() || members == 2)
-        && host.syncMs().orElse(0) > SLOW_DISK_SHARE * host.meanLatencyMs();
-  }
-
-  /** Zero if unknown. */
-  private static double otherSyncMs(HostRun host) {
-    List<HostRun> known =
-        host.others().stream().filter(other -> other.syncMs().isPresent()).toList();
-    return known.isEmpty() ? 0 : median(known, other -> other.syncMs().orElseThrow());
   }
 
   private static double median(List<HostRun> hosts, ToDoubleFunction<HostRun> value) {

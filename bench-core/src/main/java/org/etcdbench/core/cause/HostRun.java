@@ -2,7 +2,6 @@ package org.etcdbench.core.cause;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.HostUse;
 import org.etcdbench.core.result.Observations;
@@ -38,11 +37,6 @@ record HostRun(RunResult run, String member, String host, HostUse use) {
                                     status -> status.name().equals(member) && status.leader())));
   }
 
-  /** Whether it had connections of the load. */
-  boolean served() {
-    return run.pinned().stream().anyMatch(entry -> entry.startsWith(member + "="));
-  }
-
   double busyPct() {
     return use.cpuBusyPct() + use.cpuStolenPct();
   }
@@ -53,14 +47,6 @@ record HostRun(RunResult run, String member, String host, HostUse use) {
 
   Optional<HostUse.Queues> queues() {
     return Optional.ofNullable(use.queues());
-  }
-
-  /** The mean duration of its member's WAL syncs; empty without metrics. */
-  OptionalDouble syncMs() {
-    return run.observations()
-        .flatMap(observed -> observed.member(member))
-        .map(RunIndicators::fsyncMeanMs)
-        .orElse(OptionalDouble.empty());
   }
 
   double meanLatencyMs() {

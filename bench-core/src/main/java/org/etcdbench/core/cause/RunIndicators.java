@@ -18,6 +18,7 @@ import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.RunResult;
 
 /** Draws the indicators from one run. */
@@ -77,6 +78,8 @@ final class RunIndicators {
         .filter(MemberMetrics::leader)
         .findFirst()
         .ifPresent(leader -> leader(leader, new Learners(run, observed.members())));
+    // where they were measured, they replace etcd's own, which is too low on young members
+    Optional.ofNullable(observed.roundTrips()).ifPresent(trips -> measured(trips, observed, run));
     members.stream()
         .filter(member -> fsyncMeanMs(member).isPresent())
         .min(
@@ -103,6 +106,21 @@ final class RunIndicators {
         Indicator.PROPOSALS_UNAPPLIED,
         members.stream().map(member -> gaugeMax(member, MetricNames.PROPOSALS_UNAPPLIED)));
     slowApplies(members);
+  }
+
+  private void measured(RoundTrips trips, Observations observed, RunResult run) {
+    completesQuorum(
+            observed.members().stream()
+                .filter(
+                    member ->
+                        !Learners.is(member) && trips.toLeaderMs().containsKey(member.member()))
+                .map(
+                    member ->
+                        OptionalDouble.of(trips.toLeaderMs().getOrDefault(member.member(), 0.0)))
+                .toList())
+        .stream()
+        .filter(ms -> ms >= RoundTrips.NEGLIGIBLE_MS && run.before().others().isEmpty())
+        .forEach(ms -> found.put(Indicator.QUORUM_ROUND_TRIP_MS, ms));
   }
 
   /** What remains of the machine's work if members and generator are taken off. */
@@ -218,7 +236,7 @@ final class RunIndicators {
     return member.elapsed().toNanos() / NS_PER_S;
   }
 
-  static OptionalDouble fsyncMeanMs(MemberMetrics member) {
+  private static OptionalDouble fsyncMeanMs(MemberMetrics member) {
     return meanMs(member, MetricNames.WAL_FSYNC);
   }
 

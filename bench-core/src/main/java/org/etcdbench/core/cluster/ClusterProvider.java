@@ -5,6 +5,7 @@ import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.PeerDelayResult;
+import org.etcdbench.core.scenario.WhatIf;
 
 /** Where clusters come from. */
 public interface ClusterProvider extends AutoCloseable {
@@ -59,6 +60,11 @@ public interface ClusterProvider extends AutoCloseable {
   default Cluster open(int members, String name, int repetition)
       throws ClusterException, InterruptedException {
     return open(members, name);
+  }
+
+  /** How members are made unequal on purpose. */
+  default WhatIf whatIf() {
+    return WhatIf.NONE;
   }
 
   /** The hosts that members are started on over SSH; empty for other members. */

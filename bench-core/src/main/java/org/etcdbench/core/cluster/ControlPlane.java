@@ -2,8 +2,10 @@ package org.etcdbench.core.cluster;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.RoundTrips;
 
 /** Asks and tells the members what is not load. Safe for use by several threads. */
 public interface ControlPlane {
@@ -43,5 +45,14 @@ public interface ControlPlane {
         .mapToLong(status -> Objects.requireNonNullElse(status.revision(), 0L))
         .max()
         .orElse(0);
+  }
+
+  /**
+   * Measures the round trip from each member to the leader with a few reads.
+   *
+   * @return empty if that is not possible, as when a member does not respond
+   */
+  default Optional<RoundTrips> roundTrips(String leader) throws InterruptedException {
+    return Optional.empty();
   }
 }

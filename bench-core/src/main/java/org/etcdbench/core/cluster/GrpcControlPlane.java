@@ -9,6 +9,7 @@ import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
@@ -19,6 +20,7 @@ import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.time.Time;
 
 /** Talks to each member over a connection of its own, apart from those that carry load. */
@@ -223,6 +225,11 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
     return member.getName().isEmpty()
         ? Long.toHexString(member.getID())
         : member.getName().replaceAll("\\p{Cntrl}", "?");
+  }
+
+  @Override
+  public Optional<RoundTrips> roundTrips(String leader) throws InterruptedException {
+    return new ReadTimes(links(), time).measure(leader);
   }
 
   /** One short line per member. */

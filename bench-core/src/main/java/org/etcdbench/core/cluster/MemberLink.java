@@ -184,9 +184,13 @@ public final class MemberLink implements AutoCloseable {
 
   /** A serializable read: it needs nothing but this member's database. */
   public CompletableFuture<Answer<RangeResponse>> readHere() {
+    return readHereWithin(DEFRAGMENTED);
+  }
+
+  CompletableFuture<Answer<RangeResponse>> readHereWithin(Duration limit) {
     RangeRequest request =
         RangeRequest.newBuilder().setKey(HEALTH_KEY).setSerializable(true).build();
-    return timed(() -> kv(DEFRAGMENTED).range(request), RangeResponse::getHeader);
+    return timed(() -> kv(limit).range(request), RangeResponse::getHeader);
   }
 
   /** The member list, as it has it. */

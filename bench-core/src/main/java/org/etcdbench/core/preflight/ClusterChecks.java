@@ -120,6 +120,7 @@ public final class ClusterChecks {
     checks.add(new LeaderWatch(control, watch, time).check(lifetimes));
     progress.accept("waiting for members to apply committed entries");
     checks.add(lag(CaughtUp.await(control, time)));
+    checks.add(new QuorumCheck(look.snapshot(), lifetimes).check(control));
     checks.addAll(lifeChecks);
     boolean mayAsk = permission.verdict() != Verdict.FAIL;
     checks.addAll(

@@ -54,7 +54,10 @@ final class Keys {
           "member-cpus",
           "pairing",
           "peer-delay",
-          "peer-jitter");
+          "peer-jitter",
+          "sync-delay",
+          "distance",
+          "leader");
 
   static final List<String> TOP =
       concat(

@@ -28,6 +28,7 @@ import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ShortestLease;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.WhatIf;
 
 /** Reads the top level of a profile's tree. */
 final class PlanReader {
@@ -67,6 +68,7 @@ final class PlanReader {
     StopRules stopRules = stopRules();
     Axis<CpuShare> cpus = cpus(top);
     PeerDelay delay = delay(top);
+    WhatIf whatIf = WhatIfReader.read(top);
     Axis<Pairing> pairing = top.single("pairing", (key, value) -> Pairing.parse(value));
     List<Slo> slo = top.list("slo", PlanReader::slo).plain();
     List<String> events = top.list("events", PlanReader::event).plain();
@@ -86,6 +88,7 @@ final class PlanReader {
     problems.throwIfAny();
     List<Scenario> scenarios = rows.scenarios(seed, !overrides.isEmpty());
     checkLimit(scenarios, limit);
+    WhatIfReader.check(top, whatIf, scenarios, delay, args);
     checkDrivers(scenarios, security, !version.isEmpty() || !args.isEmpty());
     problems.throwIfAny();
     // both are kept with the result
@@ -103,7 +106,7 @@ final class PlanReader {
         observed.orElseThrow(),
         stopRules,
         new MemberMachine(
-            cpus.only(defaultShare(scenarios)), delay, pairing.only(Pairing.SIMULTANEOUS)),
+            cpus.only(defaultShare(scenarios)), delay, pairing.only(Pairing.SIMULTANEOUS), whatIf),
         fresh,
         warmup.untilSteady(),
         forks.given());

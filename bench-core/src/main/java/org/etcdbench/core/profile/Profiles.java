@@ -135,6 +135,9 @@ public final class Profiles {
           "member-cpus applies only to managed members, not to an existing cluster; remove it or use"
               + " -p member-cpus=shared");
     }
+    WhatIfReader.read(top)
+        .refusalElsewhere()
+        .ifPresent(refusal -> problems.add(Place.of(file), refusal));
     if (!PlanReader.delay(top).none()) {
       problems.add(
           Place.of(file),

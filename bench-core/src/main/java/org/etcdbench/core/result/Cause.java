@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import org.etcdbench.core.result.member.SlowMembers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeSplit where the mean response time went, as far as metrics tell, as one sentence;
  *     empty where they tell nothing
  * @param indicators what it was concluded from: medians over runs
- * @param host the host of {@link Kind#HOST_DISK}; null if that is not among the causes
+ * @param slowDisks the members or hosts of {@link Kind#SLOW_DISKS}; null if that is not among the
+ *     causes
  */
 public record Cause(
     Kind kind,
@@ -25,8 +27,8 @@ public record Cause(
     String text,
     String timeSplit,
     Map<Indicator, Double> indicators,
-    @Nullable String host) {
-  /** A cause that names no host. */
+    @Nullable List<String> slowDisks) {
+  /** A cause that names no disks. */
   public Cause(
       Kind kind,
       List<Kind> also,
@@ -45,6 +47,7 @@ public record Cause(
     Objects.requireNonNull(text, "text is null");
     Objects.requireNonNull(timeSplit, "timeSplit is null");
     also = List.copyOf(also);
+    slowDisks = slowDisks == null || slowDisks.isEmpty() ? null : List.copyOf(slowDisks);
     EnumMap<Indicator, Double> ordered = new EnumMap<>(Indicator.class);
     ordered.putAll(indicators);
     indicators = Collections.unmodifiableMap(ordered);
@@ -52,7 +55,9 @@ public record Cause(
 
   /** The name of one of its kinds in tables, such as {@code disk of h5}. */
   public String label(Kind of) {
-    return of == Kind.HOST_DISK && host != null ? "disk of " + host : of.label();
+    return of == Kind.SLOW_DISKS && slowDisks != null
+        ? (slowDisks.size() == 1 ? "disk of " : "disks of ") + SlowMembers.list(slowDisks)
+        : of.label();
   }
 
   /** A figure that it was concluded from; empty if that is unknown. */
@@ -107,8 +112,10 @@ public record Cause(
     LEADER_LINK("leader's network link"),
     /** The link between a member's host and its clients. */
     CLIENT_LINK("network link to clients"),
-    /** The disk of one host, which is much slower than those of the others. */
-    HOST_DISK("disk of one host");
+    /** The disks of some members, which are much slower than those of the others. */
+    SLOW_DISKS("slow disks"),
+    /** Some members are much further from the leader than the others. */
+    DISTANT_MEMBERS("distant members");
 
     private final String label;
 

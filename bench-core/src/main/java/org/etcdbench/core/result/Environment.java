@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param cpuTopology null where the system does not report it, and in results that predate this
  *     field
  * @param hosts null unless the members were started over SSH
+ * @param whatIf the profile keys that made members unequal, as one line; null if there were none
  */
 public record Environment(
     String toolVersion,
@@ -56,7 +57,8 @@ public record Environment(
     @Nullable PeerDelayResult peerDelay,
     @Nullable ClusterKind clusterKind,
     @Nullable CpuTopology cpuTopology,
-    @Nullable HostSetup hosts) {
+    @Nullable HostSetup hosts,
+    @Nullable String whatIf) {
   /** With members that were not started over SSH. */
   public Environment(
       String toolVersion,
@@ -100,6 +102,7 @@ public record Environment(
         peerDelay,
         clusterKind,
         cpuTopology,
+        null,
         null);
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public enum EnvironmentKey {
   /** Version of the members. */
   ETCD_VERSION(true),
-  /** Kind of cluster and what secures it; not which machine or address. */
+  /** Kind of cluster, what secures it and what is simulated in it; not which machine or address. */
   CLUSTER(true),
   /** Processor. */
   CPU_MODEL(true),
@@ -124,7 +124,8 @@ public enum EnvironmentKey {
   private static String cluster(Environment environment) {
     String description = environment.cluster();
     return environment.kindOfCluster().map(ClusterKind::label).orElse(description)
-        + (description.endsWith(SharedCluster.TOLD) ? ", shared by tests" : "");
+        + (description.endsWith(SharedCluster.TOLD) ? ", shared by tests" : "")
+        + (environment.whatIf() == null ? "" : ", " + environment.whatIf());
   }
 
   private static String gib(long bytes) {

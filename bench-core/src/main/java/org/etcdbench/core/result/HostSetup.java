@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.member.SlowMembers;
 
 /**
  * The hosts on which a result's members were started over SSH.
@@ -21,8 +22,6 @@ import java.util.stream.Stream;
  * @param hosts in the user's order
  */
 public record HostSetup(Order order, List<HostInfo> hosts) {
-  /** A disk or a distance stands out if it takes twice the time of the best, plus this much. */
-  private static final double NOTABLE_MS = 2;
 
   /** How hosts are chosen for a cluster that does not need all of them. */
   public enum Order {
@@ -101,7 +100,9 @@ public record HostSetup(Order order, List<HostInfo> hosts) {
   private Optional<String> slower(String what, Function<HostInfo, OptionalDouble> ms) {
     double best = hosts.stream().flatMapToDouble(host -> ms.apply(host).stream()).min().orElse(0);
     List<HostInfo> slow =
-        hosts.stream().filter(host -> ms.apply(host).orElse(0) > 2 * best + NOTABLE_MS).toList();
+        hosts.stream()
+            .filter(host -> SlowMembers.standsOut(ms.apply(host).orElse(0), best))
+            .toList();
     double worst = slow.stream().flatMapToDouble(host -> ms.apply(host).stream()).max().orElse(0);
     return slow.isEmpty()
         ? Optional.empty()

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param serverCount requests as the members counted them; null where they cannot be told
  * @param membersHere names of the members that are known to run on the generator's machine; null
  *     where nobody asked
+ * @param roundTrips null for tests without writes, under a CPU quota, and in older results
  */
 public record Observations(
     List<MemberMetrics> members,
@@ -23,7 +24,18 @@ public record Observations(
     @Nullable GeneratorPauses pauses,
     @Nullable MachineUse machine,
     @Nullable ServerCount serverCount,
-    @Nullable List<String> membersHere) {
+    @Nullable List<String> membersHere,
+    @Nullable RoundTrips roundTrips) {
+  /** Without measured round trips. */
+  public Observations(
+      List<MemberMetrics> members,
+      List<MemberEvents> logs,
+      @Nullable GeneratorPauses pauses,
+      @Nullable MachineUse machine,
+      @Nullable ServerCount serverCount,
+      @Nullable List<String> membersHere) {
+    this(members, logs, pauses, machine, serverCount, membersHere, null);
+  }
 
   /** Copies the lists. */
   public Observations {

@@ -61,7 +61,8 @@ final class Environments {
         clusters.peerDelay().orElse(null),
         clusters.kind().orElse(null),
         HostProbe.cpuTopology().orElse(null),
-        clusters.hosts().orElse(null));
+        clusters.hosts().orElse(null),
+        clusters.whatIf().label().isEmpty() ? null : clusters.whatIf().label());
   }
 
   private static boolean shared(Collection<? extends List<RunResult>> runs) {

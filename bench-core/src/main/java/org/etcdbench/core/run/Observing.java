@@ -1,5 +1,6 @@
 package org.etcdbench.core.run;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,8 +10,10 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberHosts;
 import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.observe.CpuThrottling;
+import org.etcdbench.core.observe.PeerRoundTrips;
 import org.etcdbench.core.observe.RunObserver;
 import org.etcdbench.core.observe.RunObserver.Observed;
+import org.etcdbench.core.observe.metrics.LifetimeReader;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.Finding;
@@ -19,6 +22,7 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberHost;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -37,6 +41,7 @@ final class Observing implements AutoCloseable {
   private @Nullable RunObserver observer;
   private MemberHosts.@Nullable Watch hostWatch;
   private List<MemberHost> hosts = List.of();
+  private @Nullable RoundTrips roundTrips;
   private @Nullable Observed observed;
   private @Nullable Observations observations;
 
@@ -46,6 +51,34 @@ final class Observing implements AutoCloseable {
     this.cluster = cluster;
     this.scenario = scenario;
     this.targets = settings.targets(cluster.metricsUrls());
+  }
+
+  /** Measures the distance between members for a test with writes. No load runs yet. */
+  void measureRoundTrips(String leader) throws InterruptedException {
+    boolean throttled = cluster.memberCpus().filter(MemberCpus::throttles).isPresent();
+    if (scenario.writes() && !targets.isEmpty() && !throttled) {
+      Optional<RoundTrips> measured = cluster.control().roundTrips(leader);
+      roundTrips =
+          measured.isEmpty() || cluster.managed() ? measured.orElse(null) : limited(measured.get());
+    }
+  }
+
+  private RoundTrips limited(RoundTrips measured) throws InterruptedException {
+    Optional<MetricsTarget> leader =
+        targets.stream().filter(target -> target.member().equals(measured.leader())).findFirst();
+    try {
+      return leader.isEmpty()
+              || measured.toLeaderMs().values().stream()
+                  .allMatch(ms -> ms < RoundTrips.NEGLIGIBLE_MS)
+          ? measured
+          : PeerRoundTrips.limited(
+              measured,
+              new LifetimeReader(cluster.access(), time).read(leader.get().url()),
+              cluster.control().statuses());
+    } catch (IOException e) {
+      // the run reports metrics that cannot be read
+      return measured;
+    }
   }
 
   /**
@@ -94,7 +127,8 @@ final class Observing implements AutoCloseable {
             seen.pauses(),
             seen.machine(),
             seen.whole() ? ServerCounts.of(scenario, sent - sentBefore, seen.members()) : null,
-            cluster.sharedHost().map(SharedHost::membersHere).orElse(List.of()));
+            cluster.sharedHost().map(SharedHost::membersHere).orElse(List.of()),
+            roundTrips);
   }
 
   /** What was observed; empty if nothing was measured. */

@@ -171,6 +171,7 @@ final class ScenarioRun {
 
   private void measure(RunGuards guards) throws ClusterException, InterruptedException {
     Leadership leadership = Elections.await(cluster.control(), time, () -> false);
+    observing.measureRoundTrips(leadership.leader());
     ActiveLoad.Spec spec =
         new ActiveLoad.Spec(scenario, workload, run, followed, iterationLimit, 0);
     try (GuardMonitor monitor = guards.start();

@@ -96,7 +96,8 @@ final class SharedMachine {
         seen.pauses(),
         machine,
         seen.serverCount(),
-        seen.membersHere());
+        seen.membersHere(),
+        seen.roundTrips());
   }
 
   private static Optional<Finding> interference(RunResult run) {

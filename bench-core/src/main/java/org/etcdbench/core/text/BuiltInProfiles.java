@@ -25,6 +25,7 @@ public final class BuiltInProfiles {
           "watch",
           "locks",
           "zones",
+          "slow-members",
           "scale-out",
           "failures",
           "observe");

@@ -182,12 +182,24 @@ class CausesTest {
 
   @Test
   void blamesTheLeadersDiskForSlowSyncs() {
-    Cause cause = cause(PUT, Watched.members(3).syncs(1, 300, 12));
+    Cause cause =
+        cause(PUT, Watched.members(3).syncs(1, 300, 12).syncs(2, 300, 11).syncs(3, 300, 11));
 
     assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
     assertThat(cause.text())
         .matches(
             "limited by the leader's disk: fsync takes 12\\.0 ms of the \\d\\.\\d\\d ms mean write latency, fsync p99 12\\.0 ms, mean 12\\.0 ms");
+  }
+
+  @Test
+  void namesTheMembersWhoseDisksAreSlowerThanTheOthers() {
+    Cause leader = cause(PUT, Watched.members(3).syncs(1, 300, 12));
+    Cause followers = cause(PUT, Watched.members(3).syncs(2, 300, 12).syncs(3, 300, 12));
+
+    assertThat(leader.label(leader.kind())).isEqualTo("disk of m1");
+    assertThat(followers.label(followers.kind())).isEqualTo("disks of m2 and m3");
+    assertThat(followers.text())
+        .isEqualTo("limited by slow disks: m2 and m3 take 12 ms to sync, against 1.0 ms");
   }
 
   /** As measured with 1 ms added to each sync of 3 members: 0.79 ms before, 2.97 ms then. */

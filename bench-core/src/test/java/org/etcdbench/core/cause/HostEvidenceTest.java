@@ -121,7 +121,7 @@ class HostEvidenceTest {
     assertThat(cause.label(cause.kind())).isEqualTo("disk of h5");
     assertThat(cause.text())
         .startsWith(
-            "limited by the disk of h5 in 1 of 2 runs: a WAL sync took 30.0 ms there, and 1.00 ms on the other hosts");
+            "limited by a slow disk in 1 of 2 runs: h5 takes 30 ms to sync, against 1.0 ms");
   }
 
   @Test

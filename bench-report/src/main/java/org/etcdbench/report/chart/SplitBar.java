@@ -3,18 +3,34 @@ package org.etcdbench.report.chart;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a whole is made of: a bar for each row, of parts, with the whole at its end.
  *
  * @param rows from top to bottom; may be empty
+ * @param divider a line between two rows; null for none
  */
-public record SplitBar(String title, Unit unit, List<Row> rows) implements Chart {
+public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divider divider)
+    implements Chart {
   private static final double BAR = 24;
   private static final double STEP = 36;
   private static final double MOST_LABEL = 240;
   private static final double GAP = 12;
   private static final double BELOW = 24;
+  private static final double DIVIDER = 20;
+
+  /**
+   * A labelled line across the chart.
+   *
+   * @param rowsAbove at least 1
+   */
+  public record Divider(int rowsAbove, String label) {}
+
+  /** Without a divider. */
+  public SplitBar(String title, Unit unit, List<Row> rows) {
+    this(title, unit, rows, null);
+  }
 
   /** A bar. */
   public record Row(String label, List<Part> parts) {
@@ -51,7 +67,14 @@ public record SplitBar(String title, Unit unit, List<Row> rows) implements Chart
   public String description() {
     return rows.isEmpty()
         ? "No data."
-        : rows.stream().map(this::sentence).collect(Collectors.joining(" "));
+        : rows.stream().map(this::sentence).collect(Collectors.joining(" "))
+            + (divider == null
+                ? ""
+                : " After "
+                    + rows.get(divider.rowsAbove() - 1).label()
+                    + ": "
+                    + divider.label()
+                    + ".");
   }
 
   private String sentence(Row row) {
@@ -87,7 +110,7 @@ public record SplitBar(String title, Unit unit, List<Row> rows) implements Chart
             .toList();
     Legend legend = new Legend(entries, 0, Svg.WIDTH);
     double top = legend.height() + 4;
-    double bottom = top + Math.max(1, rows.size()) * STEP;
+    double bottom = top + Math.max(1, rows.size()) * STEP + (divider == null ? 0 : DIVIDER);
     double labels = TextWidth.widest(rows.stream().map(Row::label).toList(), Svg.FONT);
     List<String> wholes = rows.stream().map(row -> text(row.whole())).toList();
     double right = Svg.WIDTH - TextWidth.widest(wholes, Svg.FONT) - GAP;
@@ -102,7 +125,16 @@ public record SplitBar(String title, Unit unit, List<Row> rows) implements Chart
     legend.draw(svg, 0);
     new Axes(svg, frame).bottom(scale, unit.ticks(scale));
     for (int i = 0; i < rows.size(); i++) {
-      draw(svg, rows.get(i), names, top + (i + 0.5) * STEP, frame, scale);
+      double gap = divider != null && i >= divider.rowsAbove() ? DIVIDER : 0;
+      draw(svg, rows.get(i), names, top + (i + 0.5) * STEP + gap, frame, scale);
+    }
+    if (divider != null) {
+      TargetLine.draw(
+          svg,
+          divider.label(),
+          frame,
+          top + divider.rowsAbove() * STEP + DIVIDER - 2,
+          frame.right());
     }
     return svg.finish();
   }

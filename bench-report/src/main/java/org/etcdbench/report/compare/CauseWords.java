@@ -84,7 +84,8 @@ final class CauseWords {
                   .map(bytes -> bytes * Byte.SIZE / 1e6)
                   .findFirst());
       case CLIENT_LINK,
-          HOST_DISK,
+          SLOW_DISKS,
+          DISTANT_MEMBERS,
           NO_SPACE,
           ALARM,
           MEMBER,

@@ -133,6 +133,11 @@ public final class Comparability {
     Arrays.stream(EnvironmentKey.values())
         .filter(key -> !key.mustMatch())
         .filter(key -> !comparison.key().equals(new ComparedKey.OfEnvironment(key)))
+        // clusters of different sizes have different endpoints
+        .filter(
+            key ->
+                key != EnvironmentKey.MEMBERS_FROM
+                    || !comparison.key().equals(new ComparedKey.OfScenario(ScenarioKey.MEMBERS)))
         .forEach(
             key ->
                 note(notes, key.label(), key.of(one.environment()), key.of(other.environment())));

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /** The keys of scenarios that the rows of a comparison may differ in: none, one, or two. */
@@ -42,8 +43,12 @@ final class ComparedKeys {
           alone.joinsAny(rows)
               ? alone
               : new ComparedKeys(EnumSet.of(ScenarioKey.CONNS, ScenarioKey.CLIENTS));
-      case MEMBERS,
-          TARGET,
+      // the gentle load opens one connection to each member
+      case MEMBERS ->
+          rows.stream().allMatch(ComparedKeys::connectsOncePerMember)
+              ? new ComparedKeys(EnumSet.of(ScenarioKey.MEMBERS, ScenarioKey.CONNS))
+              : alone;
+      case TARGET,
           CONSISTENCY,
           KEY_SIZE,
           VALUE_SIZE,
@@ -59,6 +64,12 @@ final class ComparedKeys {
           WATCHER ->
           alone;
     };
+  }
+
+  private static boolean connectsOncePerMember(ScenarioResult row) {
+    return row.importedRow().isEmpty()
+        && row.scenario().load() instanceof OpenLoad load
+        && load.conns() == row.scenario().members();
   }
 
   /** Whether two rows differ in nothing else. */
@@ -83,6 +94,9 @@ final class ComparedKeys {
 
   /** A row's value: of loads in pairs the pair, else what is known of each key. */
   String value(ScenarioResult row) {
+    if (compared.contains(ScenarioKey.MEMBERS)) {
+      return row.key(ScenarioKey.MEMBERS).orElse("");
+    }
     boolean pair = compared.contains(ScenarioKey.CONNS) && compared.contains(ScenarioKey.CLIENTS);
     return pair && knowsLoad(row)
         ? row.scenario().load().label()

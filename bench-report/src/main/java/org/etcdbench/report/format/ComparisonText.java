@@ -8,6 +8,8 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.ResultNames;
 import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.scaleout.Explanation;
+import org.etcdbench.report.table.PlainTable;
 
 /**
  * A comparison with all that must be known to use it: whether the results are whole, where and with
@@ -66,6 +68,9 @@ public final class ComparisonText {
     GeneratorTable.write(comparison, out);
     GeneratorText.write(comparison, out);
     CauseTable.write(comparison, out);
+    List<PlainTable> quorums = Explanation.of(comparison).tables();
+    out.append(quorums.isEmpty() ? "" : "\n");
+    PlainTableText.write(quorums, out);
   }
 
   private static void writeAlone(Comparison comparison, Appendable out) throws IOException {

@@ -10,6 +10,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.SizeSentence;
 import org.etcdbench.report.compare.SizeSentences;
+import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.Headline;
 import org.etcdbench.report.summary.Objective;
@@ -100,6 +101,9 @@ final class MarkdownFormat implements ReportFormat {
       out.append('\n');
     }
     out.append(Markdown.escape(text) + "\n");
+    if (!summary.explanation().isEmpty()) {
+      out.append("\n" + Markdown.escape(String.join(" ", summary.explanation())) + "\n");
+    }
     if (!standing.command().isEmpty()) {
       boolean preliminary = standing.badge() == Standing.Badge.PRELIMINARY;
       out.append(preliminary ? "\nFor a reliable result, run:\n\n" : "\nTo repeat it:\n\n")
@@ -187,6 +191,7 @@ final class MarkdownFormat implements ReportFormat {
     GeneratorTable.write(comparison, tables);
     GeneratorText.write(comparison, tables);
     tables.append('\n');
+    PlainTableText.write(Explanation.of(comparison).tables(), tables);
     new PhaseTable(result).write(tables);
     new ClusterText(result).write(tables);
     new MemberLogText(result).write(tables);

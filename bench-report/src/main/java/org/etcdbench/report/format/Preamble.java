@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.HostSetup;
@@ -28,6 +29,7 @@ final class Preamble {
     add("etcd version", join(", ", environment.etcdVersion(), environment.etcdOrigin()));
     addDrivers(environment);
     add("Cluster", environment.cluster());
+    add("What if", Objects.requireNonNullElse(environment.whatIf(), ""));
     add("Between members", apart(environment.peerDelay()));
     add(environment.hosts() == null ? "Host" : "Generator host", host(environment));
     add("Member hosts", environment.hostSetup().map(HostSetup::overview).orElse(""));

@@ -51,6 +51,9 @@ public final class TextSummary {
     page.title(summary.title());
     page.blank();
     addStanding(page);
+    if (!summary.explanation().isEmpty()) {
+      page.paragraph("MEMBERS", BADGE_WIDTH, String.join(" ", summary.explanation()));
+    }
     summary.objectives().forEach(objective -> addObjective(objective, page));
     summary.skippedTests().ifPresent(why -> page.paragraph("", BADGE_WIDTH, why));
     SummaryPage footer = new SummaryPage(width, colours);

@@ -96,6 +96,7 @@ public final class HtmlReport {
     }
     if (reading.rows().findAny().isPresent()) {
       sections.add(ComparisonPart.of(reading));
+      QuorumPart.of(reading).ifPresent(sections::add);
       PercentilePart.of(reading).ifPresent(sections::add);
       Section time = TimePart.of(reading);
       // what happened when is what a disturbance is about

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
-import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.chart.ValueBar;
 import org.etcdbench.report.compare.RowWords;
@@ -89,7 +88,7 @@ final class SheetPart {
     return Stream.concat(
             summary.headline().lines().stream()
                 .map(line -> new Sheet.KeyLine(line.label(), line.text(), Tone.of(line.change()))),
-            summary.headline().remarks().stream()
+            Stream.concat(summary.headline().remarks().stream(), summary.explanation().stream())
                 .map(text -> new Sheet.KeyLine("", text, Tone.NEUTRAL)))
         .toList();
   }
@@ -309,7 +308,8 @@ final class SheetPart {
 
   private boolean onTestMembers() {
     return !result.imported()
-        && !EnvironmentKey.CLUSTER.of(result.environment()).startsWith("existing");
+        && !result.environment().existingCluster()
+        && result.environment().hosts() == null;
   }
 
   private List<Sheet.Fact> facts() {

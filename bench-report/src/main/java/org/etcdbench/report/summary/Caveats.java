@@ -93,6 +93,10 @@ final class Caveats {
     if (codes.contains(Finding.Code.SHARED_HOST)) {
       caveats.add(machine(comparison));
     }
+    results.stream()
+        .flatMap(result -> Stream.ofNullable(result.environment().whatIf()))
+        .distinct()
+        .forEach(keys -> caveats.add("Simulated: " + keys + "."));
     estimate.ifPresent(caveats::add);
     if (codes.contains(Finding.Code.CLUSTERS_INTERFERED)) {
       caveats.add("The machine was nearly saturated, so the clusters may have slowed each other.");
@@ -136,6 +140,8 @@ final class Caveats {
   /** Who else worked on the machine while it was measured; empty where hardly anybody did. */
   private Optional<String> otherPrograms() {
     return results.stream()
+        // strace, which delays their syncs, would count as another program
+        .filter(result -> result.environment().whatIf() == null)
         .flatMap(result -> result.scenarios().stream())
         .flatMap(row -> row.foundCause().stream())
         .flatMap(cause -> Stream.ofNullable(cause.indicators().get(Indicator.OTHERS_BUSY_PCT)))

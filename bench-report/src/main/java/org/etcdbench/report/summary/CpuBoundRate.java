@@ -28,6 +28,11 @@ final class CpuBoundRate {
         row.foundCause()
             .filter(
                 cause -> cause.kind() == Cause.Kind.CPU || cause.also().contains(Cause.Kind.CPU))
+            // these would remain on separate machines
+            .filter(
+                cause ->
+                    cause.kind() != Cause.Kind.SLOW_DISKS
+                        && cause.kind() != Cause.Kind.DISTANT_MEMBERS)
             .isPresent();
     double[] rates =
         row.measuredRuns().stream()

@@ -195,7 +195,7 @@ final class KeyFigures {
     return base != null
             && effects.comparesSizes()
             && !effects.hadShare(source.row())
-            && !effects.onHosts(source.row())
+            && !effects.isPlaced(source.row())
         ? modeled(source.group(), base, source.row())
         : Optional.empty();
   }

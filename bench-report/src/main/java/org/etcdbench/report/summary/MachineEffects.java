@@ -52,9 +52,9 @@ final class MachineEffects {
         .isPresent();
   }
 
-  /** Whether the row's members were started on the user's hosts. */
-  boolean onHosts(Comparison.Row row) {
-    return environment(row).hosts() != null;
+  /** Whether the row's members ran on hosts or were made unequal, which CPU time does not show. */
+  boolean isPlaced(Comparison.Row row) {
+    return environment(row).hosts() != null || environment(row).whatIf() != null;
   }
 
   /** Whether a quota that etcd-bench set determined the throughput of any row. */

@@ -28,6 +28,7 @@ import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.scaleout.Explanation;
 
 /** Puts a summary together, each part by whoever knows it. */
 final class Summarizer {
@@ -81,6 +82,7 @@ final class Summarizer {
     Function<KeyFigure, TestRow> testOf = figure -> test.apply(figure.source().group());
     Headlines headlines = new Headlines(comparison, effects, differences, figures, testOf);
     String tolerance = effects.comparesSizes() ? Tolerance.change(comparison.values()) : "";
+    Explanation explanation = Explanation.of(comparison);
     Headline headline = headlines.headline(List.of(uncompared(told), tolerance));
     Answer answer =
         new Answer(comparison.key(), members(), latency, told, throughputs(figures, testOf));
@@ -98,7 +100,8 @@ final class Summarizer {
         effects.limitedByOwnQuota() ? "" : bottleneck(wholes),
         Caveats.of(results, comparison, OwnMachines.estimate(keyFigures, figures)),
         notes(),
-        headline);
+        headline,
+        Stream.concat(explanation.answer().stream(), explanation.risk().stream()).toList());
   }
 
   /** Between results, a sentence about one cluster would not say which of them it describes. */
@@ -243,7 +246,7 @@ final class Summarizer {
   }
 
   /** What limited most figures first; in how many, unless in all. */
-  private static String bottleneck(List<TestRow> tests) {
+  private String bottleneck(List<TestRow> tests) {
     List<Cause.Kind> kinds =
         tests.stream()
             .flatMap(test -> test.figures().stream())
@@ -263,11 +266,23 @@ final class Summarizer {
         .sorted((a, b) -> Long.compare(b.getValue(), a.getValue()))
         .map(
             kind ->
-                kind.getKey().label()
+                label(kind.getKey())
                     + (kind.getValue() == kinds.size()
                         ? ""
                         : " (" + kind.getValue() + " of " + kinds.size() + ")"))
         .collect(Collectors.joining(", "));
+  }
+
+  /** Slow disks are named if all tests name the same ones. */
+  private String label(Cause.Kind kind) {
+    List<String> labels =
+        rows()
+            .flatMap(row -> row.foundCause().stream())
+            .filter(cause -> cause.kind() == kind)
+            .map(cause -> cause.label(kind))
+            .distinct()
+            .toList();
+    return labels.size() == 1 ? labels.get(0) : kind.label();
   }
 
   private int notes() {

@@ -32,6 +32,7 @@ import org.etcdbench.report.metric.Metric;
  * @param caveats what the figures are not good for, a sentence each, the most important one first
  * @param notes how many remarks the full report has
  * @param headline the answer of a comparison, line by line; empty for other results
+ * @param explanation which members slow writes down, or would after a failure; empty if none does
  */
 public record Summary(
     String title,
@@ -47,7 +48,41 @@ public record Summary(
     String bottleneck,
     List<String> caveats,
     int notes,
-    Headline headline) {
+    Headline headline,
+    List<String> explanation) {
+  /** Without an explanation. */
+  public Summary(
+      String title,
+      Standing standing,
+      String answer,
+      String certainty,
+      ComparedKey key,
+      List<String> values,
+      Metric latency,
+      List<TestRow> tests,
+      List<Objective> objectives,
+      String faultTolerance,
+      String bottleneck,
+      List<String> caveats,
+      int notes,
+      Headline headline) {
+    this(
+        title,
+        standing,
+        answer,
+        certainty,
+        key,
+        values,
+        latency,
+        tests,
+        objectives,
+        faultTolerance,
+        bottleneck,
+        caveats,
+        notes,
+        headline,
+        List.of());
+  }
 
   /** Copies the lists. */
   public Summary {
@@ -63,6 +98,7 @@ public record Summary(
     Objects.requireNonNull(faultTolerance, "faultTolerance is null");
     Objects.requireNonNull(bottleneck, "bottleneck is null");
     caveats = List.copyOf(caveats);
+    explanation = List.copyOf(explanation);
     Objects.requireNonNull(headline, "headline is null");
   }
 
@@ -150,7 +186,8 @@ public record Summary(
         bottleneck,
         caveats,
         notes,
-        headline);
+        headline,
+        explanation);
   }
 
   /** Whether there is anything to compare. */

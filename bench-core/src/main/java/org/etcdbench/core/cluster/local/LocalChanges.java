@@ -61,7 +61,7 @@ final class LocalChanges extends OwnChanges<MemberProcess, MemberLauncher.Place>
           new MemberLauncher.Place(
               index, freeCpuSlot(), ports.get(0), ports.get(1), ports.get(relay == null ? 1 : 2));
       if (relay != null) {
-        passages.add(relay.open(List.of(new Relay.Way(place.reachedAt(), place.peerPort()))));
+        passages.add(relay.open(List.of(launcher.way(place))));
       }
       return place;
     } catch (IOException e) {

@@ -2,7 +2,9 @@ package org.etcdbench.core.cluster.local;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.core.cluster.Cluster;
@@ -14,6 +16,7 @@ import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.PeerDelayResult;
 import org.etcdbench.core.scenario.PeerDelay;
+import org.etcdbench.core.scenario.WhatIf;
 import org.etcdbench.core.time.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,10 @@ public final class LocalClusters implements ClusterProvider {
   private static final Logger log = LoggerFactory.getLogger(LocalClusters.class);
 
   private static final double NS_PER_MS = 1e6;
+
+  /** Between nearby members, if the relay is needed for distant ones. */
+  private static final PeerDelay LEAST_DELAY =
+      new PeerDelay(Duration.ofNanos(2_000), Duration.ZERO);
 
   private final LocalSettings settings;
   private final WorkDirectory work;
@@ -81,7 +88,9 @@ public final class LocalClusters implements ClusterProvider {
     try {
       WorkDirectory work = WorkDirectory.create(settings.workRoot());
       PeerDelay delay = settings.machine().peerDelay();
-      Relay relay = delay.none() ? null : Relay.start(delay, time);
+      boolean distant = !settings.machine().whatIf().distance().none();
+      Relay relay =
+          delay.none() && !distant ? null : Relay.start(delay.none() ? LEAST_DELAY : delay, time);
       return new LocalClusters(
           settings, work, access, new Starter(settings, access, time, ports, guard, limits, relay));
     } catch (IOException e) {
@@ -98,6 +107,17 @@ public final class LocalClusters implements ClusterProvider {
   /** Fails on a machine where the network between members cannot be cut. */
   public static void requireCutOff() throws ClusterException {
     SocketOwners.require(SocketOwners.PROC);
+  }
+
+  /** Fails on a machine where disk syncs cannot be delayed. */
+  public static void requireSyncDelay(Map<String, String> environment)
+      throws ClusterException, InterruptedException {
+    SlowSyncs.require(environment);
+  }
+
+  @Override
+  public WhatIf whatIf() {
+    return settings.machine().whatIf();
   }
 
   @Override
@@ -126,7 +146,9 @@ public final class LocalClusters implements ClusterProvider {
 
   @Override
   public Optional<PeerDelayResult> peerDelay() {
-    return Optional.ofNullable(starter.relay()).map(this::reached);
+    return Optional.ofNullable(starter.relay())
+        .filter(relay -> !settings.machine().peerDelay().none())
+        .map(this::reached);
   }
 
   private PeerDelayResult reached(Relay apart) {

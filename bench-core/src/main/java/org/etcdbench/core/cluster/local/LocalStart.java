@@ -64,10 +64,13 @@ final class LocalStart {
       Files.createDirectories(launcher.directory());
       new Bootstrap(launcher, settings.etcd(), time).start(places, started);
       new Readiness(endpoints(), access, time).await(control, this::requireAll);
+      LocalCluster cluster =
+          new LocalCluster(
+              started, access.access(), control, snapshots(), launcher, places, passage);
+      chooseLeader(cluster, control);
       limits.hold(launcher.clusterName());
       ready = true;
-      return new LocalCluster(
-          started, access.access(), control, snapshots(), launcher, places, passage);
+      return cluster;
     } catch (NotReadyException e) {
       throw e.keeping(
           kept -> LocalCluster.copyLogs(started, kept),
@@ -80,6 +83,15 @@ final class LocalStart {
         limits.release(launcher.clusterName());
         WorkDirectory.delete(launcher.directory());
       }
+    }
+  }
+
+  private void chooseLeader(LocalCluster cluster, GrpcControlPlane control)
+      throws ClusterException, IOException, InterruptedException {
+    String wanted = launcher.whatIf().leader();
+    if (wanted != null && !control.awaitLeadership().leader().equals(wanted)) {
+      cluster.changes().orElseThrow().moveLeader(wanted);
+      new Readiness(endpoints(), LocalAccess.OPEN, time).await(control, this::requireAll);
     }
   }
 
@@ -99,10 +111,7 @@ final class LocalStart {
       return Relay.Passage.NONE;
     }
     try {
-      return relay.open(
-          places.stream()
-              .map(place -> new Relay.Way(place.reachedAt(), place.peerPort()))
-              .toList());
+      return relay.open(places.stream().map(launcher::way).toList());
     } catch (IOException e) {
       throw new PortTakenException("cannot start the relay for peer traffic: " + e.getMessage());
     }

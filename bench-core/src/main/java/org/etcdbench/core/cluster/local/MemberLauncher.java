@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.cluster.relay.Relay;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.scenario.WhatIf;
 
 /**
  * Starts the members of one cluster, each in a directory and at ports of its own.
@@ -48,6 +50,16 @@ record MemberLauncher(Starter common, Path directory) {
     return url(place.reachedAt());
   }
 
+  /** How the relay passes other members on to it. */
+  Relay.Way way(Place place) {
+    return new Relay.Way(
+        place.reachedAt(), place.peerPort(), whatIf().distance().of(place.index() + 1));
+  }
+
+  WhatIf whatIf() {
+    return common.settings().machine().whatIf();
+  }
+
   private String url(int port) {
     return common.access().scheme() + "://127.0.0.1:" + port;
   }
@@ -73,7 +85,8 @@ record MemberLauncher(Starter common, Path directory) {
     command.addAll(joins ? arguments.joining() : arguments.list());
     command.addAll(common.access().memberArgs());
     command.addAll(common.settings().args());
-    List<String> limited = common.limits().within(clusterName(), place.cpuSlot(), command);
+    List<String> slowed = new SlowSyncs(whatIf().syncDelay().of(place.index() + 1)).wrap(command);
+    List<String> limited = common.limits().within(clusterName(), place.cpuSlot(), slowed);
     return MemberProcess.start(
         endpoint(place), common.tie().wrap(limited), directory.resolve(place.name() + ".log"));
   }

@@ -44,10 +44,13 @@ final class Direction extends ChannelInboundHandlerAdapter {
     this.line = new DelayLine<>(holding);
   }
 
+  /** How long a direction holds data, and where it records how long it did. */
+  record Timing(Holding holding, Reached reached) {}
+
   /** Joins two connections that both are there and of which nothing was read yet. */
-  static void join(Channel one, Channel other, Time time, Holding holding, Reached reached) {
-    Direction there = new Direction(one, other, time, holding, reached);
-    Direction back = new Direction(other, one, time, holding, reached);
+  static void join(Channel one, Channel other, Time time, Timing toOther, Timing toOne) {
+    Direction there = new Direction(one, other, time, toOther.holding(), toOther.reached());
+    Direction back = new Direction(other, one, time, toOne.holding(), toOne.reached());
     there.opposite = back;
     back.opposite = there;
     one.pipeline().addLast(there);

@@ -51,6 +51,7 @@ public final class Relay implements AutoCloseable {
   private static final AttributeKey<Boolean> UNANSWERED = AttributeKey.valueOf("unanswered");
 
   private final Time time;
+  private final PeerDelay delay;
   private final Holding holding;
   private final Reached reached;
   private final EventLoopGroup loop;
@@ -72,6 +73,7 @@ public final class Relay implements AutoCloseable {
 
   private Relay(PeerDelay delay, Time time) {
     this.time = time;
+    this.delay = delay;
     this.holding = new Holding(delay);
     this.reached = new Reached(delay);
     this.loop =
@@ -100,8 +102,15 @@ public final class Relay implements AutoCloseable {
    *
    * @param port where others reach the member
    * @param memberPort where it listens itself
+   * @param distance added to what the member sends back. Raft messages travel on connections that
+   *     the receiver opens, so this lengthens the round trip to each other member once.
    */
-  public record Way(int port, int memberPort) {}
+  public record Way(int port, int memberPort, Duration distance) {
+    /** To a member that is no further away than the others. */
+    public Way(int port, int memberPort) {
+      this(port, memberPort, Duration.ZERO);
+    }
+  }
 
   /** Says which connections may be there. */
   public interface Gate {
@@ -170,6 +179,11 @@ public final class Relay implements AutoCloseable {
   }
 
   private ChannelFuture listen(Way way, ChannelGroup channels) {
+    Direction.Timing there = new Direction.Timing(holding, reached);
+    PeerDelay far =
+        new PeerDelay(delay.roundTrip().plus(way.distance().multipliedBy(2)), delay.jitter());
+    Direction.Timing back =
+        way.distance().isZero() ? there : new Direction.Timing(new Holding(far), new Reached(far));
     return new ServerBootstrap()
         .group(loop)
         .channel(
@@ -181,7 +195,7 @@ public final class Relay implements AutoCloseable {
               @Override
               protected void initChannel(Channel caller) {
                 channels.add(caller);
-                caller.pipeline().addLast(new Arrival(way, channels));
+                caller.pipeline().addLast(new Arrival(way, channels, there, back));
               }
             })
         .bind(LOOPBACK, way.port());
@@ -191,8 +205,12 @@ public final class Relay implements AutoCloseable {
   private final class Arrival extends ChannelInboundHandlerAdapter {
     private final Way way;
     private final ChannelGroup channels;
+    private final Direction.Timing there;
+    private final Direction.Timing back;
 
-    Arrival(Way way, ChannelGroup channels) {
+    Arrival(Way way, ChannelGroup channels, Direction.Timing there, Direction.Timing back) {
+      this.there = there;
+      this.back = back;
       this.way = way;
       this.channels = channels;
     }
@@ -258,7 +276,7 @@ public final class Relay implements AutoCloseable {
         return;
       }
       caller.pipeline().remove(this);
-      Direction.join(caller, connected.channel(), time, holding, reached);
+      Direction.join(caller, connected.channel(), time, there, back);
     }
   }
 

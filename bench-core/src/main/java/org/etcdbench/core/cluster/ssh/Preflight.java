@@ -8,7 +8,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ record Preflight(
   private static final int HANDSHAKES = 5;
   private static final int CONNECT_TIMEOUT_MS = 5_000;
   private static final double NS_PER_MS = 1e6;
-  private static final double US_PER_MS = 1e3;
+
   private static final double MS_PER_SEC = 1e3;
 
   private record Probe(RemoteLauncher launcher, RemoteMember member) {
@@ -120,7 +119,11 @@ record Preflight(
   private Probe stop(Probe probe) throws HostException, InterruptedException {
     probe.launcher().discard(new RemoteLauncher.Place(0, probe.host()));
     if (!probe.member().awaitEnd()) {
-      throw probe.host().problem("cannot stop etcd, so the host could not clean up after a run; kill process " + probe.member().pid());
+      throw probe
+          .host()
+          .problem(
+              "cannot stop etcd, so the host could not clean up after a run; kill process "
+                  + probe.member().pid());
     }
     return probe;
   }
@@ -129,22 +132,17 @@ record Preflight(
       throws HostException, InterruptedException {
     List<Host> others =
         probes.stream().map(Probe::host).filter(other -> !other.equals(host)).toList();
-    List<String> call = new ArrayList<>(List.of("reach"));
-    others.forEach(
-        other -> call.addAll(List.of(other.ip(), Integer.toString(other.ports().peer()))));
-    Map<String, String> results = new HashMap<>();
-    for (String line : host.ssh().run("connect to the other hosts", call)) {
-      String[] parts = line.split(" ", 2);
-      results.put(parts[0], parts[parts.length - 1]);
-    }
+    List<String> results =
+        host.reach(
+            others.stream()
+                .map(other -> InetSocketAddress.createUnresolved(other.ip(), other.ports().peer()))
+                .toList());
     Map<String, Double> roundTrips = new LinkedHashMap<>();
     List<String> closed = new ArrayList<>();
     for (int i = 0; i < others.size(); i++) {
       Host other = others.get(i);
-      String result = results.getOrDefault(Integer.toString(i), "unknown");
-      if (result.matches("\\d{1,9}")) {
-        roundTrips.put(other.name(), Long.parseLong(result) / US_PER_MS);
-      } else if (result.equals("closed")) {
+      Host.roundTripMs(results.get(i)).ifPresent(ms -> roundTrips.put(other.name(), ms));
+      if (results.get(i).equals(Host.CLOSED)) {
         closed.add(other.name() + " at " + other.authority(other.ports().peer()));
       }
     }
@@ -158,7 +156,7 @@ record Preflight(
       warnings.accept(
           host.name()
               + " has no bash, so "
-              + (results.containsValue("open")
+              + (results.contains("open")
                   ? "its round-trip times were not measured"
                   : "its connections to the other hosts were not checked"));
     }

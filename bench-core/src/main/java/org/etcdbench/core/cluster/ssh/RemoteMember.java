@@ -129,7 +129,7 @@ final class RemoteMember implements OwnMember {
   }
 
   /** Waits for the end of a killed member, so that its ports are free. Returns whether it ended. */
-boolean awaitEnd() throws InterruptedException {
+  boolean awaitEnd() throws InterruptedException {
     boolean ended = session.await(KILL);
     session.kill();
     return ended;

@@ -62,11 +62,7 @@ final class SshClient {
                         "ssh is not on the PATH; install the OpenSSH client (openssh-client)"));
     // Ctrl-C must not reach ssh, or the members would be gone before the run has ended in order
     List<String> program =
-        onPath("setsid", environment)
-            .map(setsid -> List.of(setsid, ssh))
-            .orElse(
-                List.of(
-                    "/bin/sh", "-c", "set -m; exec 3<&0; \"$@\" <&3 & set +m; wait $!", "sh", ssh));
+        onPath("setsid", environment).map(setsid -> List.of(setsid, ssh)).orElse(List.of(ssh));
     return new SshClient(program, config, environment);
   }
 

@@ -1,9 +1,11 @@
 package org.etcdbench.core.cluster.ssh;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.Cluster;
@@ -124,6 +126,32 @@ public final class SshClusters implements ClusterProvider {
     Deployment other = context.deployment(members, pool.hosts(), pool.newDirectory("tls"));
     Parallel.each(pool.hosts(), other::install);
     return new SshClusters(pool, other, rotation, context, false);
+  }
+
+  /**
+   * Times TCP handshakes from each host to another machine. It sends no request.
+   *
+   * @return the round trip by host; a host is absent if it cannot time one
+   * @throws ClusterException if a host cannot connect
+   */
+  public Map<String, Double> roundTripsMs(InetSocketAddress target)
+      throws ClusterException, InterruptedException {
+    Map<String, Double> times = new ConcurrentHashMap<>();
+    Parallel.each(
+        pool.hosts(),
+        host -> {
+          String result = host.reach(List.of(target)).get(0);
+          if (result.equals(Host.CLOSED)) {
+            throw host.problem(
+                "cannot connect to the leader at "
+                    + target.getHostString()
+                    + ":"
+                    + target.getPort()
+                    + "; open that port, or give the round trip with --round-trip");
+          }
+          Host.roundTripMs(result).ifPresent(ms -> times.put(host.name(), ms));
+        });
+    return times;
   }
 
   /** Lets the other workers of a run get the members' URLs and credentials from any host. */

@@ -234,7 +234,7 @@ final class SshConnection {
   }
 
   /** Waits for the cleanup, and returns whether the host confirmed it. */
-boolean awaitRelease(Duration limit) throws InterruptedException {
+  boolean awaitRelease(Duration limit) throws InterruptedException {
     // the process itself stays for as long as a member that outlives us holds its session
     return !leased || lease.line(limit).isPresent();
   }

@@ -76,7 +76,9 @@ public record Check(
     /** What else uses the generator's CPUs. */
     GENERATOR_CPU("generator-cpu"),
     /** How many files, so connections, the generator may open. */
-    OPEN_FILES("open-files");
+    OPEN_FILES("open-files"),
+    /** Whether some members are slow, and what that costs now or after a failure. */
+    QUORUM("quorum");
 
     private final String label;
 

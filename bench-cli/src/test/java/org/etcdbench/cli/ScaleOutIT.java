@@ -1,0 +1,158 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.Await;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterChanges;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.GrpcControlPlane;
+import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.QuorumRun;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.member.Quorum;
+import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.scenario.MemberDelays;
+import org.etcdbench.core.scenario.MemberMachine;
+import org.etcdbench.core.scenario.Pairing;
+import org.etcdbench.core.scenario.PeerDelay;
+import org.etcdbench.core.scenario.WhatIf;
+import org.etcdbench.core.tier.Components;
+import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Explaining and predicting a scale-out on real members. The delays dwarf a busy machine's noise.
+ */
+@SystemTest
+class ScaleOutIT {
+  private static final String SHORT =
+      "--runs 1 -p generator-warmup=0s -p warmup.iterations=0 -p measurement.time=2s";
+
+  @TempDir(factory = EtcdForTests.TempDirs.class)
+  private Path directory;
+
+  private CliRun cli(String command) {
+    List<String> args = new ArrayList<>(List.of(command.split(" ", -1)));
+    if (command.startsWith("run")) {
+      args.addAll(List.of("--out", directory.resolve("results").toString()));
+    }
+    return CliRun.run(args.toArray(String[]::new));
+  }
+
+  private Path latest() throws IOException {
+    return directory.resolve("results/latest").toRealPath();
+  }
+
+  private static String urls(List<Endpoint> members) {
+    return members.stream().map(member -> member.uri().toString()).collect(Collectors.joining(","));
+  }
+
+  @Test
+  void measuresTheDelayedDiskAndTheDistanceOfTheNamedMembers() throws Exception {
+    Components.program("strace");
+
+    cli("run slow-members -p members=3 -p load=1/1 -p sync-delay=m2=80ms -p distance=m3=80ms "
+            + SHORT)
+        .measures(directory.resolve("results"));
+
+    BenchResult result = ResultStore.load(latest());
+    ScenarioResult row = result.scenarios().get(0);
+    Quorum quorum = QuorumRun.of(row).get(0).quorum();
+    assertThat(result.environment().whatIf())
+        .isEqualTo("sync-delay=m2=80ms distance=m3=80ms leader=m1");
+    assertThat(quorum.leader().name()).isEqualTo("m1");
+    assertThat(quorum.followers().get(0).syncMs()).isGreaterThan(80);
+    assertThat(quorum.followers().get(1).roundTripMs()).isGreaterThan(60);
+    assertThat(row.ok().meanNs()).isGreaterThan(75e6);
+    assertThat(SlowMembers.in(List.of(quorum)).disks()).contains("m2");
+    assertThat(SlowMembers.in(List.of(quorum)).distant()).contains("m3");
+  }
+
+  @Test
+  void warnsOfASlowMinorityInThePreflight() throws Exception {
+    Components.program("strace");
+    LocalSettings plain = EtcdForTests.settings(EtcdForTests.any(), directory);
+    WhatIf whatIf =
+        new WhatIf(
+            new MemberDelays(List.of(MemberDelays.Entry.parse("m3=100ms"))),
+            MemberDelays.NONE,
+            "m1");
+    LocalSettings settings =
+        new LocalSettings(
+            plain.etcd(),
+            plain.origin(),
+            plain.args(),
+            directory,
+            plain.failedLogs(),
+            null,
+            new MemberMachine(CpuShare.Rule.SHARED, PeerDelay.NONE, Pairing.ALTERNATING, whatIf));
+    try (LocalClusters clusters = LocalClusters.prepare(settings, Time.SYSTEM);
+        Cluster cluster = clusters.open(3, "theirs");
+        GrpcControlPlane slow =
+            new GrpcControlPlane(
+                cluster.endpoints().subList(2, 3), cluster.access(), Time.SYSTEM)) {
+      // through the slow member, so that it syncs each write by itself
+      for (int i = 0; i < 50; i++) {
+        slow.writeHistory(1, index -> new byte[] {'k'}, index -> new byte[1]);
+      }
+
+      String out =
+          cli("preflight --watch 1s -o simple --endpoints " + urls(cluster.endpoints())).out();
+
+      assertThat(out)
+          .containsPattern(
+              "WARN, quorum, cluster, .*m3 takes? .* to sync.*if a fast member fails.*becomes the leader");
+    }
+  }
+
+  @Test
+  void comparesGentleRunsBeforeAndAfterAClusterGrewWithoutOptions() throws Exception {
+    try (LocalClusters clusters =
+            LocalClusters.prepare(
+                EtcdForTests.settings(EtcdForTests.any(), directory), Time.SYSTEM);
+        Cluster cluster = clusters.open(1, "theirs")) {
+      ClusterChanges changes = cluster.changes().orElseThrow();
+      String run =
+          "run quick -p operation=put -p target=leader --stop-if never " + SHORT + " --endpoints ";
+      cli(run + urls(changes.members())).measures(directory.resolve("results"));
+      Path before = latest();
+      String added = changes.add().member();
+      Await.until("the promotion", () -> promoted(changes, added));
+      cli(run + urls(changes.members())).measures(directory.resolve("results"));
+
+      CliRun compared = CliRun.run("compare", before.toString(), latest().toString());
+
+      assertThat(compared.endsWith(ExitCode.OK).out())
+          .contains("2 members compared with 1")
+          .doesNotContain("Not compared");
+      assertThat(compared.err()).doesNotContain("members_from");
+      assertThat(CliRun.run("compare", latest().toString(), before.toString()).out())
+          .contains("1 member compared with 2");
+    }
+  }
+
+  private static boolean promoted(ClusterChanges changes, String learner)
+      throws InterruptedException {
+    try {
+      changes.promote(learner);
+      return true;
+    } catch (ClusterException e) {
+      return false;
+    }
+  }
+}

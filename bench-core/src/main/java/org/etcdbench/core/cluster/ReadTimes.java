@@ -1,0 +1,78 @@
+package org.etcdbench.core.cluster;
+
+import io.etcd.jetcd.api.RangeResponse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.etcdbench.core.result.RoundTrips;
+import org.etcdbench.core.time.Time;
+
+/**
+ * Measures the round trip between each member and the leader, from outside and without writing. A
+ * linearizable read takes longer than a serializable one by the time to confirm the leadership, and
+ * on a follower also by one round trip to the leader. etcd's own metric is no substitute: it is
+ * updated every 30 s, from an average that starts at zero.
+ */
+record ReadTimes(MemberLinks links, Time time) {
+  /** The shortest time of each kind of read is used. */
+  private static final int FEWEST_ROUNDS = 4;
+
+  private static final int MOST_ROUNDS = 20;
+
+  private static final Duration READ_LIMIT = Duration.ofMillis(1_500);
+  private static final Duration BUDGET = Duration.ofSeconds(1);
+  private static final double NS_PER_MS = 1e6;
+
+  /** Empty if a member does not respond, or the leader is not among the links. */
+  Optional<RoundTrips> measure(String leader) throws InterruptedException {
+    Map<String, Long> localNs = new HashMap<>();
+    Map<String, Long> confirmedNs = new HashMap<>();
+    long startedNs = time.nanoTime();
+    for (int round = 1; ; round++) {
+      if (!read(link -> link.readHereWithin(READ_LIMIT), localNs)
+          || !read(link -> link.readWithin(READ_LIMIT), confirmedNs)
+          || !localNs.containsKey(leader)) {
+        return Optional.empty();
+      }
+      RoundTrips trips = roundTrips(leader, localNs, confirmedNs);
+      // a long time may be a busy member, which further rounds would show
+      boolean near =
+          trips.toLeaderMs().values().stream().allMatch(ms -> ms < RoundTrips.NEGLIGIBLE_MS);
+      boolean enough =
+          near || round == MOST_ROUNDS || time.nanoTime() - startedNs > BUDGET.toNanos();
+      if (round >= FEWEST_ROUNDS && enough) {
+        return Optional.of(trips);
+      }
+    }
+  }
+
+  private static RoundTrips roundTrips(
+      String leader, Map<String, Long> localNs, Map<String, Long> confirmedNs) {
+    Map<String, Double> extraMs = new HashMap<>();
+    localNs.forEach(
+        (member, ns) ->
+            extraMs.put(member, (confirmedNs.getOrDefault(member, ns) - ns) / NS_PER_MS));
+    double onLeaderMs = Objects.requireNonNull(extraMs.remove(leader));
+    extraMs.replaceAll((member, ms) -> Math.max(0, ms - Math.max(0, onLeaderMs)));
+    return new RoundTrips(leader, extraMs, localNs.getOrDefault(leader, 0L) / NS_PER_MS);
+  }
+
+  /**
+   * One member after the other, so that they do not wait for each other. A member refuses a user
+   * without permission only after it has done the same work.
+   */
+  private boolean read(MemberLinks.Call<RangeResponse> call, Map<String, Long> shortestNs)
+      throws InterruptedException {
+    for (MemberLink link : links.links()) {
+      long sentNs = time.nanoTime();
+      Answer<RangeResponse> answer = MemberLinks.await(call.apply(link));
+      if (!(answer instanceof Answer.Given || answer.forbidden())) {
+        return false;
+      }
+      shortestNs.merge(link.endpoint().member(), time.nanoTime() - sentNs, Math::min);
+    }
+    return true;
+  }
+}

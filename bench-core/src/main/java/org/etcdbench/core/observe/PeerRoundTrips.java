@@ -1,0 +1,67 @@
+package org.etcdbench.core.observe;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.RoundTrips;
+
+/**
+ * Limits measured round trips by etcd's own. While other clients write, a follower with a slow disk
+ * answers a linearizable read only between its syncs, which would look like distance.
+ */
+public final class PeerRoundTrips {
+  private static final String METRIC = "etcd_network_peer_round_trip_time_seconds";
+
+  // from rafthttp/probing_status.go and xiang90/probing
+  private static final int PROBERS = 2;
+  private static final double SMOOTHING = 0.125;
+  private static final double PROBE_EVERY_SEC = 4;
+  private static final double FIRST_REPORT_SEC = 5;
+  private static final double REPORT_EVERY_SEC = 30;
+
+  /** With fewer reports, the start from zero matters too much. */
+  private static final int FEWEST_REPORTS = 4;
+
+  private static final int REPORTS_UNTIL_SETTLED = 20;
+  private static final double MS_PER_SEC = 1e3;
+
+  private PeerRoundTrips() {}
+
+  /**
+   * The round trips, none of them longer than etcd reports.
+   *
+   * @param ofLeader the leader's metrics since it started
+   * @param members for their ids
+   */
+  public static RoundTrips limited(
+      RoundTrips measured, Lifetime ofLeader, List<MemberStatus> members) {
+    Map<String, Double> limited = new HashMap<>(measured.toLeaderMs());
+    for (MemberStatus member : members) {
+      ofLeader
+          .histogram(METRIC + "{To=" + member.id() + "}")
+          .filter(reports -> reports.count() >= PROBERS * FEWEST_REPORTS)
+          .map(
+              reports ->
+                  MS_PER_SEC
+                      * reports.mean().orElseThrow()
+                      / settledShare(reports.count() / PROBERS))
+          .ifPresent(
+              ms -> limited.computeIfPresent(member.name(), (name, own) -> Math.min(own, ms)));
+    }
+    return new RoundTrips(measured.leader(), limited, measured.clientMs());
+  }
+
+  /** What part of the true round trip the mean of the first reports shows. */
+  static double settledShare(long reports) {
+    double missing = 0;
+    for (int i = 0; i < Math.min(reports, REPORTS_UNTIL_SETTLED); i++) {
+      missing +=
+          Math.pow(
+              1 - SMOOTHING,
+              Math.floor((FIRST_REPORT_SEC + i * REPORT_EVERY_SEC) / PROBE_EVERY_SEC));
+    }
+    return 1 - missing / reports;
+  }
+}

@@ -1,0 +1,25 @@
+package org.etcdbench.core.result;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Round trips that were measured with reads just before a run. They include the time that members
+ * take to handle a message, which is a few tenths of a millisecond.
+ *
+ * @param leader the member that led
+ * @param toLeaderMs between each other member and the leader, by name
+ * @param clientMs between the load generator and the leader
+ */
+public record RoundTrips(String leader, Map<String, Double> toLeaderMs, double clientMs) {
+  /** Below this, a round trip is mostly the members' own work and not the network. */
+  public static final double NEGLIGIBLE_MS = 1;
+
+  /** Copies the map. */
+  public RoundTrips {
+    Objects.requireNonNull(leader, "leader is null");
+    toLeaderMs = Collections.unmodifiableMap(new TreeMap<>(toLeaderMs));
+  }
+}

@@ -1,0 +1,176 @@
+package org.etcdbench.core.result.member;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Says in sentences which members set a cluster's write latency, or would after a failure.
+ *
+ * @param latencyMs the mean write latency of this cluster
+ */
+public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
+  /** Slow members are named as a cause if they account for this share of the latency. */
+  public static final double NOTABLE_SHARE = 0.3;
+
+  /** A change is a risk if it raises the latency by this factor, and by more than the margin. */
+  private static final double RISK_FACTOR = 1.5;
+
+  private static final double RISK_MARGIN_MS = 2;
+
+  /** Times within this factor are given as one. */
+  private static final double ALIKE = 1.25;
+
+  private static final double WHOLE_FROM_MS = 10;
+
+  /** Whether the slow members delay writes now. */
+  public boolean delaysWrites() {
+    return slow.costMs(quorum) >= NOTABLE_SHARE * latencyMs;
+  }
+
+  /** Why writes wait for the slow members; empty if they do not. */
+  public Optional<String> cause() {
+    if (!delaysWrites()) {
+      return Optional.empty();
+    }
+    if (slow.disks().contains(quorum.leader().name())) {
+      return Optional.of(
+          "Every write waits for the disk of the leader, "
+              + quorum.leader().name()
+              + ". "
+              + evidence());
+    }
+    long fast = quorum.inOrder().stream().filter(one -> !slow.includes(one)).count();
+    String quality =
+        slow.distant().isEmpty()
+            ? (fast == 1 ? " has a fast disk" : " have fast disks")
+            : (fast == 1 ? " is" : " are")
+                + (slow.disks().isEmpty() ? " close together" : " both fast and close");
+    return Optional.of(
+        "Writes wait for a quorum of "
+            + quorum.size()
+            + (fast < quorum.size() ? ", but only " : ", and only ")
+            + fast
+            + (fast == 1 ? " member" : " members")
+            + quality
+            + ". "
+            + evidence());
+  }
+
+  /** The slow members with their times, as sentences. Member names keep their case. */
+  public String evidence() {
+    return clauses().stream()
+        .map(clause -> clause.replaceFirst("^the ", "The ") + ".")
+        .collect(Collectors.joining(" "));
+  }
+
+  /** The same as clauses. */
+  public List<String> clauses() {
+    List<String> clauses = new ArrayList<>();
+    List<MemberTiming> disks = named(slow.disks());
+    if (!disks.isEmpty()) {
+      clauses.add(
+          names(disks)
+              + (disks.size() == 1 ? " takes " : " take ")
+              + range(disks, MemberTiming::syncMs)
+              + " to sync, against "
+              + ms(slow.fastSyncMs(quorum)));
+    }
+    List<MemberTiming> distant =
+        named(slow.distant()).stream().filter(one -> !one.equals(quorum.leader())).toList();
+    if (!distant.isEmpty()) {
+      clauses.add(
+          "the round trip from the leader to "
+              + names(distant)
+              + " takes "
+              + range(distant, MemberTiming::roundTripMs)
+              + ", against "
+              + ms(slow.nearRoundTripMs(quorum)));
+    }
+    return clauses;
+  }
+
+  /** What the latency would be after a failure or an election; empty if it would hardly change. */
+  public Optional<String> risk() {
+    List<String> cases =
+        Stream.of(afterFailures(), afterElection()).flatMap(Optional::stream).toList();
+    return cases.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Writes would take " + String.join(", and ", cases) + ".");
+  }
+
+  private Optional<String> afterFailures() {
+    int tolerated = quorum.followers().size() + 1 - quorum.size();
+    return IntStream.rangeClosed(1, slow.isEmpty() ? 0 : tolerated)
+        .filter(count -> isWorse(quorum.afterFailures(count)))
+        .mapToObj(
+            count ->
+                "about "
+                    + ms(latencyWith(quorum.afterFailures(count)))
+                    + " if "
+                    + (count == 1 ? "a fast member fails" : count + " fast members fail"))
+        .findFirst();
+  }
+
+  private Optional<String> afterElection() {
+    List<MemberTiming> worse =
+        quorum.followers().stream()
+            .filter(slow::includes)
+            .filter(one -> isWorse(quorum.ledBy(one)))
+            .toList();
+    OptionalDouble worstMs =
+        worse.stream().mapToDouble(one -> latencyWith(quorum.ledBy(one))).max();
+    return worstMs.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "about "
+                + ms(worstMs.getAsDouble())
+                + " if "
+                + (worse.size() == 1 ? worse.get(0).name() : "one of them")
+                + " becomes the leader");
+  }
+
+  private boolean isWorse(Quorum other) {
+    return latencyWith(other) > Math.max(RISK_FACTOR * latencyMs, latencyMs + RISK_MARGIN_MS);
+  }
+
+  private double latencyWith(Quorum other) {
+    return latencyMs + other.commitMs() - quorum.commitMs();
+  }
+
+  private List<MemberTiming> named(Set<String> names) {
+    return quorum.inOrder().stream()
+        .filter(one -> names.contains(one.name()))
+        .sorted(Comparator.comparing(MemberTiming::name))
+        .toList();
+  }
+
+  private static String names(List<MemberTiming> members) {
+    return SlowMembers.list(members.stream().map(MemberTiming::name).toList());
+  }
+
+  private static String range(List<MemberTiming> members, ToDoubleFunction<MemberTiming> value) {
+    DoubleSummaryStatistics all = members.stream().mapToDouble(value).summaryStatistics();
+    return all.getMax() <= ALIKE * all.getMin()
+        ? ms(all.getAverage())
+        : number(all.getMin()) + " to " + ms(all.getMax());
+  }
+
+  /** A time with the precision of this model. */
+  public static String ms(double ms) {
+    return number(ms) + " ms";
+  }
+
+  private static String number(double ms) {
+    return String.format(Locale.ROOT, ms < WHOLE_FROM_MS ? "%.1f" : "%.0f", ms);
+  }
+}

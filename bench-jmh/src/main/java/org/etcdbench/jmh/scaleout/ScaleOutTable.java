@@ -1,0 +1,150 @@
+package org.etcdbench.jmh.scaleout;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.etcdbench.core.cause.Causes;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.QuorumRun;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.Forecaster;
+import org.etcdbench.report.scaleout.NewMembers;
+
+/** Prints how well the results of {@code bench-jmh/scale-out} are explained and predicted. */
+public final class ScaleOutTable {
+  private static final Set<Cause.Kind> BLAMING =
+      Set.of(
+          Cause.Kind.SLOW_DISKS,
+          Cause.Kind.DISTANT_MEMBERS,
+          Cause.Kind.LEADER_LINK,
+          Cause.Kind.LEADER_CPU);
+
+  /**
+   * A result and its truth.
+   *
+   * @param joining what a user would know of the new members: the delay plus an undelayed sync
+   * @param causes by cluster size; a size without one has no member or link to blame
+   * @param slow the members that differ, if they belong to the cluster
+   */
+  private record Case(
+      String name, NewMembers joining, Map<Integer, Cause.Kind> causes, SlowMembers slow) {}
+
+  private static final Set<String> NEW = Set.of("m4", "m5", "m6", "m7");
+  private static final SlowMembers NOBODY = new SlowMembers(Set.of(), Set.of());
+
+  private static final List<Case> CASES =
+      List.of(
+          new Case("equal", NewMembers.EQUAL, Map.of(), NOBODY),
+          new Case(
+              "slow-disks",
+              NewMembers.of(List.of(29.0), List.of(), OptionalDouble.empty()),
+              Map.of(7, Cause.Kind.SLOW_DISKS),
+              new SlowMembers(NEW, Set.of())),
+          new Case(
+              "slow-leader",
+              NewMembers.EQUAL,
+              always(Cause.Kind.SLOW_DISKS),
+              new SlowMembers(Set.of("m1"), Set.of())),
+          new Case(
+              "distant",
+              NewMembers.of(List.of(), List.of(20.0), OptionalDouble.empty()),
+              Map.of(7, Cause.Kind.DISTANT_MEMBERS),
+              new SlowMembers(Set.of(), NEW)),
+          new Case("link", NewMembers.EQUAL, always(Cause.Kind.LEADER_LINK), NOBODY),
+          new Case("cpu", NewMembers.EQUAL, always(Cause.Kind.LEADER_CPU), NOBODY));
+
+  private ScaleOutTable() {}
+
+  private static Map<Integer, Cause.Kind> always(Cause.Kind kind) {
+    return Map.of(3, kind, 5, kind, 7, kind);
+  }
+
+  /** Reads the results in the directory that is given. */
+  public static void main(String[] args) throws IOException {
+    System.out.println(
+        "case\tclients\tmembers\tright\tmeasured_ms\tpredicted_ms\terror_pct\tmeasured_per_sec\tpredicted_per_sec\terror_pct");
+    for (Case known : CASES) {
+      Path directory = Path.of(args[0], known.name(), "latest");
+      if (Files.exists(directory)) {
+        BenchResult result = ResultStore.load(directory);
+        Forecast forecast = Forecaster.predict(result, List.of(5, 7), known.joining());
+        result.scenarios().forEach(row -> System.out.println(line(known, row, forecast)));
+      }
+    }
+  }
+
+  private static String line(Case known, ScenarioResult row, Forecast forecast) {
+    Optional<Forecast.Test> test =
+        forecast.tests().stream()
+            .filter(one -> one.row().clients().equals(row.clients()))
+            .findFirst();
+    Optional<Forecast.Size> size =
+        test.stream()
+            .flatMap(one -> one.sizes().stream())
+            .filter(one -> one.members() == row.scenario().members())
+            .findFirst();
+    double measuredMs = row.ok().meanNs() / 1e6;
+    return String.join(
+        "\t",
+        known.name() + (row.verdict().valid() ? "" : " (invalid)"),
+        Integer.toString(row.clients().orElseThrow()),
+        Integer.toString(row.scenario().members()),
+        row.measuredRuns().stream().filter(run -> isRight(known, row.scenario(), run)).count()
+            + "/"
+            + row.measuredRuns().size(),
+        // at the measured size, the model's own figure stands in for a prediction
+        size.isPresent()
+            ? figures(measuredMs, size.flatMap(Forecast.Size::latencyMs).map(Forecast.Range::value))
+            : figures(measuredMs, test.map(Forecast.Test::modelMs)),
+        figures(row.okPerSec(), size.flatMap(Forecast.Size::perSec).map(Forecast.Range::value)));
+  }
+
+  private static String figures(double measured, Optional<Double> predicted) {
+    return String.format(Locale.ROOT, "%.1f\t", measured)
+        + predicted
+            .map(
+                value ->
+                    String.format(Locale.ROOT, "%.1f\t%+.0f", value, 100 * (value / measured - 1)))
+            .orElse("-\t-");
+  }
+
+  /** Whether this run alone yields the right cause and, with one client, the right slow members. */
+  private static boolean isRight(Case known, Scenario test, RunResult run) {
+    ScenarioResult alone = new ScenarioResult(test, List.of(run), new Verdict(run.findings()));
+    Cause.Kind found = Causes.of(alone).orElseThrow().kind();
+    Cause.Kind expected = known.causes().get(test.members());
+    if (expected == null ? BLAMING.contains(found) : found != expected) {
+      return false;
+    }
+    boolean namesMembers =
+        test.clients().orElseThrow() == 1
+            || found == Cause.Kind.SLOW_DISKS
+            || found == Cause.Kind.DISTANT_MEMBERS;
+    SlowMembers named =
+        SlowMembers.in(QuorumRun.of(alone).stream().map(QuorumRun::quorum).toList());
+    return !namesMembers
+        || named.equals(
+            new SlowMembers(
+                within(known.slow().disks(), test), within(known.slow().distant(), test)));
+  }
+
+  private static Set<String> within(Set<String> members, Scenario test) {
+    return members.stream()
+        .filter(name -> Integer.parseInt(name.substring(1)) <= test.members())
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,270 @@
+package org.etcdbench.report.scaleout;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.QuorumRun;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.member.MemberTiming;
+import org.etcdbench.core.result.member.QuorumText;
+import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.metric.Measured;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.table.PlainTable;
+
+/**
+ * Which members set the write latency at each cluster size, and why it changed between sizes.
+ *
+ * @param sizes ascending; empty if no test of writes has the metrics of all members
+ * @param doubts about slowdowns that member count cannot explain, where there are no metrics
+ */
+public record Explanation(List<Size> sizes, List<String> doubts) {
+  /**
+   * A leader's work grows with its followers; a slowdown beyond this multiple of that is doubtful.
+   */
+  private static final double DOUBTFUL_FACTOR = 1.25;
+
+  /**
+   * One cluster size.
+   *
+   * @param split the change from the smallest size; empty for that size itself
+   */
+  public record Size(MeasuredWrites test, Optional<LatencySplit> split) {
+    /** The cluster size. */
+    public int members() {
+      return test.members();
+    }
+
+    /** Why writes wait for slow members, and what they would take without; empty if they do not. */
+    public Optional<String> cause() {
+      List<QuorumRun> delayed = test.delayedRuns();
+      QuorumRun run = test.typicalRun();
+      SlowMembers slow = test.slow();
+      String equal =
+          slow.distant().isEmpty()
+              ? "equal disks"
+              : slow.disks().isEmpty() ? "all members close together" : "equal members";
+      double expectedMs = test.mean(one -> one.latencyMs() - slow.costMs(one.quorum()));
+      return run.text(slow)
+          .cause()
+          .map(
+              text ->
+                  (delayed.size() < test.runs().size()
+                          ? "In "
+                              + delayed.size()
+                              + " of "
+                              + test.runs().size()
+                              + " runs, "
+                              + uncapitalized(text)
+                          : text)
+                      + " With "
+                      + equal
+                      + ", expect about "
+                      + QuorumText.ms(expectedMs)
+                      + ".");
+    }
+
+    /** What slow members would cost after a failure or an election; empty if nothing more. */
+    public Optional<String> risk() {
+      QuorumText text = test.typicalRun().text(test.slow());
+      return text.delaysWrites()
+          ? Optional.empty()
+          : text.risk()
+              .map(
+                  risk ->
+                      "No write to the leader waits for a slow member, but "
+                          + String.join(", and ", text.clauses())
+                          + ". "
+                          + risk);
+    }
+
+    /** The split as a sentence. */
+    public Optional<String> change() {
+      String load = RowWords.of(List.of(test.row()), Set.of()).loadAlone(test.row());
+      return split.map(
+          parts ->
+              "Mean latency ("
+                  + load
+                  + ") went from "
+                  + Decimals.format(parts.fromMs(), 1)
+                  + " to "
+                  + Decimals.format(parts.toMs(), 1)
+                  + " ms. Estimated causes: "
+                  + parts.parts()
+                  + ".");
+    }
+  }
+
+  /** Copies the lists. */
+  public Explanation {
+    sizes = List.copyOf(sizes);
+    doubts = List.copyOf(doubts);
+  }
+
+  /** Of a comparison of sizes. It is empty for other comparisons. */
+  public static Explanation of(Comparison comparison) {
+    if (comparison.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isEmpty()) {
+      return new Explanation(List.of(), List.of());
+    }
+    List<List<ScenarioResult>> groups =
+        comparison.groups().stream()
+            .map(
+                group ->
+                    group.rows().stream()
+                        .map(Comparison.Row::result)
+                        .sorted(Comparator.comparingInt(row -> row.scenario().members()))
+                        .toList())
+            .filter(rows -> MeasuredWrites.isPlainWrite(rows.get(0)))
+            .sorted(Comparator.comparing(rows -> rows.get(0), MeasuredWrites.mostTellingFirst()))
+            .toList();
+    List<Size> sizes =
+        groups.stream()
+            .map(Explanation::sizes)
+            .filter(found -> !found.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+    return new Explanation(
+        sizes,
+        sizes.size() > 1
+            ? List.of()
+            : groups.stream().flatMap(rows -> doubt(rows).stream()).limit(1).toList());
+  }
+
+  private static List<Size> sizes(List<ScenarioResult> rows) {
+    List<MeasuredWrites> tests =
+        rows.stream()
+            .flatMap(row -> MeasuredWrites.of(row).stream())
+            .filter(test -> !test.throttled())
+            .toList();
+    return tests.stream()
+        .map(
+            test ->
+                new Size(
+                    test,
+                    test.members() == tests.get(0).members()
+                        ? Optional.empty()
+                        : Optional.of(LatencySplit.of(tests.get(0), test))))
+        .toList();
+  }
+
+  /** On one machine, all members also compete for its CPUs and disk, which no table reveals. */
+  private static Optional<String> doubt(List<ScenarioResult> rows) {
+    ScenarioResult smaller = rows.get(0);
+    ScenarioResult larger = rows.get(rows.size() - 1);
+    int from = smaller.scenario().members();
+    int to = larger.scenario().members();
+    double slowdown = slowdown(smaller, larger);
+    double explained = (to - 1.0) / (from - 1);
+    boolean measuredHere =
+        larger.runs().stream()
+            .flatMap(run -> run.findings().stream())
+            .anyMatch(finding -> finding.code() == Finding.Code.SHARED_HOST);
+    if (from < 2 || from == to || measuredHere || !(slowdown > DOUBTFUL_FACTOR * explained)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "Writes became "
+            + Decimals.format(slowdown, 1)
+            + " times slower, but with equal members, going from "
+            + from
+            + " to "
+            + to
+            + " explains at most "
+            + Decimals.format(explained, 1)
+            + " times. These figures do not show the cause. Check whether the new members have slower disks (etcd_disk_wal_fsync_duration_seconds)"
+            + " or are further away (etcd_network_peer_round_trip_time_seconds), and whether the leader changed.");
+  }
+
+  /** By mean latency, or else by the throughput of a closed load; NaN if neither is known. */
+  private static double slowdown(ScenarioResult smaller, ScenarioResult larger) {
+    double byLatency =
+        Metrics.LATENCY_MEAN.of(Measured.of(larger))
+            / Metrics.LATENCY_MEAN.of(Measured.of(smaller));
+    return Double.isFinite(byLatency) || !(larger.scenario().load() instanceof ClosedLoad)
+        ? byLatency
+        : Metrics.QPS.of(Measured.of(smaller)) / Metrics.QPS.of(Measured.of(larger));
+  }
+
+  /** What belongs beside the headline: the largest size that slow members delay, or a doubt. */
+  public List<String> answer() {
+    for (int i = sizes.size() - 1; i >= 0; i--) {
+      Size size = sizes.get(i);
+      Optional<String> cause = size.cause();
+      if (cause.isPresent()) {
+        return Stream.concat(Stream.of(at(size, cause.get())), size.change().stream()).toList();
+      }
+    }
+    return doubts;
+  }
+
+  /** The hidden risk of the largest size; those of the others are in their tables. */
+  public Optional<String> risk() {
+    return sizes.stream()
+        .reduce((smaller, larger) -> larger)
+        .flatMap(size -> size.risk().map(risk -> at(size, risk)));
+  }
+
+  /** All that is known about a size, as sentences. */
+  public static List<String> sentences(Size size) {
+    List<String> sentences = new ArrayList<>();
+    if (size.test().slow().isEmpty() && size.members() > 1) {
+      sentences.add("No member is much slower than the others.");
+    }
+    Stream.of(size.cause(), size.risk(), size.change())
+        .flatMap(Optional::stream)
+        .forEach(sentences::add);
+    return sentences;
+  }
+
+  private String at(Size size, String text) {
+    return sizes.size() > 1
+        ? "With " + Decimals.count(size.members(), "member") + ", " + uncapitalized(text)
+        : text;
+  }
+
+  private static String uncapitalized(String text) {
+    return text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
+  }
+
+  /** For each size, the members of a typical run in the order in which they acknowledge a write. */
+  public List<PlainTable> tables() {
+    return sizes.stream().filter(size -> size.members() > 1).map(Explanation::table).toList();
+  }
+
+  private static PlainTable table(Size size) {
+    QuorumRun run = size.test().typicalRun();
+    List<MemberTiming> members = run.quorum().inOrder();
+    List<List<String>> rows = new ArrayList<>();
+    for (int i = 0; i < members.size(); i++) {
+      MemberTiming member = members.get(i);
+      int position = i + 1;
+      rows.add(
+          List.of(
+              member.name(),
+              i == 0
+                  ? "leader"
+                  : position < run.quorum().size()
+                      ? "in the quorum"
+                      : position == run.quorum().size() ? "completes the quorum" : "not waited for",
+              Decimals.format(member.syncMs(), 2),
+              i == 0 || !run.roundTripsKnown() ? "-" : Decimals.format(member.roundTripMs(), 2),
+              Decimals.format(member.acknowledgementMs(), 2)));
+    }
+    return new PlainTable(
+        "Quorum of " + size.members() + " members, run " + run.run().run(),
+        String.join(" ", sentences(size)),
+        List.of("member", "role", "sync ms", "round trip ms", "acknowledged ms"),
+        2,
+        rows);
+  }
+}

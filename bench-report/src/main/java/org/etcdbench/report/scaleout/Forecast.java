@@ -1,0 +1,75 @@
+package org.etcdbench.report.scaleout;
+
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.result.ScenarioResult;
+
+/**
+ * Predicted write figures for larger clusters. Only {@link Test#measuredMs} and {@link
+ * Test#measuredPerSec} were measured.
+ *
+ * @param resultId of the result that it is based on
+ * @param members the measured size
+ * @param etcdVersion of the measured members
+ * @param tests at least one
+ * @param remarks causes, risks and assumptions, as sentences
+ */
+public record Forecast(
+    String resultId, String etcdVersion, int members, List<Test> tests, List<String> remarks) {
+  /** The {@link Size#limit} of a cluster in which no resource is saturated. */
+  public static final String NO_LIMIT = "disks and round trips";
+
+  /** Copies the lists. */
+  public Forecast {
+    tests = List.copyOf(tests);
+    remarks = List.copyOf(remarks);
+  }
+
+  /**
+   * One test of writes to the leader.
+   *
+   * @param row as it was measured
+   * @param load such as {@code 100 clients}, with whatever else tells it from the other tests
+   * @param modelMs the mean latency that the model gives for the measured size
+   * @param sizes in ascending order
+   */
+  public record Test(
+      ScenarioResult row,
+      String load,
+      double measuredMs,
+      double measuredPerSec,
+      double modelMs,
+      List<Size> sizes) {
+    /** Copies the list. */
+    public Test {
+      sizes = List.copyOf(sizes);
+    }
+  }
+
+  /**
+   * The prediction for one size.
+   *
+   * @param latencyMs the mean; empty if it is withheld
+   * @param perSec empty if it is withheld
+   * @param withheld why a figure is missing, as a sentence; empty if none is
+   * @param limit what determines the figures; empty if they are withheld
+   */
+  public record Size(
+      int members,
+      Optional<Range> latencyMs,
+      Optional<Range> perSec,
+      Optional<String> withheld,
+      Optional<String> limit) {}
+
+  /**
+   * A predicted value with its interval, which covers the model's error and the runs' variation.
+   */
+  public record Range(double value, double low, double high) {}
+
+  /** Whether any figure is predicted. */
+  public boolean predictsAnything() {
+    return tests.stream()
+        .flatMap(test -> test.sizes().stream())
+        .anyMatch(size -> size.latencyMs().isPresent());
+  }
+}

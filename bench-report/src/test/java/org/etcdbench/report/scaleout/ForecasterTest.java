@@ -1,0 +1,151 @@
+package org.etcdbench.report.scaleout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalDouble;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.scenario.Arrival;
+import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.Load;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.report.format.ForecastJson;
+import org.etcdbench.report.format.ForecastText;
+import org.junit.jupiter.api.Test;
+
+class ForecasterTest {
+  private static final Load ONE = new ClosedLoad(1, 1);
+  private static final Load MANY = new ClosedLoad(100, 100);
+
+  private static List<Forecast.Size> predict(WriteSamples samples, NewMembers joining) {
+    return Forecaster.predict(samples.build(), List.of(7, 5), joining).tests().get(0).sizes();
+  }
+
+  private static NewMembers withCpus(double cpus) {
+    return NewMembers.of(List.of(), List.of(), OptionalDouble.of(cpus));
+  }
+
+  private static double ms(Forecast.Size size) {
+    return size.latencyMs().orElseThrow().value();
+  }
+
+  @Test
+  void expectsLittleChangeFromEqualMembersWithAnIntervalOfAtLeastTheModelsError() {
+    Forecast.Range seven =
+        predict(new WriteSamples().row(ONE, 4, 3, 3, 3), NewMembers.EQUAL)
+            .get(1)
+            .latencyMs()
+            .orElseThrow();
+
+    assertThat(seven.value()).isCloseTo(4.05, withinPercentage(3));
+    assertThat(seven.high() / seven.value()).isBetween(1.2, 1.25);
+  }
+
+  @Test
+  void expectsSlowNewMembersToMatterOnlyOnceAQuorumNeedsOne() {
+    List<Forecast.Size> sizes =
+        predict(
+            new WriteSamples().row(ONE, 4, 3, 3, 3),
+            NewMembers.of(List.of(28.0), List.of(), OptionalDouble.empty()));
+
+    assertThat(ms(sizes.get(0))).isCloseTo(4, withinPercentage(4));
+    assertThat(ms(sizes.get(1))).isCloseTo(29, withinPercentage(2));
+    assertThat(sizes.get(1).perSec().orElseThrow().value())
+        .isCloseTo(1000 / 29.0, withinPercentage(3));
+  }
+
+  @Test
+  void addsNewMembersInTheGivenOrder() {
+    NewMembers joining =
+        NewMembers.of(List.of(), List.of(20.0, 20.0, 0.2, 20.0), OptionalDouble.empty());
+
+    assertThat(predict(new WriteSamples().row(ONE, 4, 3, 3, 3), joining))
+        .allSatisfy(size -> assertThat(ms(size)).isCloseTo(4, withinPercentage(4)));
+  }
+
+  @Test
+  void lowersTheThroughputOfABusyLeaderByItsWorkForEachFollower() {
+    // one CPU and 0.2 ms for each write give 5,000/s; four more followers add 4 x 0.025 ms
+    Forecast.Size seven = predict(new WriteSamples().row(MANY, 20, 1, 1, 1), withCpus(1)).get(1);
+
+    assertThat(ms(seven)).isCloseTo(30, withinPercentage(3));
+    assertThat(seven.limit()).contains("leader CPU");
+  }
+
+  @Test
+  void withholdsWhatTheModelCannotReproduce() {
+    assertThat(predict(new WriteSamples().row(ONE, 12, 3, 3, 3), NewMembers.EQUAL))
+        .allSatisfy(
+            size -> {
+              assertThat(size.latencyMs()).isEmpty();
+              assertThat(size.withheld().orElseThrow())
+                  .startsWith("The model gives 3.5 ms for 3 members, but 1")
+                  .endsWith("so it does not describe this test.");
+            });
+    assertThat(
+            predict(new WriteSamples().row(MANY, 20, 1, 1, 1), NewMembers.EQUAL)
+                .get(0)
+                .withheld()
+                .orElseThrow())
+        .endsWith("give their number with --cpus.");
+    assertThat(predict(new WriteSamples().row(MANY, 20, 1, 1, 1), withCpus(8)).get(0).perSec())
+        .isEmpty();
+  }
+
+  @Test
+  void predictsOnlyLatencyFromAFixedRate() {
+    Load gentle = new OpenLoad(3, new Rate.Constant(50), Arrival.CONSTANT, 100);
+
+    Forecast.Size five =
+        predict(new WriteSamples().row(gentle, 4, 3, 3, 3), NewMembers.EQUAL).get(0);
+
+    assertThat(five.latencyMs()).isPresent();
+    assertThat(five.perSec()).isEmpty();
+    assertThat(five.withheld().orElseThrow()).contains("--saturate");
+  }
+
+  @Test
+  void refusesAResultWithoutMetricsAndSizesThatAreNotLarger() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () -> Forecaster.predict(ResultSamples.twoSizes(), List.of(5), NewMembers.EQUAL))
+        .withMessageContaining("lacks the metrics");
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () -> Forecaster.predict(ResultSamples.twoSizes(), List.of(3), NewMembers.EQUAL))
+        .withMessageStartingWith("only larger clusters can be predicted");
+  }
+
+  @Test
+  void labelsPredictionsInEveryFormat() throws IOException {
+    Forecast forecast =
+        Forecaster.predict(
+            new WriteSamples().row(ONE, 4, 3, 3, 3).build(), List.of(5), NewMembers.EQUAL);
+    StringBuilder text = new StringBuilder();
+    StringBuilder markdown = new StringBuilder();
+    StringBuilder json = new StringBuilder();
+
+    new ForecastText(forecast).write(80, text);
+    new ForecastText(forecast).writeMarkdown(markdown);
+    ForecastJson.write(forecast, json);
+
+    assertThat(text.toString()).containsPattern("3 +measured").containsPattern("5 +predicted");
+    assertThat(text.toString().lines()).allMatch(line -> line.length() <= 80);
+    assertThat(markdown.toString()).contains("**PREDICTED.**").containsPattern("5 \\| predicted");
+    assertThat(json.toString())
+        .contains("\"kind\": \"prediction\"", "\"predicted_qps\"", "\"measured_qps\"")
+        .doesNotContain("\"qps\"");
+  }
+
+  @Test
+  void solvesTheTextbookCaseOfAClosedQueue() {
+    // the machine-repair model with two clients: 1 + 1/(1 + 1) at the server
+    assertThat(ClosedQueue.responseMs(2, 1, 1)).isEqualTo(2.5);
+    assertThat(ClosedQueue.responseMs(1000, 1, 0.5, 0.1)).isCloseTo(500, within(1e-6));
+  }
+}

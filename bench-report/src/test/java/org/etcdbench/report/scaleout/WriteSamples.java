@@ -1,0 +1,99 @@
+package org.etcdbench.report.scaleout;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.RoundTrips;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.Load;
+import org.etcdbench.core.scenario.Scenario;
+
+/** Results of writes to the leader, m1, with made-up metrics of ten seconds. */
+final class WriteSamples {
+  private static final Instant FROM = Instant.parse("2026-01-31T12:00:00Z");
+  private static final int SECONDS = 10;
+
+  private final ResultSamples samples = new ResultSamples();
+  private static final double LEADER_CPU_MS = 0.2;
+  private static final double FOLLOWER_CPU_MS = 0.1;
+
+  WriteSamples row(Load load, double latencyMs, double... syncMs) {
+    return row(load, latencyMs, Map.of(), syncMs);
+  }
+
+  /** Three runs. Members that are not named are 0.2 ms from the leader. */
+  WriteSamples row(
+      Load load, double latencyMs, Map<String, Double> roundTripsMs, double... syncMs) {
+    Scenario one = ResultSamples.put(syncMs.length);
+    Scenario test = one.with(load, one.warmup(), one.measurement());
+    List<RunResult> runs = new ArrayList<>();
+    for (int number = 1; number <= 3; number++) {
+      RunResult run = samples.run(load instanceof ClosedLoad ? test : one, number, latencyMs, 0);
+      List<MemberMetrics> members =
+          IntStream.range(0, syncMs.length)
+              .mapToObj(i -> metrics(i, syncMs[i], run.okPerSec()))
+              .toList();
+      Map<String, Double> trips =
+          members.stream()
+              .skip(1)
+              .map(MemberMetrics::member)
+              .collect(
+                  Collectors.toMap(name -> name, name -> roundTripsMs.getOrDefault(name, 0.2)));
+      runs.add(
+          new RunResult(
+              number,
+              run.position(),
+              run.startedAt(),
+              "",
+              run.pinned(),
+              run.before(),
+              run.after(),
+              run.iterations(),
+              new Observations(
+                  members,
+                  List.of(),
+                  null,
+                  null,
+                  null,
+                  List.of(),
+                  new RoundTrips("m1", trips, 0.3)),
+              List.of()));
+    }
+    samples.row(test, runs);
+    return this;
+  }
+
+  private MemberMetrics metrics(int index, double syncMs, double perSec) {
+    double leads = index == 0 ? 1 : 0;
+    return new MemberMetrics(
+        "m" + (index + 1),
+        "http://127.0.0.1:1/metrics",
+        FROM,
+        FROM.plusSeconds(SECONDS),
+        SECONDS,
+        0,
+        null,
+        false,
+        Map.of(
+            "etcd_server_is_leader", new MetricReading.Gauge(leads, leads, leads, leads, leads),
+            "etcd_server_proposals_committed_total", new MetricReading.Counter(perSec * SECONDS),
+            "process_cpu_seconds_total",
+                new MetricReading.Counter(
+                    perSec * SECONDS * (index == 0 ? LEADER_CPU_MS : FOLLOWER_CPU_MS) / 1e3),
+            "etcd_disk_wal_fsync_duration_seconds",
+                new MetricReading.Histogram(100, 100 * syncMs / 1e3, List.of())));
+  }
+
+  BenchResult build() {
+    return samples.build();
+  }
+}
