@@ -233,20 +233,6 @@ class ArchitectureTest {
             "result",
             "time..",
             "scenario.."),
-        knows(
-            "cluster.ssh..",
-            "cluster",
-            "cluster.binary..",
-            "cluster.connected..",
-            "cluster.local..",
-            "cluster.operate..",
-            "observe.metrics..",
-            "access..",
-            "driver",
-            "result",
-            "scenario..",
-            "text..",
-            "time.."),
         knows("cluster.cpu..", "affinity..", "result", "time..", "scenario.."),
         knows(
             "cluster.connected..",
@@ -277,6 +263,24 @@ class ArchitectureTest {
             "result",
             "result.member..",
             "scenario..",
+            "time.."));
+  }
+
+  private static Stream<ArchRule> hostArrows() {
+    return Stream.of(
+        knows(
+            "cluster.ssh..",
+            "cluster",
+            "cluster.binary..",
+            "cluster.connected..",
+            "cluster.local..",
+            "cluster.operate..",
+            "observe.metrics..",
+            "access..",
+            "driver",
+            "result",
+            "scenario..",
+            "text..",
             "time.."));
   }
 
@@ -354,6 +358,7 @@ class ArchitectureTest {
             arrows(),
             runArrows(),
             clusterArrows(),
+            hostArrows(),
             libraries(),
             calls())
         .flatMap(rules -> rules);

@@ -179,7 +179,10 @@ public final class CompareCommand implements Callable<Integer> {
     boolean resized =
         sizes.stream().allMatch(own -> own.size() == 1 && own.get(0).isPresent())
             && Set.copyOf(sizes).size() == results.size()
-            && results.stream().allMatch(result -> result.searches().isEmpty());
+            && results.stream()
+                .allMatch(
+                    result ->
+                        result.environment().existingCluster() && result.searches().isEmpty());
     return resized ? new ComparedKey.OfScenario(ScenarioKey.MEMBERS) : new ComparedKey.OfResult();
   }
 

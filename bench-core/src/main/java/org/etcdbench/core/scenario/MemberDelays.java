@@ -16,9 +16,12 @@ public record MemberDelays(List<Entry> entries) {
   /** No delay for any member. */
   public static final MemberDelays NONE = new MemberDelays(List.of());
 
-  /** Copies the list. */
+  /** Copies the list, unless it delays nothing. */
   public MemberDelays {
-    entries = List.copyOf(entries);
+    entries =
+        entries.stream().allMatch(entry -> entry.delay().isZero())
+            ? List.of()
+            : List.copyOf(entries);
   }
 
   /**

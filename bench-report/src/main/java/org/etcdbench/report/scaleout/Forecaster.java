@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -191,7 +190,7 @@ public final class Forecaster {
 
   private static double mean(
       MeasuredWrites test, List<RunModel> models, ToDoubleFunction<RunModel> value) {
-    Map<QuorumRun, RunModel> byRun = new IdentityHashMap<>();
+    IdentityHashMap<QuorumRun, RunModel> byRun = new IdentityHashMap<>();
     models.forEach(model -> byRun.put(model.run(), model));
     return test.mean(run -> value.applyAsDouble(Objects.requireNonNull(byRun.get(run))));
   }
