@@ -28,6 +28,7 @@ final class Inventory {
   private static final int MOST_GROUPS = 1_000;
   private static final Pattern SECTION =
       Pattern.compile("\\s*\\[([\\w.-]+)(?::(vars|children))?\\]\\s*(?:[#;].*)?");
+  private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1\\s*(?:#.*)?");
   private static final Pattern RANGE = Pattern.compile("\\[(\\d{1,6}):(\\d{1,6})\\]");
 
   private record Group(Set<String> hosts, Set<String> children, Map<String, String> variables) {}
@@ -78,13 +79,14 @@ final class Inventory {
         name, any -> new Group(new LinkedHashSet<>(), new LinkedHashSet<>(), new HashMap<>()));
   }
 
-  /** The value is the rest of the line. */
+  /** The value is the rest of the line, without quotes and a comment. */
   private void addVariable(String line, Map<String, String> variables) {
     String[] parts = line.split("=", 2);
     if (parts.length == 2) {
+      Matcher quoted = QUOTED.matcher(parts[1].strip());
       set(
           parts[0].strip().toLowerCase(Locale.ROOT),
-          parts[1].strip().replaceFirst("^([\"'])(.*)\\1$", "$2"),
+          quoted.matches() ? quoted.group(2) : parts[1].split("\\s#", 2)[0].strip(),
           variables);
     }
   }
@@ -195,8 +197,10 @@ final class Inventory {
                       .anyMatch(one -> group(one).hosts().contains(name)))
           .forEach(group -> variables.putAll(group(group).variables()));
       HostEntry own = Objects.requireNonNull(hosts.get(name));
+      boolean inherits = !own.settings().keySet().containsAll(variables.keySet());
+      String place = own.line().place() + (inherits ? " or the :vars of its groups" : "");
       variables.putAll(own.settings());
-      entries.add(new HostEntry(own.line(), name, variables));
+      entries.add(new HostEntry(new HostLine(place, own.line().words()), name, variables));
     }
     return entries;
   }

@@ -172,6 +172,31 @@ class HostListTest {
   }
 
   @Test
+  void ignoresACommentAfterAGroupVariable() {
+    String inventory =
+        """
+        [etcd]
+        h1
+        [etcd:vars]
+        ansible_port=2222  # not 22
+        dir="/mnt/disk #2" # the "fast" one
+        ansible_private_key_file=/keys/#4
+        """;
+
+    assertThat(parse(inventory))
+        .containsExactly(
+            new SshHost("h1", "h1", null, 2222, "/keys/#4", null, "/mnt/disk #2", null));
+  }
+
+  @Test
+  void saysThatAnInvalidValueMayComeFromAGroup() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> parse("[etcd]\nh1\n[etcd:vars]\nansible_port=ssh"))
+        .withMessage(
+            "hosts.txt, line 2 or the :vars of its groups: a port must be a number, got: 'ssh'");
+  }
+
+  @Test
   void neverShowsAPassword() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> parse("h1 ansible_password=my secret"))
