@@ -242,7 +242,9 @@ public final class Forecaster {
     if (clients.isEmpty() && limit.isPresent()) {
       return withheld(
           members,
-          "This rate would nearly saturate the cluster, so its latency cannot be predicted.");
+          limit.get() == RunModel.Resource.SHARED_MACHINE
+              ? "The members and other processes would keep the machine's CPUs busy, which the model does not cover; measure again when the machine is idle, or at a lower rate."
+              : "This rate would nearly saturate the cluster, so its latency cannot be predicted.");
     }
     double predictedMs = mean(test, models, model -> model.predictedMs(members));
     double cpuError =

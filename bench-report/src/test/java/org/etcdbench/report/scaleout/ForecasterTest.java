@@ -110,6 +110,17 @@ class ForecasterTest {
   }
 
   @Test
+  void blamesABusyMachineRatherThanAGentleRate() {
+    Load gentle = new OpenLoad(3, new Rate.Constant(50), Arrival.CONSTANT, 100);
+    WriteSamples busy = new WriteSamples().onOneMachine(95).row(gentle, 4, 3, 3, 3);
+    WriteSamples idle = new WriteSamples().onOneMachine(10).row(gentle, 4, 3, 3, 3);
+
+    assertThat(predict(busy, NewMembers.EQUAL).get(0).withheld().orElseThrow())
+        .contains("other processes");
+    assertThat(predict(idle, NewMembers.EQUAL).get(0).latencyMs()).isPresent();
+  }
+
+  @Test
   void refusesAResultWithoutMetricsAndSizesThatAreNotLarger() {
     assertThatIllegalArgumentException()
         .isThrownBy(

@@ -4,9 +4,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
@@ -25,6 +28,14 @@ final class WriteSamples {
   private final ResultSamples samples = new ResultSamples();
   private static final double LEADER_CPU_MS = 0.2;
   private static final double FOLLOWER_CPU_MS = 0.1;
+
+  private Optional<MachineUse> machine = Optional.empty();
+
+  /** The members of later rows share two CPUs. */
+  WriteSamples onOneMachine(double busyPct) {
+    machine = Optional.of(new MachineUse(2, busyPct, 0, null));
+    return this;
+  }
 
   WriteSamples row(Load load, double latencyMs, double... syncMs) {
     return row(load, latencyMs, Map.of(), syncMs);
@@ -62,11 +73,13 @@ final class WriteSamples {
                   members,
                   List.of(),
                   null,
-                  null,
+                  machine.orElse(null),
                   null,
                   List.of(),
                   new RoundTrips("m1", trips, 0.3)),
-              List.of()));
+              machine.stream()
+                  .map(any -> new Finding(Finding.Code.SHARED_HOST, "shared"))
+                  .toList()));
     }
     samples.row(test, runs);
     return this;
