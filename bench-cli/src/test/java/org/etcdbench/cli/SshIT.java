@@ -243,7 +243,7 @@ class SshIT {
       assertThat(cli("preflight --hosts h3,h4").endsWith(ExitCode.OK).err())
           .contains("h4 has no bash, so its round-trip times were not measured");
     } finally {
-      hosts.exec("h4", "cd /home/bench; mv saved .bashrc");
+      hosts.exec("h4", "cd /home/bench; mv saved .bashrc; rm -r bb");
     }
   }
 

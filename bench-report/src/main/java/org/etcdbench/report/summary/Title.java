@@ -29,8 +29,9 @@ final class Title {
   static String compared(Comparison comparison) {
     List<String> values = comparison.values();
     String others = listed(values.subList(1, values.size()));
+    String plural = comparison.key().label();
     return (counts(comparison.key())
-            ? others + " " + comparison.key().label()
+            ? others + " " + (others.equals("1") ? plural.replaceFirst("s$", "") : plural)
             : name(comparison.key()) + others)
         + " compared with "
         + values.get(0);
