@@ -48,6 +48,7 @@ class AnnouncementIT {
               case "locks" -> "";
               default -> " -p key-space=100";
             }
+            + " -p sync-delay=0ms -p leader=any"
             + " -p peer-delay=0ms -p peer-jitter=0ms -p member-cpus=shared -p generator-warmup=0s --stop-if never";
     try (LocalClusters clusters =
             LocalClusters.prepare(
