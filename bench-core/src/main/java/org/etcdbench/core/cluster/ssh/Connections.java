@@ -116,9 +116,10 @@ final class Connections implements AutoCloseable {
     try {
       for (SshConnection connection : open) {
         if (!connection.awaitRelease(Duration.ofNanos(Math.max(0, deadlineNs - time.nanoTime())))) {
-          log.warn(
-              "{} did not confirm the cleanup; it stops its member and deletes the data by itself within a minute",
-              connection.host().name());
+          // a request to the member may have failed before ssh noticed, so this names the cause
+log.warn(
+"{}: {}; the host stops its member and deletes the data by itself within a minute",
+connection.host().name(), connection.lostAfterFailure().orElse("the cleanup was not confirmed"));
         }
       }
     } catch (InterruptedException e) {
