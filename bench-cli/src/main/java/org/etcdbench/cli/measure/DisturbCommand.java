@@ -1,23 +1,16 @@
 package org.etcdbench.cli.measure;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import org.etcdbench.api.runner.Experiment;
-import org.etcdbench.api.runner.ResultFiles;
-import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
-import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
@@ -28,15 +21,7 @@ import org.etcdbench.cli.options.ShippedProfiles;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.disturb.DisturbEvent;
-import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.scenario.Durations;
-import org.etcdbench.report.digits.Decimals;
-import org.etcdbench.report.format.DisturbComparisonText;
-import org.etcdbench.report.format.DisturbJson;
-import org.etcdbench.report.summary.DisturbAnswer;
-import org.etcdbench.report.summary.DisturbComparison;
-import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -160,7 +145,7 @@ public final class DisturbCommand implements Callable<Integer> {
     session.announce(runner);
     List<String> names = variants.stream().map(Variant::suffix).toList();
     if (!dryRun) {
-      return run(session, runner, names);
+      return new DisturbRun(session, json.asked(), detail.full()).run(runner, names);
     }
     PrintWriter out = spec.commandLine().getOut();
     if (observe) {
@@ -192,111 +177,5 @@ public final class DisturbCommand implements Callable<Integer> {
                     new Experiment.Compare.Variant(
                         one.suffix(), profile(one), cluster.site(one.etcd(), false, surroundings)))
             .toList();
-  }
-
-  private int run(RunSession session, Runner runner, List<String> names)
-      throws ClusterException, InterruptedException {
-    if (!observe) {
-      session.say(
-          Decimals.count(runner.preview().plan().source().script().size(), "event")
-              + ", about "
-              + Clock.text(runner.preview().expected())
-              + " in total");
-    }
-    session.confirm(runner);
-    DisturbProgress progress = new DisturbProgress(session, names);
-    List<RunOutcome> outcomes =
-        session.run(
-            runner,
-            new CommandListener(
-                session::say,
-                surroundings.leftovers(),
-                Collections.nCopies(names.size(), progress),
-                new CapacityListener() {},
-                progress));
-    if (outcomes.size() > 1) {
-      return finishComparison(session, names, outcomes);
-    }
-    return outcomes.isEmpty() ? ExitCode.OK : finish(session, outcomes.get(0));
-  }
-
-  /** A difference does not change the exit code. A lost write on any side decides it. */
-  private int finishComparison(RunSession session, List<String> names, List<RunOutcome> outcomes) {
-    printComparison(
-        new DisturbComparison(
-            IntStream.range(0, names.size())
-                .mapToObj(i -> new DisturbComparison.Side(names.get(i), outcomes.get(i).result()))
-                .toList()),
-        outcomes.stream().filter(RunOutcome::measured).map(RunOutcome::result).toList());
-    int code = ExitCode.OK;
-    for (RunOutcome outcome : outcomes) {
-      outcome.directory().ifPresent(directory -> session.say("Result: " + directory));
-      DisturbAnswer answer = DisturbAnswer.of(outcome.result()).orElseThrow();
-      int own = code(outcome.result(), answer);
-      if (outcome.measured() || outcome.failure().isPresent()) {
-        own = session.end(outcome, own);
-      }
-      code = code == ExitCode.OK || answer.standing() == DisturbAnswer.Standing.LOST ? own : code;
-    }
-    return code;
-  }
-
-  private void printComparison(DisturbComparison comparison, List<BenchResult> measured) {
-    PrintWriter out = spec.commandLine().getOut();
-    try {
-      if (json.asked()) {
-        DisturbJson.write(comparison, out);
-      } else if (!measured.isEmpty()) {
-        DisturbComparisonText.write(comparison, surroundings.screen().width(), out);
-      }
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
-    if (detail.full() && !json.asked()) {
-      for (BenchResult result : measured) {
-        out.println();
-        new SummaryOutput(surroundings.screen(), out).printFull(result);
-      }
-    }
-    out.flush();
-  }
-
-  private int finish(RunSession session, RunOutcome outcome) {
-    BenchResult result = outcome.result();
-    DisturbAnswer answer = DisturbAnswer.of(result).orElseThrow();
-    PrintWriter to = spec.commandLine().getOut();
-    if (json.asked()) {
-      try {
-        DisturbJson.write(result, to);
-      } catch (IOException e) {
-        throw new FailedException("cannot print: " + e.getMessage(), e);
-      }
-    } else if (outcome.measured() && detail.full()) {
-      new SummaryOutput(surroundings.screen(), to).printFull(result);
-    } else if (outcome.measured()) {
-      new SummaryOutput(surroundings.screen(), to).print(answer);
-    }
-    to.flush();
-    outcome
-        .directory()
-        .ifPresent(
-            directory -> {
-              session.say("Result: " + directory);
-              session.say("Report: " + directory.resolve(ResultFiles.PAGE));
-            });
-    return session.end(outcome, code(result, answer));
-  }
-
-  /** A lost write matters more than how the run ended. */
-  private static int code(BenchResult result, DisturbAnswer answer) {
-    return switch (answer.standing()) {
-      case LOST -> ExitCode.REGRESSION;
-      case PARTIAL ->
-          result.status() == BenchResult.Status.INTERRUPTED
-              ? ExitCode.INTERRUPTED
-              : ExitCode.FAILED;
-      case INVALID -> ExitCode.INVALID;
-      case RESULT, NOISY -> SloOption.code(Summary.of(result));
-    };
   }
 }

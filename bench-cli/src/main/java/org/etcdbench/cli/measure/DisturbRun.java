@@ -1,0 +1,141 @@
+package org.etcdbench.cli.measure;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.options.SloOption;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.run.CapacityListener;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.format.DisturbComparisonText;
+import org.etcdbench.report.format.DisturbJson;
+import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.DisturbComparison;
+import org.etcdbench.report.summary.Summary;
+
+/**
+ * Runs a load under events or observation, and prints the result.
+ *
+ * @param json whether the result is printed for scripts
+ * @param full whether to print the full report instead of the summary
+ */
+record DisturbRun(RunSession session, boolean json, boolean full) {
+  /**
+   * Runs it, and returns the exit code.
+   *
+   * @param names of the compared configurations, one for each plan
+   */
+  int run(Runner runner, List<String> names) throws ClusterException, InterruptedException {
+    if (!runner.preview().plan().source().script().isEmpty() && !session.cluster().existing()) {
+      session.say(
+          Decimals.count(runner.preview().plan().source().script().size(), "event")
+              + ", about "
+              + Clock.text(runner.preview().expected())
+              + " in total");
+    }
+    session.confirm(runner);
+    DisturbProgress progress = new DisturbProgress(session, names);
+    List<RunOutcome> outcomes =
+        session.run(
+            runner,
+            new CommandListener(
+                session::say,
+                session.surroundings().leftovers(),
+                Collections.nCopies(names.size(), progress),
+                new CapacityListener() {},
+                progress));
+    if (outcomes.size() > 1) {
+      return finishComparison(names, outcomes);
+    }
+    return outcomes.isEmpty() ? ExitCode.OK : finish(outcomes.get(0));
+  }
+
+  /** A difference does not change the exit code. A lost write on any side decides it. */
+  private int finishComparison(List<String> names, List<RunOutcome> outcomes) {
+    printComparison(
+        new DisturbComparison(
+            IntStream.range(0, names.size())
+                .mapToObj(i -> new DisturbComparison.Side(names.get(i), outcomes.get(i).result()))
+                .toList()),
+        outcomes.stream().filter(RunOutcome::measured).map(RunOutcome::result).toList());
+    int code = ExitCode.OK;
+    for (RunOutcome outcome : outcomes) {
+      outcome.directory().ifPresent(directory -> session.say("Result: " + directory));
+      DisturbAnswer answer = DisturbAnswer.of(outcome.result()).orElseThrow();
+      int own = code(outcome.result(), answer);
+      if (outcome.measured() || outcome.failure().isPresent()) {
+        own = session.end(outcome, own);
+      }
+      code = code == ExitCode.OK || answer.standing() == DisturbAnswer.Standing.LOST ? own : code;
+    }
+    return code;
+  }
+
+  private void printComparison(DisturbComparison comparison, List<BenchResult> measured) {
+    PrintWriter out = session.command().commandLine().getOut();
+    try {
+      if (json) {
+        DisturbJson.write(comparison, out);
+      } else if (!measured.isEmpty()) {
+        DisturbComparisonText.write(comparison, session.surroundings().screen().width(), out);
+      }
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    if (full && !json) {
+      for (BenchResult result : measured) {
+        out.println();
+        new SummaryOutput(session.surroundings().screen(), out).printFull(result);
+      }
+    }
+    out.flush();
+  }
+
+  private int finish(RunOutcome outcome) {
+    BenchResult result = outcome.result();
+    DisturbAnswer answer = DisturbAnswer.of(result).orElseThrow();
+    PrintWriter to = session.command().commandLine().getOut();
+    if (json) {
+      try {
+        DisturbJson.write(result, to);
+      } catch (IOException e) {
+        throw new FailedException("cannot print: " + e.getMessage(), e);
+      }
+    } else if (outcome.measured() && full) {
+      new SummaryOutput(session.surroundings().screen(), to).printFull(result);
+    } else if (outcome.measured()) {
+      new SummaryOutput(session.surroundings().screen(), to).print(answer);
+    }
+    to.flush();
+    outcome
+        .directory()
+        .ifPresent(
+            directory -> {
+              session.say("Result: " + directory);
+              session.say("Report: " + directory.resolve(ResultFiles.PAGE));
+            });
+    return session.end(outcome, code(result, answer));
+  }
+
+  /** A lost write matters more than how the run ended. */
+  private static int code(BenchResult result, DisturbAnswer answer) {
+    return switch (answer.standing()) {
+      case LOST -> ExitCode.REGRESSION;
+      case PARTIAL ->
+          result.status() == BenchResult.Status.INTERRUPTED
+              ? ExitCode.INTERRUPTED
+              : ExitCode.FAILED;
+      case INVALID -> ExitCode.INVALID;
+      case RESULT, NOISY -> SloOption.code(Summary.of(result));
+    };
+  }
+}
