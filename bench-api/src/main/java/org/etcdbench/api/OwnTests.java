@@ -55,6 +55,7 @@ record OwnTests(Map<String, OwnOperation> operations, boolean withBuiltIn)
         null,
         name,
         null,
-        null);
+        null,
+        like.database());
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.etcdbench.core.capacity.Criterion;
 import org.etcdbench.core.capacity.RateSearch;
 import org.etcdbench.core.run.CapacityPlan;
+import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
@@ -71,8 +72,11 @@ record CapacityPlanner(Experiment.Capacity asked) {
   Duration expected(CapacityPlan search) {
     Duration each =
         search.asked().isPresent() ? asked.effort().confirmation() : asked.effort().budget();
-    return each.plus(OVERHEAD)
-        .multipliedBy((long) search.plan().scenarios().size() * asked.effort().repetitions());
+    return search.plan().scenarios().stream()
+        .map(test -> each.plus(OVERHEAD).plus(Estimate.ofRestore(test)))
+        .reduce(Duration.ZERO, Duration::plus)
+        .multipliedBy(asked.effort().repetitions())
+        .plus(Estimate.ofDatabases(search.plan()));
   }
 
   /** A plan that sends at least as much as the searches, whose last trial may exceed the budget. */
@@ -188,6 +192,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
         scenario.leases(),
         scenario.watched(),
         scenario.target(),
+        scenario.stored(),
         scenario.data());
   }
 

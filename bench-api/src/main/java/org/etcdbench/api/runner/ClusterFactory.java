@@ -10,9 +10,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.NoClusters;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.cpu.CpuLimits;
+import org.etcdbench.core.cluster.local.DatabaseBuilder;
+import org.etcdbench.core.cluster.local.DatabaseCache;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.cluster.local.LocalSettings;
@@ -96,6 +99,26 @@ final class ClusterFactory {
             plan.machine()),
         limits(plan, listener),
         options.time());
+  }
+
+  /**
+   * The databases that the members of a job start from; empty if they are filled through the API.
+   */
+  Optional<DatabaseImages> images(Job job, ResultDestination result, RunnerListener listener)
+      throws ClusterException, InterruptedException {
+    Optional<DatabaseCacheSettings> cache =
+        DatabaseCacheSettings.of(job.site(), options.environment());
+    if (cache.isEmpty() || job.plan().drivers().contains(DriverKind.LOOPBACK)) {
+      return Optional.empty();
+    }
+    EtcdBinary etcd =
+        binary(
+            LocalEtcd.of(job.site()).orElseThrow(), job.plan().etcdVersion(), listener::progress);
+    return Optional.of(
+        new DatabaseCache(
+            cache.get().directory(),
+            cache.get().limitBytes(),
+            new DatabaseBuilder(etcd, result.directory().resolve(FAILED_LOGS), options.time())));
   }
 
   private SshMembers members(

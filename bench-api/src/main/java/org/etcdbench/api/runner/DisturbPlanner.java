@@ -75,12 +75,19 @@ record DisturbPlanner(
     return peak;
   }
 
-  DisturbPlan plan(Plan plan, boolean allowQuorumLoss)
-      throws ClusterException, InterruptedException {
+  /**
+   * Checks a plan, and finds the binaries of its upgrades.
+   *
+   * @param asked a disturbance, or a run that sizes storage
+   */
+  DisturbPlan plan(Plan plan, Experiment asked) throws ClusterException, InterruptedException {
+    boolean allowQuorumLoss =
+        asked instanceof Experiment.Disturb disturb && disturb.allowQuorumLoss();
+    boolean sizesStorage = asked instanceof Experiment.Run;
     Script script = script(plan);
     int members = plan.sizes().get(0);
     // mistakes that do not depend on the version are reported before any download
-    RunRefusedException.checked(() -> new DisturbPlan(plan, script, Map.of()));
+    RunRefusedException.checked(() -> new DisturbPlan(plan, script, Map.of(), sizesStorage));
     check(script, members, allowQuorumLoss, new Script.JoinRules(Integer.MAX_VALUE, true));
     if (script.events().stream().anyMatch(event -> event.action() == Action.CUT_OFF)) {
       requireCutOff();
@@ -100,7 +107,7 @@ record DisturbPlanner(
     }
     check(
         script, members, allowQuorumLoss, joinRules(new EtcdArgs(plan.etcdArgs()), addsWhileDown));
-    return new DisturbPlan(plan, script, binaries);
+    return new DisturbPlan(plan, script, binaries, sizesStorage);
   }
 
   private static void check(

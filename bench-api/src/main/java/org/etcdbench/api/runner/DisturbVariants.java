@@ -18,7 +18,14 @@ import org.etcdbench.core.run.DisturbPlan;
  */
 record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<String> progress) {
 
-  Planner.Planned plan(Experiment.Disturb asked) throws ClusterException, InterruptedException {
+  /**
+   * Plans them.
+   *
+   * @param each the experiment of a single configuration: a disturbance, or a run that sizes
+   *     storage
+   */
+  Planner.Planned plan(List<Experiment.Compare.Variant> variants, Experiment each)
+      throws ClusterException, InterruptedException {
     if (options.worker().isPresent()) {
       throw new RunRefusedException(
           "--worker cannot be used when comparing etcd versions or settings");
@@ -27,10 +34,9 @@ record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<Str
     List<DisturbPlan> scripts = new ArrayList<>();
     Set<String> warnings = new LinkedHashSet<>();
     Duration expected = Duration.ZERO;
-    for (Experiment.Compare.Variant variant : asked.variants()) {
+    for (Experiment.Compare.Variant variant : variants) {
       Planner.Planned alone =
-          new Planner(optionsOf(variant), Optional.empty(), clusters, progress)
-              .plan(new Experiment.Disturb(asked.allowQuorumLoss()));
+          new Planner(optionsOf(variant), Optional.empty(), clusters, progress).plan(each);
       Job job = alone.jobs().get(0);
       jobs.add(new Job(job.name() + "-" + variant.name(), job.plan(), job.site()));
       scripts.add(
@@ -40,7 +46,7 @@ record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<Str
                   options.environment(),
                   progress,
                   warnings::add)
-              .plan(job.plan(), asked.allowQuorumLoss()));
+              .plan(job.plan(), each));
       warnings.addAll(alone.preview().warnings());
       expected = expected.plus(alone.preview().expected());
     }
@@ -74,12 +80,14 @@ record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<Str
   /** The sizes must be equal because all configurations share the CPU limits of the first. */
   private static void requireComparable(List<DisturbPlan> scripts) {
     if (scripts.stream()
-            .map(one -> List.of(one.script(), one.runs(), one.plan().sizes()))
+            .map(
+                one ->
+                    List.of(one.script(), one.runs(), one.plan().sizes(), one.byDatabase().size()))
             .distinct()
             .count()
         > 1) {
       throw new RunRefusedException(
-          "the compared configurations must have the same events, runs and number of members; run disturb once for each instead");
+          "the compared configurations must have the same events, runs, number of members and number of databases; run each separately instead");
     }
   }
 }

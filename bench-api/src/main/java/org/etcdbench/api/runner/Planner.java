@@ -90,6 +90,13 @@ record Planner(
   private Planned run(Experiment.Run asked) throws ClusterException, InterruptedException {
     boolean gentle = isGentle(asked);
     Plan plan = planOf(profile(), gentle);
+    if (DisturbPlan.sizesStorage(plan)) {
+      if (!asked.fixed() || plan.forked() || options.ownTests().isPresent()) {
+        throw new RunRefusedException(
+            "a profile with events and db-size cannot be used with --precision, --max-time, --resume, forks or custom operations; use runs");
+      }
+      return disturb(asked);
+    }
     requireNoEvents(plan);
     if (!asked.fixed()) {
       return repeated(asked, plan, gentle);
@@ -204,13 +211,13 @@ record Planner(
             List.of(new CapacityBenchmark(search, sessions.get(0), listener.searches()).run()));
   }
 
-  private Planned disturb(Experiment.Disturb asked) throws ClusterException, InterruptedException {
+  private Planned disturb(Experiment asked) throws ClusterException, InterruptedException {
     LocalEtcd etcd =
         LocalEtcd.of(options.site())
             .orElseThrow(
                 () ->
                     new RunRefusedException(
-                        "disturb supports only members that run as processes, locally or over SSH; remove --cluster docker"));
+                        "events require members that run as processes, locally or over SSH; remove --cluster docker"));
     Plan given = read(profile());
     boolean cuts =
         DisturbPlanner.script(given).events().stream()
@@ -222,9 +229,13 @@ record Planner(
     List<String> warnings = new ArrayList<>();
     DisturbPlan disturb =
         new DisturbPlanner(etcd, clusters, options.environment(), progress, warnings::add)
-            .plan(plan, asked.allowQuorumLoss());
+            .plan(plan, asked);
     return planned(
-        List.of(new Job(plan.source().name() + "-disturbed", plan, options.site())),
+        List.of(
+            new Job(
+                plan.source().name() + (disturb.sizesStorage() ? "" : "-disturbed"),
+                plan,
+                options.site())),
         disturb.expected().plus(DISTURB_OVERHEAD),
         List.of(),
         warnings,
@@ -256,7 +267,11 @@ record Planner(
             List.of(new ObserveBenchmark(plan, length, sessions.get(0), listener.events()).run()));
   }
 
-  private Planned compare(List<Experiment.Compare.Variant> variants) throws InterruptedException {
+  private Planned compare(List<Experiment.Compare.Variant> variants)
+      throws ClusterException, InterruptedException {
+    if (DisturbPlan.sizesStorage(read(variants.get(0).profile()))) {
+      return new DisturbVariants(options, clusters, progress).plan(variants, new Experiment.Run());
+    }
     List<Job> jobs = new ArrayList<>();
     for (Experiment.Compare.Variant variant : variants) {
       Plan plan = read(variant.profile());
@@ -305,7 +320,10 @@ record Planner(
   private Planned planned(
       List<Job> jobs, Duration expected, List<String> notice, List<String> warnings, Body body)
       throws InterruptedException {
-    jobs.forEach(job -> ResourceCheck.of(job, options.environment()).require(job.plan()));
+    for (Job job : jobs) {
+      ResourceCheck.of(job, options.environment()).require(job.plan());
+      DatabaseRoom.of(job, options.environment()).require(job.plan());
+    }
     existing.ifPresent(there -> new ReachableTargets(there).require(jobs.get(0).plan()));
     List<String> all = new ArrayList<>(warnings);
     if (existing.isPresent() && !notice.isEmpty()) {

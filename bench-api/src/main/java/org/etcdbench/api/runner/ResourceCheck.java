@@ -48,7 +48,7 @@ record ResourceCheck(
         Runtime.getRuntime().maxMemory());
   }
 
-  private static OptionalLong freeBytes(Path directory) {
+  static OptionalLong freeBytes(Path directory) {
     return Stream.iterate(directory.toAbsolutePath(), Objects::nonNull, Path::getParent)
         .filter(Files::exists)
         .limit(1)
@@ -129,12 +129,23 @@ record ResourceCheck(
 
   /** What the preflight requires of each host. */
   static HostNeeds hostNeeds(Plan plan) {
+    HostNeeds stored = DatabaseRoom.hostNeeds(plan);
     return new HostNeeds(
-        (long) plan.scenarios().stream().mapToDouble(ResourceCheck::databaseBytes).max().orElse(0),
-        (long) plan.scenarios().stream().mapToDouble(ResourceCheck::indexBytes).max().orElse(0));
+        Math.max(
+            stored.databaseBytes(),
+            (long)
+                plan.scenarios().stream()
+                    .mapToDouble(ResourceCheck::databaseBytes)
+                    .max()
+                    .orElse(0)),
+        Math.max(
+            stored.indexBytes(),
+            (long)
+                plan.scenarios().stream().mapToDouble(ResourceCheck::indexBytes).max().orElse(0)));
   }
 
-  private static double databaseBytes(Scenario test) {
+  /** The least that the keys of a test take in a database. */
+  static double databaseBytes(Scenario test) {
     return ScenarioWrites.prefilled(test)
         .mapToDouble(
             data -> data.keySpace() * (data.keySizeBytes() + data.meanValueBytes() + RECORD_BYTES))

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
@@ -63,7 +64,8 @@ public final class Runner {
     ClusterFactory clusters = new ClusterFactory(options, existing);
     Planner.Planned planned =
         experiment instanceof Experiment.Disturb disturb && !disturb.variants().isEmpty()
-            ? new DisturbVariants(options, clusters, progress).plan(disturb)
+            ? new DisturbVariants(options, clusters, progress)
+                .plan(disturb.variants(), new Experiment.Disturb(disturb.allowQuorumLoss()))
             : new Planner(options, existing, clusters, progress).plan(experiment);
     return new Runner(options, withHostNotice(planned, options), clusters);
   }
@@ -171,15 +173,20 @@ public final class Runner {
         Job job = planned.jobs().get(i);
         ClusterProvider provider = clusters.provider(job, to, listener);
         closer.register((Closeable) provider::close);
+        Optional<DatabaseImages> images = clusters.images(job, to, listener);
+        images.ifPresent(cache -> closer.register((Closeable) cache::close));
         sessions.add(
             new Session(
                 to.id(),
                 provider,
                 version(),
                 options.time(),
-                RunListener.both(listener.runs(i), to.checkpointer(listener::warning)),
+                RunListener.both(
+                    RunListener.both(listener.runs(i), new PrefillNotice(listener::progress)),
+                    to.checkpointer(listener::warning)),
                 test -> options.ownTests().orElseThrow().driver(test),
-                crew));
+                crew,
+                images));
         if (job.resumed().isPresent()) {
           Resumption resumed = job.resumed().get();
           new ResumeCheck(resumed).requireSameEnvironment(job, sessions.get(i));

@@ -1,5 +1,6 @@
 package org.etcdbench.core.cluster;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.HostSetup;
@@ -60,6 +61,17 @@ public interface ClusterProvider extends AutoCloseable {
   default Cluster open(int members, String name, int repetition)
       throws ClusterException, InterruptedException {
     return open(members, name);
+  }
+
+  /**
+   * A new cluster whose members each start from a copy of a database.
+   *
+   * @param database from {@link DatabaseImages}
+   * @throws ClusterException also if the provider cannot give files to its members
+   */
+  default Cluster restore(ClusterRequest request, Path database)
+      throws ClusterException, InterruptedException {
+    throw new ClusterException("cannot restore a database to " + describe());
   }
 
   /** How members are made unequal on purpose. */

@@ -39,6 +39,11 @@ public interface ControlPlane {
     prefill(count, keys, values);
   }
 
+  /** Drops the history before a revision, and waits until the members have freed its pages. */
+  default void compact(long revision) throws ClusterException {
+    throw new ClusterException("this cluster cannot be compacted");
+  }
+
   /** The newest revision that a member knows; 0 where nothing is stored. */
   default long revision() {
     return statuses().stream()

@@ -271,6 +271,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
    * Drops the history of all keys before a revision, and waits until every member that answers has
    * removed it, which takes minutes where there are millions of revisions.
    */
+  @Override
   public void compact(long revision) throws ClusterException {
     calls.authenticate();
     try {

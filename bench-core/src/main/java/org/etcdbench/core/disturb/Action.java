@@ -37,7 +37,11 @@ public enum Action {
   /** Members drop the history of all keys. */
   COMPACT("compact", Of.NOBODY),
   /** A member sends all of its data, as to a backup. */
-  SNAPSHOT("snapshot", Of.VOTER);
+  SNAPSHOT("snapshot", Of.VOTER),
+  /** A member serves a large list repeatedly, each in one response. */
+  LIST("list", Of.VOTER),
+  /** The same in pages. */
+  PAGED_LIST("paged-list", Of.VOTER);
 
   /** To whom something is done if nobody is named. */
   enum Of {

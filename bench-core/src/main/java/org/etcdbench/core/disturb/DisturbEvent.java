@@ -25,6 +25,9 @@ public record DisturbEvent(Action action, String who, String version, When when)
   /** Somebody who does not. */
   public static final String FOLLOWER = "follower";
 
+  /** The learner that joined first. */
+  public static final String LEARNER = "learner";
+
   /** Long enough to see what the step before did. */
   static final Duration USUAL_PAUSE = Duration.ofSeconds(20);
 

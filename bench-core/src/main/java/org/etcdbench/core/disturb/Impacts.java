@@ -3,13 +3,17 @@ package org.etcdbench.core.disturb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +37,19 @@ public record Impacts(Operation operation, RequestLog log) {
 
   /** The share of undisturbed seconds whose median latency counts as usual. */
   private static final double USUAL_SECONDS = 0.9;
+
+  private static final Map<Slo.Figure, Double> QUANTILES =
+      Map.of(
+          Slo.Figure.P50,
+          0.5,
+          Slo.Figure.P90,
+          0.9,
+          Slo.Figure.P99,
+          0.99,
+          Slo.Figure.P999,
+          0.999,
+          Slo.Figure.MAX,
+          1.0);
 
   private static final Duration LEAST_MEANWHILE = Duration.ofSeconds(10);
   private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
@@ -103,6 +120,30 @@ public record Impacts(Operation operation, RequestLog log) {
         p99(responses(atNs, meanwhileNs)),
         p99(responses(meanwhileNs, untilNs)),
         recoveredNs.isPresent() ? (recoveredNs.getAsLong() - atNs) / NS_PER_S : null);
+  }
+
+  /** The requests that were due in a period. */
+  public StorageRun.Requests requests(Span period) {
+    long[] ascending = responses(period.fromNs(), period.toNs());
+    long[] failed = {0};
+    log.read(
+        period.fromNs(), period.toNs(), (member, dueNs, ok, responseNs) -> failed[0] += ok ? 0 : 1);
+    Map<Slo.Figure, Double> responseMs = new EnumMap<>(Slo.Figure.class);
+    if (ascending.length > 0) {
+      QUANTILES.forEach(
+          (figure, quantile) ->
+              responseMs.put(
+                  figure, ascending[(int) Math.ceil(quantile * ascending.length) - 1] / NS_PER_MS));
+      responseMs.put(Slo.Figure.MEAN, Arrays.stream(ascending).average().orElseThrow() / NS_PER_MS);
+    }
+    return new StorageRun.Requests(operation, ascending.length, failed[0], responseMs);
+  }
+
+  /** The longest time in a period without a success on a member; empty if it had no clients. */
+  public Optional<Span> longestGap(String member, Span period) {
+    return log.failures(member, period.fromNs(), period.toNs())[1] == 0
+        ? Optional.empty()
+        : Optional.of(longestGap(member, period.fromNs(), period.toNs()));
   }
 
   /** A 99th percentile takes some requests, also where all is over in a second. */

@@ -75,6 +75,11 @@ public record Script(List<DisturbEvent> events) {
     }
   }
 
+  /** Whether any event has one of these actions. */
+  public boolean has(Action... actions) {
+    return events.stream().map(DisturbEvent::action).anyMatch(List.of(actions)::contains);
+  }
+
   /** How many members join. */
   public int joining() {
     return (int) events.stream().filter(event -> event.action() == Action.ADD).count();
@@ -109,7 +114,8 @@ public record Script(List<DisturbEvent> events) {
       return voters.size() - (int) down.stream().filter(name -> !learners.contains(name)).count();
     }
 
-    void carryOut(DisturbEvent event) {
+    void carryOut(DisturbEvent asked) {
+      DisturbEvent event = asked.who().equals(DisturbEvent.LEARNER) ? ofFirstLearner(asked) : asked;
       boolean unnamed =
           event.who().isEmpty()
               || event.who().equals(DisturbEvent.LEADER)
@@ -149,10 +155,23 @@ public record Script(List<DisturbEvent> events) {
         }
         case RESUME -> back(event, unnamed, true);
         case RESTART -> back(event, unnamed, false);
-        case MOVE_LEADER, UPGRADE, DEFRAGMENT, COMPACT, SNAPSHOT -> {
+        case MOVE_LEADER, UPGRADE, DEFRAGMENT, COMPACT, SNAPSHOT, LIST, PAGED_LIST -> {
           // whoever is there stays there
         }
       }
+    }
+
+    private DisturbEvent ofFirstLearner(DisturbEvent event) {
+      String learner =
+          learners.stream()
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "event "
+                              + event.text()
+                              + ": there is no learner at that point; add one with add-member"));
+      return new DisturbEvent(event.action(), learner, event.version(), event.when());
     }
 
     private void add(DisturbEvent event) {

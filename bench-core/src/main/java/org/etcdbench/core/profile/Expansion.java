@@ -9,6 +9,7 @@ import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Multiplies the lists of a merged layer without problems into scenarios, in a fixed order:
  * operation, consistency, limit, target, load, key size, value size, key space, ttl, watchers,
- * driver, members; the last varies fastest, so that the sizes of one row stand side by side.
+ * database, driver, members; the last varies fastest, so that the sizes of one row stand side by
+ * side.
  */
 final class Expansion {
   private final Layer layer;
@@ -63,7 +65,7 @@ final class Expansion {
             layer.driver().orDefault(Defaults.DRIVER),
             layer.members().orDefault(Defaults.MEMBERS))
         .mapToDouble(axis -> axis.values().size())
-        .reduce(layer.load().loads().size(), (a, b) -> a * b);
+        .reduce(layer.load().loads().size() * layer.database().count(), (a, b) -> a * b);
   }
 
   private void operation(Operation operation) {
@@ -181,9 +183,17 @@ final class Expansion {
   }
 
   private void sizes(Row row, @Nullable Watching watching) {
+    List<Database> each = layer.database().each();
+    if (each.isEmpty()) {
+      sizes(row, watching, null);
+    }
+    each.forEach(database -> sizes(row, watching, database));
+  }
+
+  private void sizes(Row row, @Nullable Watching watching, @Nullable Database database) {
     for (DriverKind driver : layer.driver().orDefault(Defaults.DRIVER).plain()) {
       for (int members : layer.members().orDefault(Defaults.MEMBERS).plain()) {
-        scenarios.add(scenario(members, driver, row, watching));
+        scenarios.add(scenario(members, driver, row, watching).on(database));
       }
     }
   }

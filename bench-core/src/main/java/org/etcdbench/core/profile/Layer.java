@@ -30,7 +30,8 @@ record Layer(
     MixLayer mix,
     Axis<Integer> nodes,
     Axis<Duration> ttl,
-    WatchLayer watch) {
+    WatchLayer watch,
+    DatabaseLayer database) {
 
   /** More than any Kubernetes cluster has. */
   private static final int MAX_NODES = 1_000_000;
@@ -56,7 +57,8 @@ record Layer(
         mix,
         section.axis("nodes", Layer::nodes),
         section.axis("ttl", Bounds.TTL),
-        WatchLayer.read(section));
+        WatchLayer.read(section),
+        DatabaseLayer.read(section));
   }
 
   private static int nodes(String name, String text) {
@@ -88,6 +90,7 @@ record Layer(
         operation.given() ? mix : mix.over(below.mix),
         nodes.over(below.nodes),
         ttl.over(below.ttl),
-        watch.over(below.watch));
+        watch.over(below.watch),
+        database.over(below.database));
   }
 }

@@ -17,6 +17,7 @@ import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.scenario.DatabaseQuota;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
@@ -33,7 +34,8 @@ import org.etcdbench.core.scenario.WhatIf;
 /** Reads the top level of a profile's tree. */
 final class PlanReader {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+");
-  private static final Pattern VERSION = Pattern.compile("v?\\d+(\\.\\d+){0,2}(-[A-Za-z0-9.]+)?");
+  private static final Pattern VERSION =
+      Pattern.compile("latest|v?\\d+(\\.\\d+){0,2}(-[A-Za-z0-9.]+)?");
   private static final Pattern ANY = Pattern.compile("(?s).*");
   private static final Pattern NOT_BLANK = Pattern.compile("\\S.*");
 
@@ -75,7 +77,8 @@ final class PlanReader {
     Section etcd = top.inner("etcd", Keys.ETCD);
     String version =
         etcd.single(
-                "version", Values.text(VERSION, "a full or partial version, like 3.5 or 3.5.12"))
+                "version",
+                Values.text(VERSION, "a full or partial version, like 3.5 or 3.5.12, or latest"))
             .only("")
             .replaceFirst("^v", "");
     List<String> args = args(etcd);
@@ -98,7 +101,7 @@ final class PlanReader {
         scenarios,
         runs,
         version,
-        args,
+        DatabaseQuota.fit(args, scenarios),
         maxErrorPct,
         warmup.longest(),
         limit,
@@ -238,6 +241,9 @@ final class PlanReader {
       problems.add(
           Place.of(file),
           "the loopback driver does not connect to etcd, so etcd.tls and etcd.auth must be false");
+    }
+    if (scenarios.stream().anyMatch(scenario -> scenario.stored().isPresent())) {
+      problems.add(Place.of(file), "the loopback driver does not connect to etcd; remove db-size");
     }
     if (equipped) {
       problems.add(

@@ -75,6 +75,7 @@ public final class Profiles {
     AccessSettings settings = AccessReader.read(top);
     refuseToEquip(top, file, problems);
     refuseToPlace(top, file, problems);
+    refuseToFill(top, file, problems);
     problems.throwIfAny();
     return settings;
   }
@@ -124,6 +125,18 @@ public final class Profiles {
           Place.of(file),
           "etcd.auth applies only to managed members, not to an existing cluster; remove it or use -p etcd.auth=false, and specify the user with access: or --user and"
               + " --password-file");
+    }
+  }
+
+  private static void refuseToFill(Section top, String file, Problems problems) {
+    boolean inScenario =
+        top.node("scenarios").orElse(null) instanceof ListNode list
+            && list.items().stream()
+                .anyMatch(item -> item instanceof MapNode map && map.find("db-size").isPresent());
+    if (top.has("db-size") || inScenario) {
+      problems.add(
+          Place.of(file),
+          "db-size applies only to managed members, not to an existing cluster; remove it, or remove --endpoints");
     }
   }
 

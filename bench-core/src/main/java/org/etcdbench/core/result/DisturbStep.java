@@ -3,6 +3,7 @@ package org.etcdbench.core.result;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.core.scenario.Database;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param seen changes that were observed in members during the step
  * @param joined the member that it added; null if none, and in results that predate this field
  * @param run the repetition that it belongs to, from 1; null in results that predate this field
+ * @param database that the members started with; null for an empty one
  */
 public record DisturbStep(
     String event,
@@ -28,7 +30,8 @@ public record DisturbStep(
     List<RequestImpact> impacts,
     List<SeenChange> seen,
     @Nullable String joined,
-    @Nullable Integer run) {
+    @Nullable Integer run,
+    @Nullable Database database) {
 
   /** Copies the lists. */
   public DisturbStep {
@@ -36,6 +39,20 @@ public record DisturbStep(
     Objects.requireNonNull(what, "what is null");
     impacts = List.copyOf(impacts);
     seen = List.copyOf(seen);
+  }
+
+  /** A step on members that started empty. */
+  public DisturbStep(
+      String event,
+      String what,
+      @Nullable String failure,
+      double atSeconds,
+      double tookSeconds,
+      List<RequestImpact> impacts,
+      List<SeenChange> seen,
+      @Nullable String joined,
+      @Nullable Integer run) {
+    this(event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, null);
   }
 
   /** A step of the only run. */
@@ -71,7 +88,13 @@ public record DisturbStep(
   /** The same step in the given repetition. */
   public DisturbStep inRun(int number) {
     return new DisturbStep(
-        event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, number);
+        event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, number, database);
+  }
+
+  /** The same step on members that started with this database; null for an empty one. */
+  public DisturbStep on(@Nullable Database other) {
+    return new DisturbStep(
+        event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, other);
   }
 
   /** Why it failed; empty if it succeeded. */

@@ -151,7 +151,13 @@ public record Finding(Code code, String message) {
     /** Members serve gRPC through Go's HTTP server on a TLS port, which limits throughput. */
     SHARED_TLS_PORT(Severity.NOTE),
     /** The members' hosts are unequal, so results depend on where the members ran. */
-    HOSTS_DIFFER(Severity.NOTE);
+    HOSTS_DIFFER(Severity.NOTE),
+    /** The database was more than 10% from its requested size when the run started. */
+    DB_SIZE_DIFFERS(Severity.NOTE),
+    /** An etcd version whose compaction is known to delay requests compacted during the run. */
+    COMPACTION_BUG(Severity.NOTE),
+    /** An etcd version that omits batches from its compaction pause metric compacted. */
+    COMPACTION_PAUSES_INCOMPLETE(Severity.NOTE);
 
     private final Severity severity;
 

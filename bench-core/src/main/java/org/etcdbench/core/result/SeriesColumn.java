@@ -55,7 +55,9 @@ public enum SeriesColumn {
   /** The part of it that is in use. */
   DB_IN_USE_BYTES,
   /** Goroutines of a member. */
-  GOROUTINES;
+  GOROUTINES,
+  /** The part of a member's resident memory that the Go runtime holds. */
+  HEAP_BYTES;
 
   /** The column's name in the file. */
   public String label() {

@@ -51,21 +51,22 @@ final class AuditedKeys {
             Arrival.POISSON,
             load.maxInFlight());
     return new Scenario(
-        writes.members(),
-        writes.driver(),
-        Operation.PUT,
-        null,
-        writes.target(),
-        fewer,
-        new Data(
-            DIGITS,
-            writes.data().valueSizeBytes(),
-            (long) Math.pow(10, DIGITS),
-            KeyOrder.SEQUENTIAL,
-            writes.data().seed()),
-        writes.warmup(),
-        writes.measurement(),
-        writes.timeout());
+            writes.members(),
+            writes.driver(),
+            Operation.PUT,
+            null,
+            writes.target(),
+            fewer,
+            new Data(
+                DIGITS,
+                writes.data().valueSizeBytes(),
+                (long) Math.pow(10, DIGITS),
+                KeyOrder.SEQUENTIAL,
+                writes.data().seed()),
+            writes.warmup(),
+            writes.measurement(),
+            writes.timeout())
+        .on(writes.database());
   }
 
   /** The number that a key ends with. */

@@ -76,7 +76,7 @@ public final class Benchmark {
     this.listener = session.listener();
     boolean equalMembers = clusters.memberCpus().flatMap(MemberCpus::equalShare).isPresent();
     this.rows = new MeasuredRows(new Judge(plan.maxErrorPct(), equalMembers), plan.scenarios());
-    this.sharing = new Sharing(clusters, plan.freshMembers(), listener);
+    this.sharing = new Sharing(session, plan.freshMembers());
   }
 
   /**

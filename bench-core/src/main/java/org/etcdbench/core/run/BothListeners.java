@@ -96,4 +96,10 @@ record BothListeners(RunListener first, RunListener second) implements RunListen
   public RequestListener requests(Scenario scenario, IterationResult.Kind kind) {
     return first.requests(scenario, kind).and(second.requests(scenario, kind));
   }
+
+  @Override
+  public void prefilling(long doneBytes, long totalBytes) {
+    first.prefilling(doneBytes, totalBytes);
+    second.prefilling(doneBytes, totalBytes);
+  }
 }

@@ -17,6 +17,7 @@ import org.etcdbench.core.capacity.Search;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
@@ -126,8 +127,15 @@ public final class CapacityBenchmark {
 
   private CapacityResult search(Scenario test, int search, Instant startedAt)
       throws ClusterException, InterruptedException {
+    InitialData data = InitialData.of(List.of(test), List.of());
+    if (!warm && GeneratorWarmup.apart(plan, session, data)) {
+      warm = true;
+    }
     HeldCluster held =
-        new HeldCluster(clusters.open(test.members(), test.id() + ".s" + search, search), runs);
+        HeldCluster.open(
+            session,
+            new ClusterRequest(test.members(), test.id() + ".s" + search, search, false, false),
+            data);
     CapacityResult result;
     try {
       result = search(test, search, held, startedAt);

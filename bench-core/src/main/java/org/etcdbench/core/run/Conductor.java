@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterChanges;
 import org.etcdbench.core.cluster.ClusterException;
@@ -15,6 +16,8 @@ import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.disturb.When;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.result.StorageRun.Kind;
+import org.etcdbench.core.run.StepRecord.Work;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,12 @@ final class Conductor {
   /** The member that the current event added. */
   private @Nullable String joined;
 
+  /** When the current event was done, if it then went on to measure something. */
+  private OptionalLong doneNs = OptionalLong.empty();
+
+  /** What the current event cost the cluster. */
+  private @Nullable Work work;
+
   /**
    * Of a cluster that is followed.
    *
@@ -76,11 +85,13 @@ final class Conductor {
   StepRecord carryOut(DisturbEvent event) throws InterruptedException {
     long fromNs = time.nanoTime();
     joined = null;
+    work = null;
+    doneNs = OptionalLong.empty();
     try {
       await(event.when());
       fromNs = time.nanoTime();
       String what = act(event);
-      lastDoneNs = time.nanoTime();
+      lastDoneNs = doneNs.orElseGet(time::nanoTime);
       return step(event, what, null, fromNs);
     } catch (ClusterException | IllegalArgumentException e) {
       // the latter of a member that an earlier event removed
@@ -94,7 +105,13 @@ final class Conductor {
 
   private StepRecord step(DisturbEvent event, String what, @Nullable String failure, long fromNs) {
     return new StepRecord(
-        event.text(), what, failure, fromNs - originNs, lastDoneNs - originNs, joined);
+        event.text(),
+        what,
+        failure,
+        fromNs - originNs,
+        lastDoneNs - originNs,
+        joined,
+        failure == null ? work : null);
   }
 
   private void await(When when) throws ClusterException, InterruptedException {
@@ -117,8 +134,7 @@ final class Conductor {
   private void awaitCaughtUp() throws ClusterException, InterruptedException {
     String who = learner();
     long startNs = time.nanoTime();
-    Duration toRespond =
-        PATIENCE.plusSeconds(timeline.largestDatabaseBytes() / SLOWEST_BYTES_PER_SEC);
+    Duration toRespond = toRespond();
     while (timeline.joining(who).map(MemberTimeline.Joining::caughtUpNs).isEmpty()) {
       long waitedNs = time.nanoTime() - startNs;
       String gone = cluster.gone().get(who);
@@ -140,7 +156,11 @@ final class Conductor {
   private String act(DisturbEvent event) throws ClusterException, InterruptedException {
     return switch (event.action()) {
       case ADD -> add();
-      case PROMOTE -> promote(event.who().isEmpty() ? learner() : event.who());
+      case PROMOTE ->
+          promote(
+              event.who().isEmpty() || event.who().equals(DisturbEvent.LEARNER)
+                  ? learner()
+                  : event.who());
       case REMOVE -> remove(one(event));
       case REPLACE -> remove(one(event)) + "; " + add();
       case MOVE_LEADER -> moveLeader();
@@ -153,14 +173,11 @@ final class Conductor {
         yield "the network partition was healed";
       }
       case UPGRADE -> upgrade(event.version());
-      case DEFRAGMENT -> {
-        String who = one(event);
-        String named = named(who);
-        changes.defragment(who);
-        yield named + " was defragmented";
-      }
+      case DEFRAGMENT -> defragment(one(event));
+      case LIST, PAGED_LIST -> list(one(event), event.action() == Action.PAGED_LIST);
       case COMPACT -> {
         changes.compact();
+        work = new Work(Kind.COMPACTION, "", null, null);
         yield "the key history was compacted";
       }
       case SNAPSHOT -> {
@@ -173,6 +190,43 @@ final class Conductor {
             changes.snapshot(who) / BYTES_PER_MB);
       }
     };
+  }
+
+  private String defragment(String who) throws ClusterException, InterruptedException {
+    String named = named(who);
+    OptionalLong before = timeline.databaseBytes(who);
+    changes.defragment(who);
+    doneNs = OptionalLong.of(time.nanoTime());
+    // the second response is to a poll that started after the defragmentation
+    awaitAnswer(who, time.nanoTime());
+    awaitAnswer(who, time.nanoTime());
+    OptionalLong after = timeline.databaseBytes(who);
+    work =
+        new Work(
+            Kind.DEFRAGMENTATION,
+            who,
+            null,
+            before.isPresent() && after.isPresent()
+                ? Long.valueOf(Math.max(0, before.getAsLong() - after.getAsLong()))
+                : null);
+    return named + " was defragmented";
+  }
+
+  private String list(String who, boolean paged) throws ClusterException, InterruptedException {
+    Endpoint member =
+        changes.members().stream()
+            .filter(one -> one.member().equals(who))
+            .findFirst()
+            .orElseThrow(() -> new ClusterException("there is no member named " + who));
+    String named = named(who);
+    LargeList list = LargeList.repeat(member, paged, cluster.access(), time);
+    work = new Work(paged ? Kind.PAGED_LIST : Kind.LIST, who, list.medianSeconds(), list.bytes());
+    return String.format(
+        Locale.ROOT,
+        "%s served %slists of %.0f MB",
+        named,
+        paged ? "paged " : "",
+        list.bytes() / BYTES_PER_MB);
   }
 
   /** Something that a cluster refuses while it is not well. */
@@ -201,6 +255,7 @@ final class Conductor {
     Map.Entry<Endpoint, String> added = persist(changes::add);
     timeline.follow(added.getKey(), true);
     joined = added.getKey().member();
+    work = new Work(Kind.JOIN, added.getKey().member(), null, null);
     return added.getKey().member() + " joined as a learner" + added.getValue();
   }
 
@@ -273,6 +328,7 @@ final class Conductor {
     long fromNs = time.nanoTime();
     changes.start(who);
     awaitAnswer(who, fromNs);
+    work = new Work(Kind.RESTART, who, (time.nanoTime() - fromNs) / NS_PER_S, null);
     return named + " was restarted";
   }
 
@@ -300,14 +356,22 @@ final class Conductor {
   }
 
   private void awaitAnswer(String who, long sinceNs) throws ClusterException, InterruptedException {
-    long deadlineNs = time.nanoTime() + PATIENCE.toNanos();
+    Duration limit = toRespond();
+    long deadlineNs = time.nanoTime() + limit.toNanos();
     while (!timeline.answeredSince(who, sinceNs)) {
+      String gone = cluster.gone().get(who);
+      if (gone != null) {
+        throw new ClusterException(who + " is not running: " + gone);
+      }
       if (time.nanoTime() - deadlineNs > 0) {
-        throw new ClusterException(
-            who + " did not respond within " + (long) (PATIENCE.toNanos() / NS_PER_S) + " s");
+        throw new ClusterException(who + " did not respond within " + limit.toSeconds() + " s");
       }
       time.sleep(POLL);
     }
+  }
+
+  private Duration toRespond() {
+    return PATIENCE.plusSeconds(timeline.largestDatabaseBytes() / SLOWEST_BYTES_PER_SEC);
   }
 
   /** Such as {@code m1, the leader,}. */
@@ -321,6 +385,17 @@ final class Conductor {
           .leader()
           .filter(who -> !down.contains(who))
           .orElseThrow(() -> new ClusterException("the cluster has no leader"));
+    }
+    if (event.who().equals(DisturbEvent.LEARNER)) {
+      return learner();
+    }
+    List<String> voters =
+        changes.members().stream()
+            .map(Endpoint::member)
+            .filter(who -> !timeline.learners().contains(who))
+            .toList();
+    if (event.who().isEmpty() && voters.size() == 1) {
+      return voters.get(0);
     }
     boolean unnamed = event.who().isEmpty() || event.who().equals(DisturbEvent.FOLLOWER);
     return unnamed ? follower() : event.who();

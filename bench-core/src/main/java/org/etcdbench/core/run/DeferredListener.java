@@ -11,7 +11,8 @@ import org.etcdbench.core.scenario.Scenario;
 
 /**
  * Collects the events of a run on another thread, so that listeners see one run after the other, on
- * one thread. Only individual requests are passed on at once, for live metrics.
+ * one thread. Only individual requests, for live metrics, and the progress of a prefill are passed
+ * on at once.
  */
 final class DeferredListener implements RunListener {
 
@@ -72,5 +73,10 @@ final class DeferredListener implements RunListener {
   @Override
   public void runWentWrong(Scenario scenario, int run, Cluster cluster) {
     events.add(() -> target.runWentWrong(scenario, run, cluster));
+  }
+
+  @Override
+  public void prefilling(long doneBytes, long totalBytes) {
+    target.prefilling(doneBytes, totalBytes);
   }
 }

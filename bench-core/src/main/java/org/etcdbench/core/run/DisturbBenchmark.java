@@ -61,13 +61,18 @@ public final class DisturbBenchmark {
         benchmarks.stream().map(one -> new DisturbedRuns(one.disturb, one.session)).toList();
     int count = benchmarks.size();
     int runs = benchmarks.get(0).disturb.runs();
+    int databases = benchmarks.get(0).disturb.byDatabase().size();
     Status status = Status.COMPLETE;
-    for (int turn = 0; turn < runs * count && status == Status.COMPLETE; turn++) {
-      int run = turn / count + 1;
-      int index = run % 2 == 1 ? turn % count : count - 1 - turn % count;
+    for (int turn = 0; turn < runs * databases * count && status == Status.COMPLETE; turn++) {
+      int round = turn / count;
+      int run = round / databases + 1;
+      int index = round % 2 == 0 ? turn % count : count - 1 - turn % count;
       DisturbBenchmark next = benchmarks.get(index);
       next.listener.runStarted(index, run, runs);
-      Benchmark.End end = next.runOnce(run);
+      Benchmark.End end =
+          next.runOnce(
+              next.disturb.byDatabase().get(round % databases),
+              new DisturbedRun.Turn(run, round + 1));
       results.get(index).add(end);
       status = end.result().status();
     }
@@ -75,9 +80,10 @@ public final class DisturbBenchmark {
     return results.stream().map(result -> result.end(last)).toList();
   }
 
-  private Benchmark.End runOnce(int run) {
-    return new DisturbedRun(disturb.plan(), session, listener, new Scripted(), run)
-        .run(run == 1 ? "disturbed" : "disturbed.r" + run);
+  private Benchmark.End runOnce(Plan plan, DisturbedRun.Turn turn) {
+    plan.scenarios().get(0).stored().ifPresent(listener::databaseChosen);
+    return new DisturbedRun(plan, session, listener, new Scripted(), turn)
+        .run(turn.ordinal() == 1 ? "disturbed" : "disturbed.r" + turn.ordinal());
   }
 
   private final class Scripted implements DisturbedRun.Changes {
@@ -104,11 +110,26 @@ public final class DisturbBenchmark {
             return;
           }
         }
-        listener.calm(DisturbPlan.CALM);
-        time.sleep(DisturbPlan.CALM);
+        listener.calm(disturb.calm());
+        time.sleep(disturb.calm());
       } finally {
         alarm.ifPresent(Runnable::run);
       }
+    }
+
+    @Override
+    public List<KeySet> keys() {
+      return disturb.keys();
+    }
+
+    @Override
+    public boolean grows() {
+      return disturb.grows();
+    }
+
+    @Override
+    public boolean sizesStorage() {
+      return disturb.sizesStorage();
     }
 
     @Override

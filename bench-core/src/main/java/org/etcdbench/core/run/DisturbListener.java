@@ -3,6 +3,7 @@ package org.etcdbench.core.run;
 import java.time.Duration;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
+import org.etcdbench.core.scenario.Database;
 
 /** Told how a cluster is disturbed, by the thread that does it. */
 public interface DisturbListener {
@@ -13,6 +14,9 @@ public interface DisturbListener {
    * @param run its number, from 1 to {@code runs}
    */
   default void runStarted(int variant, int run, int runs) {}
+
+  /** The members of the run that has just started get this database. */
+  default void databaseChosen(Database database) {}
 
   /** All loads run. */
   default void loadStarted() {}

@@ -3,10 +3,13 @@ package org.etcdbench.core.run;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.disturb.Script;
@@ -21,10 +24,16 @@ import org.etcdbench.core.scenario.Scenario;
  * @param plan its scenarios are the load, all of them at once
  * @param script what is to be done
  * @param binaries of etcd, by the versions that upgrades name
+ * @param sizesStorage whether the answer is the figures of each database rather than the impact of
+ *     each event
  */
-public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) {
+public record DisturbPlan(
+    Plan plan, Script script, Map<String, Path> binaries, boolean sizesStorage) {
   /** Nothing happens after the last event for so long, so that it shows what came of that. */
   static final Duration CALM = Duration.ofSeconds(20);
+
+  /** The figures of a database end with the last event; this lets its requests complete. */
+  private static final Duration SHORT_CALM = Duration.ofSeconds(7);
 
   /** The audit, starting new members, and the warm-up. */
   private static final Duration BETWEEN_RUNS = Duration.ofSeconds(15);
@@ -36,7 +45,52 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
   public DisturbPlan {
     Objects.requireNonNull(script, "script is null");
     binaries = Map.copyOf(binaries);
-    requireLoads(plan, expected(script));
+    for (Plan one : byDatabase(plan)) {
+      requireLoads(one, expected(script));
+      if (sizesStorage && one.scenarios().get(0).stored().isEmpty()) {
+        throw new IllegalArgumentException(
+            "every test of this profile needs db-size; set it at the top level");
+      }
+    }
+  }
+
+  /** A plan whose answer is the impact of each event. */
+  public DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) {
+    this(plan, script, binaries, false);
+  }
+
+  /** Whether {@code run} takes this plan although it has events. */
+  public static boolean sizesStorage(Plan plan) {
+    return !plan.source().script().isEmpty()
+        && plan.scenarios().stream().anyMatch(test -> test.stored().isPresent());
+  }
+
+  /** The loads that run together: those with the same database. */
+  public List<Plan> byDatabase() {
+    return byDatabase(plan);
+  }
+
+  private static List<Plan> byDatabase(Plan plan) {
+    return plan.scenarios().stream()
+        .collect(Collectors.groupingBy(Scenario::stored, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(plan::with)
+        .toList();
+  }
+
+  /** The keys that its events need. */
+  List<KeySet> keys() {
+    return script.has(Action.LIST, Action.PAGED_LIST) ? List.of(LargeList.keys()) : List.of();
+  }
+
+  boolean grows() {
+    return script.has(Action.ADD, Action.REPLACE);
+  }
+
+  /** How long the load continues after the last event. */
+  Duration calm() {
+    return sizesStorage ? SHORT_CALM : CALM;
   }
 
   /**
@@ -107,7 +161,19 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
 
   /** About how long it takes from the start of the first load to the end of the last. */
   public Duration expected() {
-    return expected(script).plus(BETWEEN_RUNS).multipliedBy(runs()).minus(BETWEEN_RUNS);
+    Duration all = BETWEEN_RUNS.negated();
+    for (Plan one : byDatabase()) {
+      DatabaseTimes times = DatabaseTimes.of(one.scenarios());
+      Duration run =
+          expected(script)
+              .minus(CALM)
+              .plus(calm())
+              .plus(BETWEEN_RUNS)
+              .plus(times.restore(grows()))
+              .plus(times.events(script));
+      all = all.plus(times.build()).plus(run.multipliedBy(runs()));
+    }
+    return all;
   }
 
   /**
@@ -115,14 +181,14 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
    * load.
    */
   public List<Duration> schedule() {
-    return schedule(script, Duration.ZERO);
+    return schedule(script, Duration.ZERO, calm());
   }
 
   private static Duration expected(Script script) {
-    return schedule(script, EACH).get(script.events().size());
+    return schedule(script, EACH, CALM).get(script.events().size());
   }
 
-  private static List<Duration> schedule(Script script, Duration catchUp) {
+  private static List<Duration> schedule(Script script, Duration catchUp, Duration calm) {
     List<Duration> times = new ArrayList<>();
     Duration sum = Duration.ZERO;
     for (DisturbEvent event : script.events()) {
@@ -134,8 +200,11 @@ public record DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) 
         sum = sum.plus(catchUp);
       }
       times.add(sum);
+      if (event.action() == Action.LIST || event.action() == Action.PAGED_LIST) {
+        sum = sum.plus(LargeList.LENGTH);
+      }
     }
-    times.add(sum.plus(CALM));
+    times.add(sum.plus(calm));
     return times;
   }
 }

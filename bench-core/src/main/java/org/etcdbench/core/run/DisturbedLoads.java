@@ -2,6 +2,7 @@ package org.etcdbench.core.run;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberHosts;
@@ -41,6 +43,7 @@ final class DisturbedLoads implements AutoCloseable {
   private final GuardMonitor monitor;
   private final long originNs;
   private final int run;
+  private final int ordinal;
   private final Map<Operation, RequestLog> logs = new EnumMap<>(Operation.class);
   private final WriteLedger ledger = new WriteLedger();
   private final Map<Scenario, Row> rows = new LinkedHashMap<>();
@@ -65,12 +68,13 @@ final class DisturbedLoads implements AutoCloseable {
    * Loads that have not started.
    *
    * @param originNs the clock reading from which request times are counted
-   * @param run the number of the repetition, from 1
    */
-  DisturbedLoads(Plan plan, Session session, GuardMonitor monitor, long originNs, int run) {
-    this.run = run;
+  DisturbedLoads(
+      Plan plan, Session session, GuardMonitor monitor, long originNs, DisturbedRun.Turn turn) {
+    this.run = turn.run();
+    this.ordinal = turn.ordinal();
     // other workers reconnect when this number changes, and each run has new members
-    this.begins = run - 1;
+    this.begins = ordinal - 1;
     this.plan = plan;
     this.session = session;
     this.monitor = monitor;
@@ -148,9 +152,13 @@ final class DisturbedLoads implements AutoCloseable {
    * One row for each load that has run.
    *
    * @param ofCluster findings that apply to every row
+   * @param ofMembers their metrics, which are stored with the first row
    */
   List<ScenarioResult> rows(
-      ClusterSnapshot before, ClusterSnapshot after, List<Finding> ofCluster) {
+      ClusterSnapshot before,
+      ClusterSnapshot after,
+      List<Finding> ofCluster,
+      List<SeriesPoint> ofMembers) {
     Cluster cluster = monitor.guards().cluster();
     List<ScenarioResult> judged = new ArrayList<>();
     rows.forEach(
@@ -168,7 +176,7 @@ final class DisturbedLoads implements AutoCloseable {
           RunResult result =
               new RunResult(
                       run,
-                      (run - 1) * rows.size() + judged.size() + 1,
+                      (ordinal - 1) * rows.size() + judged.size() + 1,
                       row.iterations.get(0).startedAt(),
                       cluster.keyPrefix(),
                       row.pinned,
@@ -178,7 +186,16 @@ final class DisturbedLoads implements AutoCloseable {
                       null,
                       findings)
                   .at(cluster.hosts().map(MemberHosts::placement).orElse(List.of()));
-          session.listener().observed(scenario, run, row.series);
+          session
+              .listener()
+              .observed(
+                  scenario,
+                  run,
+                  Stream.concat(
+                          row.series.stream(),
+                          judged.isEmpty() ? ofMembers.stream() : Stream.empty())
+                      .sorted(Comparator.comparing(SeriesPoint::at))
+                      .toList());
           judged.add(Judge.judgeDisturbed(scenario, result.by(row.team.results())));
         });
     return judged;

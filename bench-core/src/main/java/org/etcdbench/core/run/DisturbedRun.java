@@ -4,8 +4,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.PauseMeter;
 import org.etcdbench.core.observe.Trouble;
@@ -15,12 +17,15 @@ import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.verdict.ClusterFindings;
+import org.etcdbench.core.verdict.DatabaseChecks;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +41,8 @@ final class DisturbedRun {
   private final Time time;
   private final DisturbListener listener;
   private final Changes changes;
-  private final int run;
+  private final Turn turn;
+  private @Nullable List<StorageRun> storage;
   private List<DisturbStep> steps = List.of();
   private List<ScenarioResult> rows = List.of();
   private @Nullable WriteAudit audit;
@@ -54,11 +60,36 @@ final class DisturbedRun {
       DisturbedLoads loads,
       long originNs) {}
 
+  /**
+   * The place of a run.
+   *
+   * @param run the number of the repetition, from 1
+   * @param ordinal among the runs on all databases, from 1
+   */
+  record Turn(int run, int ordinal) {
+    static final Turn ONLY = new Turn(1, 1);
+  }
+
   /** What changes the cluster: the events of a script, or its operator. */
   interface Changes {
 
     /** Starts the loads, and returns when they are to end. */
     void await(Stage stage) throws ClusterException, InterruptedException;
+
+    /** The keys that the changes need. */
+    default List<KeySet> keys() {
+      return List.of();
+    }
+
+    /** Whether members will be added. */
+    default boolean grows() {
+      return false;
+    }
+
+    /** Whether to record the figures that depend on the size of the database. */
+    default boolean sizesStorage() {
+      return false;
+    }
 
     /** All members, including those that were added. */
     List<Endpoint> members(Cluster cluster);
@@ -71,13 +102,10 @@ final class DisturbedRun {
     StepImpacts steps(Stage stage, long endNs);
   }
 
-  /**
-   * A run that has not started.
-   *
-   * @param run the number of the repetition, from 1
-   */
-  DisturbedRun(Plan plan, Session session, DisturbListener listener, Changes changes, int run) {
-    this.run = run;
+  /** A run that has not started. */
+  DisturbedRun(Plan plan, Session session, DisturbListener listener, Changes changes, Turn turn) {
+    this.turn = turn;
+    this.storage = changes.sizesStorage() ? List.of() : null;
     this.plan = plan;
     this.session = session;
     this.time = session.time();
@@ -90,10 +118,16 @@ final class DisturbedRun {
     Instant startedAt = time.now();
     String failure = null;
     try {
-      HeldCluster held =
-          new HeldCluster(
-              session.clusters().open(plan.sizes().get(0), name, run), session.listener());
-      use(held);
+      InitialData data = InitialData.of(plan.scenarios(), changes.keys());
+      // later runs on large data find the generator warm, because their process is the same
+      boolean warm =
+          (data.large() && turn.ordinal() > 1) || GeneratorWarmup.apart(plan, session, data);
+      use(
+          HeldCluster.open(
+              session,
+              new ClusterRequest(plan.sizes().get(0), name, turn.run(), false, changes.grows()),
+              data),
+          warm);
     } catch (InterruptedException e) {
       interrupted = true;
       failure = Benchmark.leftBehind(e);
@@ -109,12 +143,15 @@ final class DisturbedRun {
     return new Benchmark.End(
         session
             .result(plan, startedAt, status, rows)
-            .withDisturbance(new DisturbResult(steps, audit)),
+            .withDisturbance(new DisturbResult(steps, audit, storage)),
         failure);
   }
 
-  private void use(HeldCluster held) throws ClusterException, InterruptedException {
+  private void use(HeldCluster held, boolean warm) throws ClusterException, InterruptedException {
     try {
+      if (!warm) {
+        GeneratorWarmup.before(plan, session, held.cluster(), plan.sizes().get(0));
+      }
       prepare(held);
       measure(held.cluster());
     } catch (ClusterException | InterruptedException | RuntimeException e) {
@@ -126,7 +163,6 @@ final class DisturbedRun {
 
   private void prepare(HeldCluster held) throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
-    GeneratorWarmup.before(plan, session, cluster, plan.sizes().get(0));
     for (Scenario scenario : plan.scenarios()) {
       held.prefill()
           .prepare(
@@ -146,24 +182,33 @@ final class DisturbedRun {
         MemberTimeline timeline =
             new MemberTimeline(cluster.access(), cluster.tokens(), time, originNs);
         PauseMeter pauses = PauseMeter.start(time);
-        DisturbedLoads loads = new DisturbedLoads(plan, session, monitor, originNs, run)) {
+        MemberSampler sampler =
+            MemberSampler.start(
+                plan.observe().targets(cluster.metricsUrls()), cluster.access(), time);
+        DisturbedLoads loads = new DisturbedLoads(plan, session, monitor, originNs, turn)) {
       cluster.endpoints().forEach(member -> timeline.follow(member, false));
       Stage stage = new Stage(cluster, monitor, timeline, loads, originNs);
       await(stage);
       long endNs = monitor.stoppedAtNs().orElseGet(time::nanoTime) - originNs;
       Optional<Trouble> trouble = monitor.trouble();
       loads.end();
+      StepImpacts impacts = changes.steps(stage, endNs);
       steps =
-          changes.steps(stage, endNs).measure(loads.logs(), pauses.pausesNs(originNs)).stream()
-              .map(step -> step.inRun(run))
+          impacts.measure(loads.logs(), pauses.pausesNs(originNs)).stream()
+              .map(step -> step.inRun(turn.run()).on(plan.scenarios().get(0).database()))
               .toList();
+      if (changes.sizesStorage() && !steps.isEmpty()) {
+        storage = List.of(storageRun(before, new StoragePhases(impacts, loads.logs()), sampler));
+      }
+      findings.addAll(ofDatabase(before, impacts, sampler));
       trouble.map(ClusterFindings::of).ifPresent(findings::add);
       findings.addAll(unobserved(timeline));
       rows =
           loads.rows(
               before,
               cluster.managed() && !interrupted ? cluster.snapshot(false) : ClusterSnapshot.NONE,
-              findings);
+              findings,
+              sampler.points());
       requireAllWorkers();
       listener.auditStarted();
       audit = loads.audit(timeline.liveVoters(changes.members(cluster))).orElse(null);
@@ -171,6 +216,30 @@ final class DisturbedRun {
         throw new ClusterException("the load was stopped: " + trouble.get().sentence());
       }
     }
+  }
+
+  private StorageRun storageRun(
+      ClusterSnapshot before, StoragePhases phases, MemberSampler sampler) {
+    return new StorageRun(
+        plan.scenarios().get(0).stored().orElseThrow(),
+        turn.run(),
+        before.answered().stream().mapToLong(MemberStatus::dbSizeBytes).max().orElse(0),
+        before.answered().stream().mapToLong(MemberStatus::dbSizeInUseBytes).max().orElse(0),
+        phases.measure(),
+        sampler.memory());
+  }
+
+  private List<Finding> ofDatabase(
+      ClusterSnapshot before, StepImpacts impacts, MemberSampler sampler) {
+    boolean compacted =
+        DatabaseChecks.compacted(sampler.metrics())
+            || impacts.steps().stream()
+                .flatMap(step -> Stream.ofNullable(step.work()))
+                .anyMatch(work -> work.kind() == StorageRun.Kind.COMPACTION);
+    return Stream.concat(
+            DatabaseChecks.size(plan.scenarios().get(0), before).stream(),
+            compacted ? DatabaseChecks.compaction(before).stream() : Stream.empty())
+        .toList();
   }
 
   /** Ctrl-C ends the load, but the writes so far are still audited. */

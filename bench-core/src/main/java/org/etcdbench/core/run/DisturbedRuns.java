@@ -45,7 +45,10 @@ final class DisturbedRuns {
   Benchmark.End end(Status last) {
     long complete = ends.stream().filter(end -> end.result().status() == Status.COMPLETE).count();
     return new Benchmark.End(
-        result(complete == disturb.runs() ? Status.COMPLETE : last),
+        result(
+            complete == (long) disturb.runs() * disturb.byDatabase().size()
+                ? Status.COMPLETE
+                : last),
         ends.stream().flatMap(end -> end.failed().stream()).findFirst().orElse(null));
   }
 
@@ -63,7 +66,19 @@ final class DisturbedRuns {
     Instant startedAt = results.isEmpty() ? session.time().now() : results.get(0).startedAt();
     return session
         .result(disturb.plan(), startedAt, status, List.copyOf(rows.values()))
-        .withDisturbance(merge(measured));
+        .withDisturbance(withStorage(merge(measured), measured));
+  }
+
+  private DisturbResult withStorage(DisturbResult merged, List<DisturbResult> runs) {
+    return disturb.sizesStorage()
+        ? new DisturbResult(
+            merged.steps(),
+            merged.audit(),
+            runs.stream()
+                .flatMap(run -> Stream.ofNullable(run.storage()))
+                .flatMap(List::stream)
+                .toList())
+        : merged;
   }
 
   private static ScenarioResult merge(ScenarioResult first, ScenarioResult second) {

@@ -2,6 +2,8 @@ package org.etcdbench.core.run;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.CpuDemand;
@@ -42,7 +44,27 @@ public final class Estimate {
 
   /** The whole plan. */
   public static Duration of(Plan plan) {
-    return ofRuns(plan).plus(ofGeneratorWarmup(plan).multipliedBy(plan.forked() ? plan.runs() : 1));
+    return ofRuns(plan)
+        .plus(ofGeneratorWarmup(plan).multipliedBy(plan.forked() ? plan.runs() : 1))
+        .plus(ofDatabases(plan));
+  }
+
+  /** Building each large database once, which the cache may make unnecessary. */
+  public static Duration ofDatabases(Plan plan) {
+    return plan.scenarios().stream()
+        .collect(
+            Collectors.toMap(
+                test -> List.of(test.stored(), ScenarioWrites.prefilled(test).toList()),
+                test -> DatabaseTimes.of(List.of(test)).build(),
+                (one, same) -> one))
+        .values()
+        .stream()
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  /** Starting a cluster with its data. */
+  public static Duration ofRestore(Scenario scenario) {
+    return DatabaseTimes.of(List.of(scenario)).restore(false);
   }
 
   /** The warm-up of the generator, which each process needs once. */
@@ -65,7 +87,7 @@ public final class Estimate {
 
   /** One run of a scenario that has a cluster for itself. */
   public static Duration ofRun(Scenario scenario) {
-    return CLUSTER.plus(ofLoad(scenario));
+    return CLUSTER.plus(ofRestore(scenario)).plus(ofLoad(scenario));
   }
 
   /**
@@ -79,11 +101,14 @@ public final class Estimate {
     if (plan.freshMembers() == FreshMembers.REPETITION) {
       long sharing =
           plan.scenarios().stream()
-              .filter(one -> one.members() == scenario.members())
+              .filter(
+                  one ->
+                      one.members() == scenario.members() && one.stored().equals(scenario.stored()))
               .filter(one -> !split || one.saturates() == scenario.saturates())
               .count();
       own =
           CLUSTER
+              .plus(ofRestore(scenario))
               .minus(BETWEEN)
               .dividedBy(Math.max(1, sharing))
               .plus(BETWEEN)
@@ -100,9 +125,16 @@ public final class Estimate {
         .plus(ofPrefill(scenario));
   }
 
-  /** In whole seconds: a shorter prefill is part of {@link #CLUSTER}. */
+  /**
+   * In whole seconds: a shorter prefill is part of {@link #CLUSTER}, and a large one is restored.
+   */
   private static Duration ofPrefill(Scenario scenario) {
     return ScenarioWrites.prefilled(scenario)
+        .filter(
+            data ->
+                scenario.operation().catchesUp()
+                    || data.keySpace() * (data.keySizeBytes() + data.meanValueBytes())
+                        < InitialData.LARGE_BYTES)
         .map(data -> PrefillPace.MANAGED.time(data.keySpace(), data))
         .reduce(Duration.ZERO, Duration::plus)
         .truncatedTo(ChronoUnit.SECONDS);

@@ -40,6 +40,7 @@ final class GeneratorWarmup {
   private static final Duration OBSERVER = Duration.ofSeconds(2);
   private static final Duration WATCH = Duration.ofSeconds(1);
   private static final int WATCH_LOOKS = 300;
+  private static final long SET_BYTES = 1 << 20;
 
   /**
    * All operations once: costs are compared by three of these, and less than a second is too short
@@ -89,6 +90,26 @@ final class GeneratorWarmup {
       // members answer in other ways: until that code is compiled too, it takes CPUs from them
       new GeneratorWarmup(session.time(), cluster).run(plan, members);
     }
+  }
+
+  /**
+   * Warms it up on a cluster of its own if the measured one starts with large data, which the
+   * warm-up would change. No other cluster may be open.
+   *
+   * @return false if {@link #before} has to do it instead
+   */
+  static boolean apart(Plan plan, Session session, InitialData data)
+      throws ClusterException, InterruptedException {
+    boolean managed = data.database().isPresent() || session.images().isPresent();
+    if (!data.large() || !managed || plan.generatorWarmup().isZero()) {
+      return false;
+    }
+    int members = plan.sizes().get(0);
+    try (HeldCluster held =
+        new HeldCluster(session.clusters().openUnlimited(members, "warmup"), session.listener())) {
+      before(plan, session, held.cluster(), members);
+    }
+    return true;
   }
 
   /** A stand-in for these members. It has a leader and a follower, even for a single endpoint. */
@@ -215,11 +236,18 @@ final class GeneratorWarmup {
             scenario.operation().label()
                 + scenario.readConsistency()
                 + scenario.mixed().map(Mix::label),
-            scenario,
+            small(scenario),
             (a, b) -> clients(a) >= clients(b) ? a : b);
       }
     }
     return List.copyOf(heaviest.values());
+  }
+
+  /** The compiler needs requests, not keys. */
+  private static Scenario small(Scenario scenario) {
+    return InitialData.of(List.of(scenario), List.of()).large()
+        ? scenario.shrunkTo(SET_BYTES)
+        : scenario;
   }
 
   private static int clients(Scenario scenario) {

@@ -1,15 +1,52 @@
 package org.etcdbench.core.run;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.ClusterRequest;
+import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.LeftBehindException;
 
 /** A cluster that is closed for good even if the thread is interrupted: members end, keys go. */
 record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
     implements AutoCloseable {
   HeldCluster(Cluster cluster, RunListener listener) {
-    this(cluster, listener, new Prefill(cluster));
+    this(cluster, listener, new Prefill(cluster, listener));
+  }
+
+  /**
+   * Opens a cluster. Large initial data is restored from a file if the session has those, and
+   * otherwise written now. Small data is left to the prefill.
+   */
+  static HeldCluster open(Session session, ClusterRequest request, InitialData data)
+      throws ClusterException, InterruptedException {
+    ClusterProvider clusters = session.clusters();
+    RunListener listener = session.listener();
+    DatabaseImages.Filler filler = control -> data.writeTo(control, listener, session.time());
+    if (data.large() && session.images().isPresent()) {
+      Path database = session.images().get().get(data.describe(), data.bytes(), filler);
+      HeldCluster held = new HeldCluster(clusters.restore(request, database), listener);
+      held.prefill().assumeWritten(data.loads());
+      return held;
+    }
+    HeldCluster held =
+        new HeldCluster(
+            request.unlimited()
+                ? clusters.openUnlimited(request.members(), request.name())
+                : clusters.open(request.members(), request.name(), request.repetition()),
+            listener);
+    if (held.cluster().managed() && (data.large() || data.sets().size() > data.loads().size())) {
+      try {
+        filler.fill(held.cluster().control());
+      } catch (ClusterException | InterruptedException | RuntimeException e) {
+        held.closeAfter(e);
+        throw e;
+      }
+      held.prefill().assumeWritten(data.loads());
+    }
+    return held;
   }
 
   @Override

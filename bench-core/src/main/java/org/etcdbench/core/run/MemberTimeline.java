@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ListedMember;
@@ -287,6 +288,14 @@ final class MemberTimeline implements AutoCloseable {
                     .filter(known -> !known.silent)
                     .isPresent())
         .toList();
+  }
+
+  /** The database size that a member last reported. */
+  synchronized OptionalLong databaseBytes(String member) {
+    return Stream.ofNullable(members.get(member))
+        .flatMap(one -> Stream.ofNullable(one.last))
+        .mapToLong(MemberStatus::dbSizeBytes)
+        .findFirst();
   }
 
   /** The largest database that any member has reported, in bytes. */

@@ -69,7 +69,8 @@ public final class ObserveBenchmark {
 
   /** Runs it. Interrupting the calling thread ends the load, and the writes are still audited. */
   public Benchmark.End run() {
-    return new DisturbedRun(plan, session, listener, new Observed(), 1).run("observed");
+    return new DisturbedRun(plan, session, listener, new Observed(), DisturbedRun.Turn.ONLY)
+        .run("observed");
   }
 
   private final class Observed implements DisturbedRun.Changes {

@@ -1,8 +1,11 @@
 package org.etcdbench.core.run;
 
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
@@ -19,12 +22,29 @@ import org.etcdbench.core.workload.Workload;
  */
 final class Prefill {
   private final Cluster cluster;
+  private final RunListener listener;
 
   /** By prefix. */
   private final Map<String, Pairs> there = new HashMap<>();
 
+  /** Prefixes of keys that come and go, and that no load has used since they were written. */
+  private final Set<String> untouched = new HashSet<>();
+
   Prefill(Cluster cluster) {
+    this(cluster, new RunListener() {});
+  }
+
+  Prefill(Cluster cluster, RunListener listener) {
     this.cluster = cluster;
+    this.listener = listener;
+  }
+
+  /** Notes that the cluster started with these sets. */
+  void assumeWritten(List<Workload> sets) {
+    for (Workload set : sets) {
+      there.put(set.keys().prefix(), Pairs.of(set));
+      untouched.add(set.keys().prefix());
+    }
   }
 
   private record Pairs(long count, int keyBytes, String valueBytes) {
@@ -48,15 +68,16 @@ final class Prefill {
     if (workload.operation().catchesUp()) {
       workload.pastAt(control.revision());
       there.remove(workload.keys().prefix());
-      write(workload, control::writeHistory, pace, guards);
+      write(KeySet.of(workload), control::writeHistory, pace, guards);
       return;
     }
     for (Workload set : workload.toPrefill()) {
-      if (set.turns()) {
+      boolean fresh = untouched.remove(set.keys().prefix()) && isThere(set);
+      if (set.turns() && !fresh) {
         control.clear(set.keys().prefix());
       }
-      if (set.turns() || !isThere(set)) {
-        write(set, control::prefill, pace, guards);
+      if ((set.turns() && !fresh) || !isThere(set)) {
+        fill(KeySet.of(set), pace, guards);
         there.put(set.keys().prefix(), Pairs.of(set));
       }
     }
@@ -79,16 +100,30 @@ final class Prefill {
         throws ClusterException;
   }
 
-  private void write(Workload set, Writer writer, PrefillPace pace, RunGuards guards)
+  private void fill(KeySet set, PrefillPace pace, RunGuards guards)
+      throws ClusterException, InterruptedException {
+    if (!cluster.managed() || set.bytes() < InitialData.LARGE_BYTES) {
+      write(set, cluster.control()::prefill, pace, guards);
+      return;
+    }
+    FillProgress progress = new FillProgress(listener, guards.time());
+    try (BulkWriter writer =
+        new BulkWriter(cluster.control(), bytes -> progress.report(bytes, set.bytes()))) {
+      writer.write(set);
+    }
+  }
+
+  private void write(KeySet set, Writer writer, PrefillPace pace, RunGuards guards)
       throws ClusterException, InterruptedException {
     long total = set.keys().count();
-    LongFunction<byte[]> values = values(set);
+    LongFunction<byte[]> values = set::value;
     if (cluster.managed()) {
       writer.write(total, set.keys()::key, values);
       return;
     }
     Time time = guards.time();
     long batch = pace.batch(set.data());
+    FillProgress progress = new FillProgress(listener, time);
     try (GuardMonitor monitor = guards.start()) {
       for (long done = 0; done < total; done += batch) {
         long from = done;
@@ -96,19 +131,12 @@ final class Prefill {
         long nextNs = time.nanoTime() + pace.time(count, set.data()).toNanos();
         writer.write(count, i -> set.keys().key(from + i), i -> values.apply(from + i));
         time.sleepUntil(nextNs);
+        progress.report((from + count) * set.pairBytes(), set.bytes());
         Optional<Trouble> trouble = monitor.check();
         if (trouble.isPresent()) {
           throw new ClusterException("the prefill was stopped: " + trouble.get().sentence());
         }
       }
     }
-  }
-
-  private static LongFunction<byte[]> values(Workload of) {
-    return number -> {
-      byte[] value = of.values().newBuffer(number);
-      of.values().write(number, value);
-      return value;
-    };
   }
 }

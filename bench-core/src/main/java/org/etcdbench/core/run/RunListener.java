@@ -33,6 +33,12 @@ public interface RunListener {
   default void generatorWarmupCut(String why) {}
 
   /**
+   * Keys are being written before a measurement. It is called every few seconds, possibly by the
+   * thread of a simultaneous run.
+   */
+  default void prefilling(long doneBytes, long totalBytes) {}
+
+  /**
    * A run begins.
    *
    * @param position of all runs, from 1

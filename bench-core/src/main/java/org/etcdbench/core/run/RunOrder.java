@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 
@@ -37,7 +38,7 @@ final class RunOrder {
 
     /** Equal for runs that can use the same cluster. */
     ClusterKey cluster() {
-      return new ClusterKey(run, scenario.members(), unlimited);
+      return new ClusterKey(run, scenario.members(), unlimited, scenario.stored());
     }
 
     boolean sharesClusterWith(Entry other) {
@@ -46,7 +47,7 @@ final class RunOrder {
   }
 
   /** Identifies a cluster that the tests of a repetition can share. */
-  record ClusterKey(int run, int members, boolean unlimited) {}
+  record ClusterKey(int run, int members, boolean unlimited, Optional<Database> database) {}
 
   /** Runs that take place at the same time, each on its own cluster. */
   record Turn(List<Entry> entries) {

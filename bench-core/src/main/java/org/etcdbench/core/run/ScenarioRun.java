@@ -30,6 +30,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.verdict.ClusterFindings;
+import org.etcdbench.core.verdict.DatabaseChecks;
 import org.etcdbench.core.verdict.EndpointChecks;
 import org.etcdbench.core.verdict.LearnerChecks;
 import org.etcdbench.core.verdict.SpaceFindings;
@@ -130,6 +131,7 @@ final class ScenarioRun {
     RunGuards guards = RunGuards.all(cluster, before, stopRules, time);
     LearnerChecks.leftOut(scenario.target(), guards.learners()).ifPresent(findings::add);
     EndpointChecks.leftOut(scenario.target(), before).ifPresent(findings::add);
+    DatabaseChecks.size(scenario, before).ifPresent(findings::add);
     prefill.prepare(scenario, workload, guards);
     measure(guards);
     SpaceFindings.of(iterations).ifPresent(findings::add);
@@ -137,6 +139,9 @@ final class ScenarioRun {
     listener.observed(scenario, run, observing.points());
     ClusterSnapshot after = edges.after(iterations, findings);
     Observations observed = observing.observations().orElse(null);
+    if (observed != null && DatabaseChecks.compacted(observed.members())) {
+      findings.addAll(DatabaseChecks.compaction(before));
+    }
     if (observed != null) {
       EndpointChecks.sharedTlsPort(
               after.members(),

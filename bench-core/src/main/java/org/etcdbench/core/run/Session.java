@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.result.BenchResult;
@@ -30,6 +31,7 @@ import org.etcdbench.core.workers.Crew;
  * @param listener is told how it gets on
  * @param ownDrivers makes the driver of each run of a scenario whose driver is none of ours
  * @param crew the workers of which this process is the first; empty if it is alone
+ * @param images databases that the members can start from; empty to fill them through the API
  */
 public record Session(
     String id,
@@ -38,7 +40,20 @@ public record Session(
     Time time,
     RunListener listener,
     Function<Scenario, Driver> ownDrivers,
-    Optional<Crew> crew) {
+    Optional<Crew> crew,
+    Optional<DatabaseImages> images) {
+  /** With members that are filled through the API. */
+  public Session(
+      String id,
+      ClusterProvider clusters,
+      String toolVersion,
+      Time time,
+      RunListener listener,
+      Function<Scenario, Driver> ownDrivers,
+      Optional<Crew> crew) {
+    this(id, clusters, toolVersion, time, listener, ownDrivers, crew, Optional.empty());
+  }
+
   /** With our drivers alone. */
   public Session(
       String id, ClusterProvider clusters, String toolVersion, Time time, RunListener listener) {
@@ -57,12 +72,12 @@ public record Session(
 
   /** The same as the first of these workers; empty for none. */
   public Session leading(Optional<Crew> workers) {
-    return new Session(id, clusters, toolVersion, time, listener, ownDrivers, workers);
+    return new Session(id, clusters, toolVersion, time, listener, ownDrivers, workers, images);
   }
 
   /** The same with another listener. */
   Session reportingTo(RunListener other) {
-    return new Session(id, clusters, toolVersion, time, other, ownDrivers, crew);
+    return new Session(id, clusters, toolVersion, time, other, ownDrivers, crew, images);
   }
 
   /**

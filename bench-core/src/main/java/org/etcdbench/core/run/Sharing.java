@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.RunResult;
@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * runs may call {@link #take} from their own threads.
  */
 final class Sharing {
-  private final ClusterProvider clusters;
+  private final Session session;
   private final FreshMembers fresh;
   private final RunListener listener;
   private final Map<RunOrder.ClusterKey, Lent> kept = new ConcurrentHashMap<>();
   private final AtomicInteger shared = new AtomicInteger();
 
-  Sharing(ClusterProvider clusters, FreshMembers fresh, RunListener listener) {
-    this.clusters = clusters;
+  Sharing(Session session, FreshMembers fresh) {
+    this.session = session;
     this.fresh = fresh;
-    this.listener = listener;
+    this.listener = session.listener();
   }
 
   /**
@@ -85,19 +85,17 @@ final class Sharing {
 
   private Lent open(RunOrder.Entry entry) throws ClusterException, InterruptedException {
     String name = entry.scenario().id() + ".r" + entry.run();
-    int members = entry.scenario().members();
-    Cluster cluster =
-        entry.unlimited()
-            ? clusters.openUnlimited(members, name)
-            : clusters.open(members, name, entry.run());
+    HeldCluster held =
+        HeldCluster.open(
+            session,
+            new ClusterRequest(
+                entry.scenario().members(), name, entry.run(), entry.unlimited(), false),
+            InitialData.of(List.of(entry.scenario()), List.of()));
     boolean sharable =
         fresh == FreshMembers.REPETITION
-            && cluster.managed()
+            && held.cluster().managed()
             && entry.scenario().driver() != DriverKind.LOOPBACK;
-    return new Lent(
-        new HeldCluster(cluster, listener),
-        sharable ? new SharedCluster(shared.incrementAndGet(), 1) : null,
-        null);
+    return new Lent(held, sharable ? new SharedCluster(shared.incrementAndGet(), 1) : null, null);
   }
 
   private void giveUp(Lent lent) {

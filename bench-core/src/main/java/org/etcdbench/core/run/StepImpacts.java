@@ -56,7 +56,7 @@ record StepImpacts(List<StepRecord> steps, List<SeenChange> seen, long endNs, Du
     if (steps.isEmpty()) {
       return List.of();
     }
-    Span baseline = new Span(Math.min(SETTLE.toNanos(), startNs(0) / 2), startNs(0));
+    Span baseline = baseline();
     List<Span> undisturbed = new ArrayList<>(List.of(baseline));
     List<List<RequestImpact>> impacts = new ArrayList<>();
     long calmFromNs = baseline.fromNs();
@@ -91,6 +91,11 @@ record StepImpacts(List<StepRecord> steps, List<SeenChange> seen, long endNs, Du
     return IntStream.range(0, steps.size())
         .mapToObj(i -> attributed(i, impacts.get(i), attributions))
         .toList();
+  }
+
+  /** The undisturbed period before the first step. */
+  Span baseline() {
+    return new Span(Math.min(SETTLE.toNanos(), startNs(0) / 2), startNs(0));
   }
 
   private DisturbStep attributed(

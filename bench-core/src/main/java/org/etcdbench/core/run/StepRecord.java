@@ -4,6 +4,7 @@ import java.util.List;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.StorageRun;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param fromNs when it began, after the load did
  * @param toNs when it was done
  * @param joined the member that it added; null if none
+ * @param work what it cost the cluster; null if it failed, or does not depend on the data
  */
 record StepRecord(
     String event,
@@ -22,7 +24,27 @@ record StepRecord(
     @Nullable String failure,
     long fromNs,
     long toNs,
-    @Nullable String joined) {
+    @Nullable String joined,
+    @Nullable Work work) {
+  /**
+   * Work whose cost depends on the data.
+   *
+   * @param member that did it; empty if all did
+   * @param seconds see {@link StorageRun.Phase#workSeconds}; null if it is the whole step
+   * @param bytes see {@link StorageRun.Phase#bytes}
+   */
+  record Work(
+      StorageRun.Kind kind, String member, @Nullable Double seconds, @Nullable Long bytes) {}
+
+  StepRecord(
+      String event,
+      String what,
+      @Nullable String failure,
+      long fromNs,
+      long toNs,
+      @Nullable String joined) {
+    this(event, what, failure, fromNs, toNs, joined, null);
+  }
 
   private static final double NS_PER_S = 1e9;
 

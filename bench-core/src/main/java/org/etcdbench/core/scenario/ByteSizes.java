@@ -3,6 +3,7 @@ package org.etcdbench.core.scenario;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /**
  * Numbers of bytes as text: a number and one of {@code B}, {@code KiB}, {@code MiB}, {@code GiB}.
@@ -25,6 +26,18 @@ public final class ByteSizes {
     long unit = size < MIB ? KIB : size < GIB ? MIB : GIB;
     String name = unit == KIB ? "KiB" : unit == MIB ? "MiB" : "GiB";
     return String.format(Locale.ROOT, "%.1f %s", (double) bytes / unit, name);
+  }
+
+  /** In the largest unit that divides it, so that {@link #parse} reads it back: {@code 1536MiB}. */
+  public static String exact(long bytes) {
+    long unit =
+        bytes == 0
+            ? 1
+            : LongStream.of(GIB, MIB, KIB, 1)
+                .filter(one -> bytes % one == 0)
+                .findFirst()
+                .orElseThrow();
+    return bytes / unit + (unit == GIB ? "GiB" : unit == MIB ? "MiB" : unit == KIB ? "KiB" : "B");
   }
 
   /**

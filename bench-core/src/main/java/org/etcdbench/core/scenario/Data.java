@@ -81,4 +81,11 @@ public record Data(
         ? least
         : (valueSizeBytes - least) / Math.log(valueSizeBytes / least);
   }
+
+  /** The same with as many keys as fit this size, but at least {@code leastKeys}. */
+  Data cutTo(long bytes, long leastKeys) {
+    long fitting = Math.max(leastKeys, (long) (bytes / (keySizeBytes + meanValueBytes())));
+    return new Data(
+        keySizeBytes, valueSizeBytes, Math.min(keySpace, fitting), keyOrder, seed, leastValueBytes);
+  }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -152,5 +153,23 @@ public record Mix(List<Call> calls, @Nullable String name) {
       }
     }
     return sets;
+  }
+
+  /** The same calls on other keys and values. */
+  Mix withData(UnaryOperator<Data> change) {
+    return new Mix(
+        calls.stream()
+            .map(
+                call ->
+                    new Call(
+                        call.operation(),
+                        call.consistency(),
+                        call.limit(),
+                        change.apply(call.data()),
+                        call.keys(),
+                        call.weight(),
+                        call.phase()))
+            .toList(),
+        name);
   }
 }

@@ -76,6 +76,7 @@ final class Parts {
         mix,
         call.keys(),
         whole.ttl(),
-        watching);
+        watching,
+        whole.database());
   }
 }

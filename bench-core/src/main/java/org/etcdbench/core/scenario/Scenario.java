@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param ttl how long leases last unless they are renewed, in whole seconds; of an operation
  *     without leases, of those that end meanwhile; null where there are none, see {@link #leases()}
  * @param watching who is told of its writes; null if nobody is, see {@link #watchers()}
+ * @param database the database that the members start with; null for an empty one, see {@link
+ *     #stored()}
  */
 public record Scenario(
     int members,
@@ -47,7 +50,8 @@ public record Scenario(
     @Nullable Mix mix,
     @Nullable String keys,
     @Nullable Duration ttl,
-    @Nullable Watching watching) {
+    @Nullable Watching watching,
+    @Nullable Database database) {
 
   /** Fewer clients do not keep a leader busy. */
   private static final int SATURATING_CLIENTS = 32;
@@ -102,6 +106,42 @@ public record Scenario(
     if (target.equals(Target.FOLLOWERS) && members == 1) {
       throw new IllegalArgumentException("target followers needs members >= 2, got: 1");
     }
+  }
+
+  /** On an empty database. */
+  public Scenario(
+      int members,
+      DriverKind driver,
+      Operation operation,
+      @Nullable Consistency consistency,
+      Target target,
+      Load load,
+      Data data,
+      Iterations warmup,
+      Iterations measurement,
+      Duration timeout,
+      @Nullable Integer limit,
+      @Nullable Mix mix,
+      @Nullable String keys,
+      @Nullable Duration ttl,
+      @Nullable Watching watching) {
+    this(
+        members,
+        driver,
+        operation,
+        consistency,
+        target,
+        load,
+        data,
+        warmup,
+        measurement,
+        timeout,
+        limit,
+        mix,
+        keys,
+        ttl,
+        watching,
+        null);
   }
 
   /** Of an operation without a limit, or with the default one. */
@@ -183,7 +223,45 @@ public record Scenario(
         mix == null || (!phases().isEmpty() && other.equals(load)) ? mix : mix.ofAllPhases(),
         keys,
         ttl,
-        watching);
+        watching,
+        database);
+  }
+
+  /** The same on another database; null for an empty one. */
+  public Scenario on(@Nullable Database other) {
+    return holding(data, mix, other);
+  }
+
+  /** The same on an empty database, with each set of keys cut to about this size. */
+  public Scenario shrunkTo(long bytesPerSet) {
+    int longestList = kinds().stream().mapToInt(kind -> kind.listed().orElse(1)).max().orElse(1);
+    UnaryOperator<Data> cut = set -> set.cutTo(bytesPerSet, longestList);
+    return holding(cut.apply(data), mix == null ? null : mix.withData(cut), null);
+  }
+
+  private Scenario holding(Data keysAndValues, @Nullable Mix calls, @Nullable Database stored) {
+    return new Scenario(
+        members,
+        driver,
+        operation,
+        consistency,
+        target,
+        load,
+        keysAndValues,
+        warmup,
+        measurement,
+        timeout,
+        limit,
+        calls,
+        keys,
+        ttl,
+        watching,
+        stored);
+  }
+
+  /** The database that the members start with; empty if it holds only the test's own keys. */
+  public Optional<Database> stored() {
+    return Optional.ofNullable(database);
   }
 
   /**
@@ -326,6 +404,7 @@ public record Scenario(
     leases().ifPresent(lasting -> id.append("-t").append(lasting.toSeconds()));
     watched().ifPresent(by -> id.append("-w").append(by.watchers()));
     watched().map(Watching::watcher).ifPresent(one -> id.append('-').append(one.label()));
+    stored().ifPresent(state -> id.append('-').append(state.id()));
     id.append('-').append(driver.label());
     return id.toString();
   }

@@ -48,7 +48,15 @@ public enum ScenarioKey {
   /** How many are told of each write. */
   WATCHERS,
   /** Whose events a row has: those of the first, median or last watcher. */
-  WATCHER;
+  WATCHER,
+  /** The requested size of the database, with its unit. */
+  DB_SIZE,
+  /** Revisions of each stored key. */
+  DB_HISTORY,
+  /** Free space in the database, in percent. */
+  DB_FREE,
+  /** Bytes of a stored value. */
+  DB_VALUE_SIZE;
 
   /** Whether it came with a later release, so that what was stored before does not name it. */
   public boolean later() {
@@ -108,6 +116,10 @@ public enum ScenarioKey {
       case TTL -> scenario.leases().map(ttl -> Long.toString(ttl.toSeconds()));
       case WATCHERS -> scenario.watched().map(by -> Integer.toString(by.watchers()));
       case WATCHER -> scenario.watched().map(Watching::watcher).map(Watcher::label);
+      case DB_SIZE -> scenario.stored().map(db -> ByteSizes.exact(db.sizeBytes()));
+      case DB_HISTORY -> scenario.stored().map(db -> Integer.toString(db.history()));
+      case DB_FREE -> scenario.stored().map(db -> Integer.toString(db.freePct()));
+      case DB_VALUE_SIZE -> scenario.stored().map(db -> Integer.toString(db.valueSizeBytes()));
     };
   }
 

@@ -26,6 +26,7 @@ public final class BuiltInProfiles {
           "locks",
           "zones",
           "slow-members",
+          "storage",
           "scale-out",
           "failures",
           "observe");

@@ -23,6 +23,7 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 
 class SharingTest {
@@ -113,7 +114,7 @@ class SharingTest {
   }
 
   private Sharing sharing(FreshMembers fresh) {
-    return new Sharing(clusters, fresh, listening);
+    return new Sharing(new Session("test", clusters, "test", Time.SYSTEM, listening), fresh);
   }
 
   /** Carries out one run after the other, each of which leaves its cluster in order. */

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The package {@code etcd-server} of Debian or Ubuntu, unpacked into the cache: nothing is
@@ -53,12 +56,31 @@ final class DistributionSource implements EtcdSource {
 
   @Override
   public EtcdBinary find(VersionPrefix wanted) throws UnavailableException, InterruptedException {
+    return search(wanted, Search::run);
+  }
+
+  /** Fetches the newest version of all releases; empty unless the test accepts that version. */
+  Optional<EtcdBinary> newest(Predicate<EtcdVersion> worthFetching)
+      throws UnavailableException, InterruptedException {
+    return search(VersionPrefix.LATEST, search -> search.newest(worthFetching));
+  }
+
+  private interface Query<T> {
+    T of(Search search) throws IOException, UnavailableException, InterruptedException;
+  }
+
+  /** A package version, and the lists that have it. */
+  private record Offer(
+      AptView view, String packageVersion, EtcdVersion version, String ofRelease) {}
+
+  private <T> T search(VersionPrefix wanted, Query<T> query)
+      throws UnavailableException, InterruptedException {
     for (String program : List.of("apt-get", "apt-cache", "dpkg-deb")) {
       commands.require(program);
     }
     try (Scratch scratch = Scratch.temporary()) {
       AptView own = AptView.machine(commands, scratch.path());
-      return new Search(architecture.map(own::forArchitecture).orElse(own), wanted).run();
+      return query.of(new Search(architecture.map(own::forArchitecture).orElse(own), wanted));
     } catch (IOException e) {
       throw new UnavailableException("cannot be read or saved: " + e, e);
     }
@@ -81,6 +103,46 @@ final class DistributionSource implements EtcdSource {
         found = fromOtherReleases();
       }
       return found.orElseThrow(() -> new UnavailableException(String.join("; ", reasons)));
+    }
+
+    Optional<EtcdBinary> newest(Predicate<EtcdVersion> worthFetching)
+        throws IOException, UnavailableException, InterruptedException {
+      progress.accept("looking for the newest package " + PACKAGE);
+      List<Offer> offers = new ArrayList<>(offers(own.withPrivateLists("own"), ""));
+      for (String release : machine.otherReleases()) {
+        offers.addAll(
+            offers(
+                own.withSources(release, machine.sourcesFor(release)), " from Debian " + release));
+      }
+      Offer best =
+          offers.stream()
+              .max(Comparator.comparing(Offer::version))
+              .orElseThrow(
+                  () ->
+                      new UnavailableException(
+                          "no release lists "
+                              + PACKAGE
+                              + reasons.stream().map("; "::concat).collect(Collectors.joining())));
+      return worthFetching.test(best.version())
+          ? Optional.of(install(best.view(), best.packageVersion(), best.ofRelease()))
+          : Optional.empty();
+    }
+
+    private List<Offer> offers(AptView view, String ofRelease)
+        throws IOException, UnavailableException, InterruptedException {
+      try {
+        view.update();
+      } catch (UnavailableException e) {
+        reasons.add(e.reason());
+      }
+      return view.versions(PACKAGE).stream()
+          .flatMap(
+              one ->
+                  EtcdVersion.ofPackage(one)
+                      .filter(wanted::matches)
+                      .map(version -> new Offer(view, one, version, ofRelease))
+                      .stream())
+          .toList();
     }
 
     private Optional<EtcdBinary> fromOwnRelease() throws IOException, InterruptedException {

@@ -30,20 +30,17 @@ public final class EtcdBinaries {
   private final EtcdSource variable;
   private final Sources here;
   private final Sources elsewhere;
+  private final LatestSearch latest;
   private final Time time;
 
   private EtcdBinaries(
-      VersionProbe probe,
-      BinaryCache cache,
-      EtcdSource variable,
-      Sources here,
-      Sources elsewhere,
-      Time time) {
+      VersionProbe probe, BinaryCache cache, EtcdSource variable, LatestSearch latest, Time time) {
     this.probe = probe;
     this.cache = cache;
     this.variable = variable;
-    this.here = here;
-    this.elsewhere = elsewhere;
+    this.here = latest.here();
+    this.elsewhere = new Sources(List.of(latest.packages(), latest.upstream()));
+    this.latest = latest;
     this.time = time;
   }
 
@@ -79,11 +76,13 @@ public final class EtcdBinaries {
         probe,
         cache,
         new ExplicitSource(VARIABLE, named, probe),
-        new Sources(List.of(new SearchPathSource(commands, probe), new CacheSource(cache, probe))),
-        new Sources(
-            List.of(
-                new DistributionSource(commands, new AptMachine(machineRoot), cache, progress),
-                new ReleaseSource(releases, platform, commands, downloads, cache, progress))),
+        new LatestSearch(
+            new Sources(
+                List.of(new SearchPathSource(commands, probe), new CacheSource(cache, probe))),
+            new ReleaseSource(releases, platform, commands, downloads, cache, progress),
+            new DistributionSource(commands, new AptMachine(machineRoot), cache, progress),
+            cache.root().resolve(".latest"),
+            time),
         time);
   }
 
@@ -123,8 +122,12 @@ public final class EtcdBinaries {
     VersionPrefix wanted = request.wanted();
     EtcdSource option = new ExplicitSource(OPTION, request.explicitPath(), probe);
     List<String> reasons = new ArrayList<>();
-    Optional<EtcdBinary> found = new Sources(List.of(option, variable)).first(wanted, reasons);
-    if (found.isEmpty()) {
+    boolean newest = wanted.equals(VersionPrefix.LATEST);
+    Optional<EtcdBinary> found =
+        new Sources(List.of(option, variable)).first(newest ? VersionPrefix.ANY : wanted, reasons);
+    if (found.isEmpty() && newest) {
+      found = latest.find(reasons);
+    } else if (found.isEmpty()) {
       found = wanted.isAny() ? defaultSearch().find(reasons) : search(wanted, reasons);
     }
     return found.orElseThrow(() -> notFound(wanted, reasons));

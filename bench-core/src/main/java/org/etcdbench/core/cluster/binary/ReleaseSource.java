@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Upstream's release files, checked against the checksums published beside them. */
 final class ReleaseSource implements EtcdSource {
   /** Where upstream publishes: {@code v<version>/<file>} below it. */
   static final URI UPSTREAM = URI.create("https://github.com/etcd-io/etcd/releases/download/");
 
+  private static final Pattern RELEASE_FILE = Pattern.compile("etcd-v(\\d+\\.\\d+\\.\\d+)-linux-");
   private static final Duration SUMS_LIMIT = Duration.ofMinutes(1);
   private static final Duration FILE_LIMIT = Duration.ofMinutes(15);
   private static final Duration UNPACK_LIMIT = Duration.ofMinutes(2);
@@ -71,6 +73,18 @@ final class ReleaseSource implements EtcdSource {
         "unpacked from the upstream release v" + version,
         wanted,
         directory -> unpack(tar, here, version, directory));
+  }
+
+  /** The version that upstream marks as its latest release. */
+  EtcdVersion latest() throws UnavailableException, InterruptedException {
+    URI sums = base.resolve("../latest/download/SHA256SUMS");
+    progress.accept("looking for the latest release at " + sums);
+    return RELEASE_FILE
+        .matcher(downloads.text(sums, SUMS_LIMIT))
+        .results()
+        .flatMap(name -> EtcdVersion.parse(name.group(1)).stream())
+        .findFirst()
+        .orElseThrow(() -> new UnavailableException(sums + " does not list a release"));
   }
 
   private Path unpack(Path tar, Platform here, String version, Path directory)

@@ -15,6 +15,9 @@ public record VersionPrefix(String text) {
   /** Takes those that still get fixes, by which an unnamed version is chosen. */
   static final VersionPrefix MAINTAINED = new VersionPrefix("3.5 or newer");
 
+  /** Takes any release, of which the search then picks the newest. */
+  static final VersionPrefix LATEST = new VersionPrefix("latest");
+
   private static final EtcdVersion OLDEST_MAINTAINED = new EtcdVersion(3, 5, 0, "");
 
   private static final Pattern PARTIAL =
@@ -27,9 +30,12 @@ public record VersionPrefix(String text) {
    */
   public static VersionPrefix parse(String text) {
     VersionPrefix prefix = new VersionPrefix(text);
-    if (!prefix.isAny() && !prefix.isFull() && !PARTIAL.matcher(text).matches()) {
+    if (!prefix.isAny()
+        && !prefix.equals(LATEST)
+        && !prefix.isFull()
+        && !PARTIAL.matcher(text).matches()) {
       throw new IllegalArgumentException(
-          "--etcd-version must be numbers separated by dots like 3.5 or 3.5.16, got: '"
+          "--etcd-version must be numbers separated by dots like 3.5 or 3.5.16, or latest, got: '"
               + text
               + "'");
     }
@@ -48,6 +54,9 @@ public record VersionPrefix(String text) {
 
   /** Whether this version was asked for. */
   boolean matches(EtcdVersion version) {
+    if (equals(LATEST)) {
+      return !version.suffix().startsWith("-");
+    }
     if (equals(MAINTAINED)) {
       return version.compareTo(OLDEST_MAINTAINED) >= 0;
     }

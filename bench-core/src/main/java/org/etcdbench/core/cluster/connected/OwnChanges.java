@@ -161,6 +161,16 @@ public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChang
     processes.set(index, launch(places.get(index), peerUrls));
   }
 
+  /** Shuts all members down, and then starts them; returns as soon as their processes run. */
+  public final void restartAll() throws ClusterException, InterruptedException {
+    for (Endpoint member : members()) {
+      stop(member.member());
+    }
+    for (Endpoint member : members()) {
+      start(member.member());
+    }
+  }
+
   @Override
   public synchronized void startWith(Path etcd, String member)
       throws ClusterException, InterruptedException {

@@ -87,6 +87,18 @@ final class LocalCluster extends OwnCluster<MemberProcess> {
     }
   }
 
+  /** Shuts the first member down, and returns its database file. */
+  Path stopAndGetDatabase() throws ClusterException, InterruptedException {
+    String member = endpoints().get(0).member();
+    changes.stop(member);
+    return directory.resolve(member).resolve("member/snap/db");
+  }
+
+  /** See {@link Restore#bootstrapArgs}. */
+  void restartAll() throws ClusterException, InterruptedException {
+    changes.restartAll();
+  }
+
   /** Lets go of members that live on. */
   void leave() {
     control().close();

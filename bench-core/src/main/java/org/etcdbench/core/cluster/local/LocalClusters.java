@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster.local;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.OptionalDouble;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.cluster.relay.Relay;
 import org.etcdbench.core.result.ClusterKind;
@@ -175,6 +177,22 @@ public final class LocalClusters implements ClusterProvider {
   public Cluster openUnlimited(int members, String name)
       throws ClusterException, InterruptedException {
     return starter.unlimited().start(work.path(), members, name);
+  }
+
+  @Override
+  public Cluster restore(ClusterRequest request, Path database)
+      throws ClusterException, InterruptedException {
+    return (request.unlimited() ? starter.unlimited() : starter)
+        .start(
+            work.path(),
+            request.members(),
+            request.name(),
+            Optional.of(Restore.of(database, request.grows())));
+  }
+
+  /** A cluster of one member. */
+  LocalCluster startAlone(String name) throws ClusterException, InterruptedException {
+    return starter.start(work.path(), 1, name);
   }
 
   static String describe(IOException e) {

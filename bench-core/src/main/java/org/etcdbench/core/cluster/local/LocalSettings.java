@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import org.etcdbench.core.scenario.DatabaseQuota;
 import org.etcdbench.core.scenario.EtcdArgs;
 import org.etcdbench.core.scenario.MemberMachine;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,7 @@ public record LocalSettings(
 
   private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,17}");
 
-  /** What etcd's documents suggest at most. */
-  static final long DEFAULT_QUOTA_BYTES = 8L << 30;
+  static final long DEFAULT_QUOTA_BYTES = DatabaseQuota.DEFAULT_BYTES;
 
   /** Copies the list. */
   public LocalSettings {

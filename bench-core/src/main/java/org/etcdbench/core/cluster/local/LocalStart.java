@@ -3,6 +3,7 @@ package org.etcdbench.core.cluster.local;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ final class LocalStart {
   private final LocalAccess access;
   private final Time time;
   private final @Nullable Relay relay;
+  private final Optional<Restore> restore;
   private final MemberLauncher launcher;
   private final List<MemberLauncher.Place> places;
   private final List<MemberProcess> started = new CopyOnWriteArrayList<>();
@@ -35,12 +37,20 @@ final class LocalStart {
    * @param ports one for clients and one for other members, for each member in turn; with a relay
    *     then one more for each, where others reach it
    */
-  LocalStart(Starter starter, Path directory, int members, List<Integer> ports) {
+  LocalStart(
+      Starter starter,
+      Path directory,
+      int members,
+      List<Integer> ports,
+      Optional<Restore> restore) {
+    this.restore = restore;
     this.settings = starter.settings();
     this.access = starter.access();
     this.time = starter.time();
     this.relay = starter.relay();
-    this.launcher = new MemberLauncher(starter, directory);
+    this.launcher =
+        new MemberLauncher(
+            starter, directory, restore.map(Restore::bootstrapArgs).orElse(List.of()));
     this.places =
         IntStream.range(0, members)
             .mapToObj(
@@ -62,11 +72,16 @@ final class LocalStart {
     try {
       passage = passage();
       Files.createDirectories(launcher.directory());
+      copyDatabase();
       new Bootstrap(launcher, settings.etcd(), time).start(places, started);
-      new Readiness(endpoints(), access, time).await(control, this::requireAll);
+      awaitReady(access, control);
       LocalCluster cluster =
           new LocalCluster(
               started, access.access(), control, snapshots(), launcher, places, passage);
+      if (!launcher.bootstrapArgs().isEmpty()) {
+        cluster.restartAll();
+        awaitReady(LocalAccess.OPEN, control);
+      }
       chooseLeader(cluster, control);
       limits.hold(launcher.clusterName());
       ready = true;
@@ -91,7 +106,21 @@ final class LocalStart {
     String wanted = launcher.whatIf().leader();
     if (wanted != null && !control.awaitLeadership().leader().equals(wanted)) {
       cluster.changes().orElseThrow().moveLeader(wanted);
-      new Readiness(endpoints(), LocalAccess.OPEN, time).await(control, this::requireAll);
+      awaitReady(LocalAccess.OPEN, control);
+    }
+  }
+
+  private void awaitReady(LocalAccess as, GrpcControlPlane control)
+      throws ClusterException, IOException, InterruptedException {
+    new Readiness(endpoints(), as, time, restore.map(Restore::patience).orElse(Duration.ZERO))
+        .await(control, this::requireAll);
+  }
+
+  private void copyDatabase() throws IOException {
+    if (restore.isPresent()) {
+      for (MemberLauncher.Place place : places) {
+        restore.get().copyTo(launcher.directory().resolve(place.name()));
+      }
     }
   }
 

@@ -15,8 +15,9 @@ import org.etcdbench.core.scenario.WhatIf;
  *
  * @param common what all clusters have in common
  * @param directory of the cluster
+ * @param bootstrapArgs further arguments for the start that creates the cluster
  */
-record MemberLauncher(Starter common, Path directory) {
+record MemberLauncher(Starter common, Path directory, List<String> bootstrapArgs) {
 
   /**
    * Where a member is.
@@ -85,6 +86,7 @@ record MemberLauncher(Starter common, Path directory) {
     command.addAll(joins ? arguments.joining() : arguments.list());
     command.addAll(common.access().memberArgs());
     command.addAll(common.settings().args());
+    command.addAll(joins ? List.of() : bootstrapArgs);
     List<String> slowed = new SlowSyncs(whatIf().syncDelay().of(place.index() + 1)).wrap(command);
     List<String> limited = common.limits().within(clusterName(), place.cpuSlot(), slowed);
     return MemberProcess.start(

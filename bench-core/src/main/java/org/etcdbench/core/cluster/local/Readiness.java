@@ -16,14 +16,20 @@ import org.etcdbench.core.time.Time;
  * @param endpoints all members
  * @param access how they let us in once they are ready
  * @param time where it waits
+ * @param loading how much longer they may take because they load a database
  */
-public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time) {
+public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time, Duration loading) {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofMillis(20);
 
   /** Copies the list. */
   public Readiness {
     endpoints = List.copyOf(endpoints);
+  }
+
+  /** Of members with empty databases. */
+  public Readiness(List<Endpoint> endpoints, LocalAccess access, Time time) {
+    this(endpoints, access, time, Duration.ZERO);
   }
 
   /** Looks after the members while they are waited for. */
@@ -62,10 +68,10 @@ public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time)
     long startedNs = time.nanoTime();
     while (!control.healthy()) {
       watch.requireAll();
-      if (time.nanoTime() - startedNs > LIMIT.toNanos()) {
+      if (time.nanoTime() - startedNs > LIMIT.plus(loading).toNanos()) {
         throw new NotReadyException(
             "the members did not become healthy within "
-                + LIMIT.toSeconds()
+                + LIMIT.plus(loading).toSeconds()
                 + " s: "
                 + GrpcControlPlane.describe(control.statuses()));
       }

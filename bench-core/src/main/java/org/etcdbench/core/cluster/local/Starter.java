@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster.local;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.cluster.relay.Relay;
@@ -28,11 +29,18 @@ record Starter(
   /** Starts one in a directory of its own under this one. */
   LocalCluster start(Path under, int members, String name)
       throws ClusterException, InterruptedException {
+    return start(under, members, name, Optional.empty());
+  }
+
+  /** The same, with members that may start from a database. */
+  LocalCluster start(Path under, int members, String name, Optional<Restore> restore)
+      throws ClusterException, InterruptedException {
     int portsEach = relay == null ? 2 : 3;
     for (int attempt = 1; ; attempt++) {
       Path directory = under.resolve(name + "-" + attempt);
       try {
-        return new LocalStart(this, directory, members, ports.pick(portsEach * members)).start();
+        return new LocalStart(this, directory, members, ports.pick(portsEach * members), restore)
+            .start();
       } catch (PortTakenException e) {
         if (attempt == TRIES) {
           throw e;

@@ -117,9 +117,10 @@ final class Connections implements AutoCloseable {
       for (SshConnection connection : open) {
         if (!connection.awaitRelease(Duration.ofNanos(Math.max(0, deadlineNs - time.nanoTime())))) {
           // a request to the member may have failed before ssh noticed, so this names the cause
-log.warn(
-"{}: {}; the host stops its member and deletes the data by itself within a minute",
-connection.host().name(), connection.lostAfterFailure().orElse("the cleanup was not confirmed"));
+          log.warn(
+              "{}: {}; the host stops its member and deletes the data by itself within a minute",
+              connection.host().name(),
+              connection.lostAfterFailure().orElse("the cleanup was not confirmed"));
         }
       }
     } catch (InterruptedException e) {

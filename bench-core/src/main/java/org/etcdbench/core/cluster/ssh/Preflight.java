@@ -95,7 +95,8 @@ record Preflight(
             "preflight",
             scratch.resolve(host.ssh().runName()),
             List.of("--heartbeat-interval=10", "--election-timeout=100"),
-            false);
+            false,
+            List.of());
     RemoteLauncher.Place place = new RemoteLauncher.Place(0, host);
     RemoteMember member =
         launcher.start(

@@ -18,9 +18,15 @@ import org.etcdbench.core.driver.Endpoint;
  * @param logs the local directory for the members' logs
  * @param args further arguments for every member
  * @param outlives whether members log to a file on their host, so that they can outlive us
+ * @param bootstrapArgs further arguments for the start that creates the cluster
  */
 record RemoteLauncher(
-    Deployment deployment, String directory, Path logs, List<String> args, boolean outlives) {
+    Deployment deployment,
+    String directory,
+    Path logs,
+    List<String> args,
+    boolean outlives,
+    List<String> bootstrapArgs) {
   /**
    * Where a member is.
    *
@@ -34,6 +40,11 @@ record RemoteLauncher(
 
   Endpoint endpoint(Place place) {
     return new Endpoint(place.name(), URI.create(url(place, place.host().ports().client())));
+  }
+
+  /** Below the directory of its host's connection. */
+  String dataDirectory(Place place) {
+    return directory + "-" + place.name();
   }
 
   String peerUrl(Place place) {
@@ -58,7 +69,7 @@ record RemoteLauncher(
   RemoteMember start(Place place, Path etcd, Map<String, String> peerUrls, boolean joins)
       throws ClusterException, InterruptedException {
     Host host = place.host();
-    String data = directory + "-" + place.name();
+    String data = dataDirectory(place);
     String clientUrl = endpoint(place).uri().toString();
     MemberArguments arguments =
         new MemberArguments(
@@ -81,6 +92,7 @@ record RemoteLauncher(
       call.add("--listen-client-http-urls=" + url(place, host.ports().metrics()));
     }
     call.addAll(args);
+    call.addAll(joins ? List.of() : bootstrapArgs);
     try {
       Files.createDirectories(logs);
     } catch (IOException e) {
@@ -94,8 +106,6 @@ record RemoteLauncher(
     place
         .host()
         .ssh()
-        .run(
-            "delete the data of member " + place.name(),
-            List.of("discard", directory + "-" + place.name()));
+        .run("delete the data of member " + place.name(), List.of("discard", dataDirectory(place)));
   }
 }

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.MemberHosts;
 import org.etcdbench.core.cluster.connected.OwnCluster;
+import org.etcdbench.core.cluster.local.LocalAccess;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.cluster.local.NotReadyException;
 import org.etcdbench.core.cluster.local.Readiness;
@@ -72,12 +74,13 @@ final class SshCluster extends OwnCluster<RemoteMember> implements MemberHosts {
    * Starts all members or none.
    *
    * @param hosts all hosts, in the order in which they are used
+   * @param loading how much longer the members may take because they load a database
    */
-  static SshCluster start(HostPool pool, RemoteLauncher launcher, List<Host> hosts, int size)
+  static SshCluster start(
+      HostPool pool, RemoteLauncher launcher, List<Host> hosts, int size, Duration loading)
       throws ClusterException, InterruptedException {
     Deployment deployment = launcher.deployment();
-    List<RemoteLauncher.Place> places =
-        IntStream.range(0, size).mapToObj(i -> new RemoteLauncher.Place(i, hosts.get(i))).toList();
+    List<RemoteLauncher.Place> places = places(hosts, size);
     List<Endpoint> endpoints = places.stream().map(launcher::endpoint).toList();
     List<RemoteMember> members = new CopyOnWriteArrayList<>();
     GrpcControlPlane control =
@@ -85,11 +88,16 @@ final class SshCluster extends OwnCluster<RemoteMember> implements MemberHosts {
     boolean ready = false;
     try {
       launch(launcher, places, members);
-      new Readiness(endpoints, deployment.access(), deployment.time())
+      new Readiness(endpoints, deployment.access(), deployment.time(), loading)
           .await(control, () -> requireRunning(members));
+      SshChanges changes = new SshChanges(members, launcher, places, hosts);
+      if (!launcher.bootstrapArgs().isEmpty()) {
+        changes.restartAll();
+        new Readiness(endpoints, LocalAccess.OPEN, deployment.time(), loading)
+            .await(control, () -> requireRunning(members));
+      }
       ready = true;
-      return new SshCluster(
-          pool, launcher, members, control, new SshChanges(members, launcher, places, hosts));
+      return new SshCluster(pool, launcher, members, control, changes);
     } catch (NotReadyException e) {
       throw e.keeping(
           kept -> copyLogs(members, kept),
@@ -128,6 +136,12 @@ final class SshCluster extends OwnCluster<RemoteMember> implements MemberHosts {
     } finally {
       members.addAll(started.values());
     }
+  }
+
+  static List<RemoteLauncher.Place> places(List<Host> hosts, int size) {
+    return IntStream.range(0, size)
+        .mapToObj(i -> new RemoteLauncher.Place(i, hosts.get(i)))
+        .toList();
   }
 
   private static void requireRunning(List<RemoteMember> members) throws NotReadyException {

@@ -2,6 +2,8 @@ package org.etcdbench.core.cluster.ssh;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +13,9 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.cluster.binary.LinuxBinaries;
+import org.etcdbench.core.cluster.local.Restore;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.HostInfo;
 import org.etcdbench.core.result.HostSetup;
@@ -31,6 +35,7 @@ public final class SshClusters implements ClusterProvider {
   private final Rotation rotation;
   private final Context context;
   private final boolean ownsPool;
+  private final HostDatabases databases = new HostDatabases();
 
   /**
    * What connecting needs of this process.
@@ -204,7 +209,22 @@ public final class SshClusters implements ClusterProvider {
     return start(members, repetition, false);
   }
 
+  @Override
+  public Cluster restore(ClusterRequest request, Path database)
+      throws ClusterException, InterruptedException {
+    return start(
+        request.members(),
+        request.repetition(),
+        false,
+        Optional.of(Restore.of(database, request.grows())));
+  }
+
   SshCluster start(int members, int repetition, boolean outlives)
+      throws ClusterException, InterruptedException {
+    return start(members, repetition, outlives, Optional.empty());
+  }
+
+  private SshCluster start(int members, int repetition, boolean outlives, Optional<Restore> restore)
       throws ClusterException, InterruptedException {
     List<Host> hosts = rotation.of(pool.hosts(), repetition);
     if (members > hosts.size()) {
@@ -218,8 +238,14 @@ public final class SshClusters implements ClusterProvider {
             directory,
             pool.connections().scratch().resolve(directory),
             deployment.members().args(),
-            outlives);
-    return SshCluster.start(pool, launcher, hosts, members);
+            outlives,
+            restore.map(Restore::bootstrapArgs).orElse(List.of()));
+    if (restore.isPresent()) {
+      databases.install(
+          restore.get(), launcher, SshCluster.places(hosts, members), context.progress());
+    }
+    return SshCluster.start(
+        pool, launcher, hosts, members, restore.map(Restore::patience).orElse(Duration.ZERO));
   }
 
   List<Host> connectedHosts() {

@@ -31,6 +31,7 @@ final class SshConnection {
 
   private static final Duration EXIT = Duration.ofSeconds(2);
   private static final Duration UPLOAD = Duration.ofMinutes(10);
+  private static final long SLOWEST_BYTES_PER_SEC = 1_000_000;
 
   /** What ssh exits with if it fails itself. */
   static final int SSH_FAILED = 255;
@@ -177,8 +178,14 @@ final class SshConnection {
    * @param purpose completes "cannot" in a message
    */
   List<String> run(String purpose, List<String> call) throws HostException, InterruptedException {
+    return run(purpose, call, Duration.ZERO);
+  }
+
+  /** The same for a function that may take this much longer. */
+  List<String> run(String purpose, List<String> call, Duration extra)
+      throws HostException, InterruptedException {
     Path errors = errorFile();
-    return finish(purpose, start(call, errors), errors, PATIENCE);
+    return finish(purpose, start(call, errors), errors, PATIENCE.plus(extra));
   }
 
   /** Copies a file to an absolute path on the host. */
@@ -187,7 +194,11 @@ final class SshConnection {
     SshSession session = open(RECEIVE_FILE, errors);
     session.send(target + "\n");
     session.send(file);
-    finish(purpose, session, errors, UPLOAD);
+    finish(
+        purpose,
+        session,
+        errors,
+        UPLOAD.plusSeconds(file.toFile().length() / SLOWEST_BYTES_PER_SEC));
   }
 
   private List<String> finish(String purpose, SshSession session, Path errors, Duration limit)

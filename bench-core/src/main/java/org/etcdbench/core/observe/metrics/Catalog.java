@@ -99,6 +99,8 @@ final class Catalog {
                   "os_fd_limit",
                   START_TIME,
                   "go_goroutines",
+                  "go_memstats_sys_bytes",
+                  "go_memstats_heap_released_bytes",
                   "go_sched_gomaxprocs_threads"))
           .flatMap(metrics -> metrics)
           .toList();

@@ -46,6 +46,7 @@ final class PagePoint {
     rate(SeriesColumn.CLIENT_SENT_BYTES_PER_SEC, "etcd_network_client_grpc_sent_bytes_total", 1);
     rate(SeriesColumn.PEER_RECEIVED_BYTES_PER_SEC, "etcd_network_peer_received_bytes_total", 1);
     rate(SeriesColumn.PEER_SENT_BYTES_PER_SEC, "etcd_network_peer_sent_bytes_total", 1);
+    heap();
     syncs();
     commits();
     Growth applies = growth("etcd_server_apply_duration_seconds");
@@ -53,6 +54,16 @@ final class PagePoint {
       values.put(SeriesColumn.APPLY_BUSY_PCT, PERCENT * applies.sum / seconds);
     }
     return new SeriesPoint(when, SeriesPoint.member(member), values);
+  }
+
+  /** Go also counts memory that it has reserved and not touched, hence the upper limit. */
+  private void heap() {
+    Double obtained = page.gauges().get("go_memstats_sys_bytes");
+    Double released = page.gauges().get("go_memstats_heap_released_bytes");
+    Double resident = values.get(SeriesColumn.RSS_BYTES);
+    if (obtained != null && released != null && resident != null) {
+      values.put(SeriesColumn.HEAP_BYTES, Math.min(resident, obtained - released));
+    }
   }
 
   private void syncs() {

@@ -148,6 +148,11 @@ accept() {
   chmod 700 "$run/upload" && mkdir -p "$base/bin/$1" && mv -f "$run/upload" "$base/bin/$1/etcd"
 }
 
+# restore FILE DIRECTORY: makes an uploaded database that of a new member
+restore() {
+  mkdir -p "$run/$2/member/snap" && cp "$run/$1" "$run/$2/member/snap/db"
+}
+
 # etcd would take options from these variables.
 clear_environment() {
   for name in $(awk 'BEGIN { for (name in ENVIRON) if (name ~ /^ETCD_[A-Za-z0-9_]*$/) print name }'); do

@@ -1,0 +1,95 @@
+package org.etcdbench.core.run;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ControlPlane;
+import org.etcdbench.core.scenario.Database;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workload.Workload;
+
+/**
+ * What managed members hold before a run starts, if that is too much to write again for each run.
+ *
+ * @param loads whose keys it includes
+ * @param sets the keys of the loads and of the events
+ */
+record InitialData(Optional<Database> database, List<Workload> loads, List<KeySet> sets) {
+  /** Below this, starting the member that builds a database takes longer than writing the keys. */
+  static final long LARGE_BYTES = 32L << 20;
+
+  /** Part of each cached file's name; change it whenever the same description gives other data. */
+  private static final String LAYOUT = "1";
+
+  /**
+   * The data of loads that share one cluster and one database.
+   *
+   * @param ofEvents further keys, which no load uses
+   */
+  static InitialData of(List<Scenario> scenarios, List<KeySet> ofEvents) {
+    Map<String, Workload> byPrefix = new LinkedHashMap<>();
+    scenarios.stream()
+        .filter(
+            scenario ->
+                scenario.driver() != DriverKind.LOOPBACK && !scenario.operation().catchesUp())
+        .flatMap(scenario -> new Workload(scenario, "").toPrefill().stream())
+        .forEach(set -> byPrefix.putIfAbsent(set.keys().prefix(), set));
+    List<Workload> loads = List.copyOf(byPrefix.values());
+    return new InitialData(
+        scenarios.get(0).stored(),
+        loads,
+        Stream.concat(loads.stream().map(KeySet::of), ofEvents.stream()).toList());
+  }
+
+  /** Whether it is worth building once and copying. */
+  boolean large() {
+    return database.isPresent() || keyBytes() >= LARGE_BYTES;
+  }
+
+  private double keyBytes() {
+    return sets.stream().mapToDouble(KeySet::bytes).sum();
+  }
+
+  /** A lower bound of the database's size. */
+  long bytes() {
+    return Math.max((long) keyBytes(), database.map(Database::sizeBytes).orElse(0L));
+  }
+
+  /** Equal for equal data. */
+  String describe() {
+    return Stream.of(
+            Stream.of(LAYOUT),
+            database.map(Database::id).stream(),
+            sets.stream().map(KeySet::describe))
+        .flatMap(parts -> parts)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Writes it to an empty cluster. */
+  void writeTo(ControlPlane control, RunListener listener, Time time)
+      throws ClusterException, InterruptedException {
+    listener.prefilling(0, bytes());
+    FillProgress progress = new FillProgress(listener, time);
+    try (BulkWriter writer =
+        new BulkWriter(
+            control,
+            written ->
+                progress.report(
+                    database.isEmpty() ? written : control.statuses().get(0).dbSizeBytes(),
+                    bytes()))) {
+      if (database.isPresent()) {
+        new Ballast(database.get(), control, writer, time).write(sets);
+        return;
+      }
+      for (KeySet set : sets) {
+        writer.write(set);
+      }
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package org.etcdbench.core.scenario;
+
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Sizes as etcd's and Kubernetes' documentation write them. */
+public final class Quantities {
+  private static final Pattern FORM =
+      Pattern.compile(
+          "(-?\\d{1,18}(?:_\\d{1,18}){0,6}(?:\\.\\d{1,9})?)\\s?(?:([KMGTkmgt])([iI])?)?([Bb])?");
+  private static final String PREFIXES = "KMGT";
+
+  private Quantities() {}
+
+  /**
+   * Reads a size such as {@code 256}, {@code 4KiB}, {@code 2Gi}, {@code 1.5GiB} or {@code 8GB}.
+   * Units without an {@code i} are powers of 1,000.
+   *
+   * @return empty if the text is not a whole number of bytes
+   */
+  public static OptionalLong bytes(String text) {
+    Matcher matcher = FORM.matcher(text.strip());
+    // Kubernetes reads 500m as half a byte, and most people mean 500 MB
+    if (!matcher.matches() || text.strip().endsWith("m")) {
+      return OptionalLong.empty();
+    }
+    String prefix = matcher.group(2);
+    int power = prefix == null ? 0 : PREFIXES.indexOf(prefix.toUpperCase(Locale.ROOT)) + 1;
+    BigDecimal unit = BigDecimal.valueOf(matcher.group(3) == null ? 1000 : 1024).pow(power);
+    try {
+      return OptionalLong.of(
+          new BigDecimal(matcher.group(1).replace("_", "")).multiply(unit).longValueExact());
+    } catch (ArithmeticException e) {
+      return OptionalLong.empty();
+    }
+  }
+}
