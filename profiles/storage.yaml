@@ -14,19 +14,21 @@ etcd:
   version: latest
 
 db-size: [256MiB, 1GiB, 2GiB]
+db-value-size: 3KiB       # a typical Kubernetes object
 db-history: 2             # a compaction removes half of the revisions
 db-free: 10%
 
 # The restart and the new member come first, because the last two events shrink the database.
 events:
-  - list@18s
-  - paged-list@+6s
-  - restart@+6s
-  - add-member@+8s
+  - list@15s
+  - paged-list@+4s
+  - restart@+4s
+  - add-member@+6s
   - remove-learner@caught-up
-  - compact@+8s
-  - defragment@+6s
+  - compact@+6s
+  - defragment@+5s
 
+generator-warmup: steady
 timeout: 10s
 key-space: 10_000
 max-in-flight: 10_000     # requests accumulate while a member is blocked

@@ -26,6 +26,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.DisturbResult;
+import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.HostUse;
@@ -106,6 +107,22 @@ class SshIT {
 
   private static List<String> placement(RunResult run) {
     return run.placement().stream().map(MemberHost::host).toList();
+  }
+
+  @Test
+  void restoresADatabaseOnHostsAndGivesItToANewMember() throws Exception {
+    cli(
+            "run storage --cluster ssh:1 --hosts h1,h2 --yes -p db-size=16MiB -p rate=50 -p generator-warmup=0s -p events=add-member@2s,promote@caught-up",
+            "--etcd",
+            EtcdForTests.any().path().toString())
+        .measures(results());
+
+    DisturbResult disturbed = latest().disturbed().orElseThrow();
+    assertThat(disturbed.storage().get(0).sizeBytes()).isBetween(15L << 20, 17L << 20);
+    assertThat(disturbed.storage().get(0).memory()).isNotEmpty();
+    assertThat(disturbed.steps().stream().flatMap(step -> step.seen().stream()))
+        .extracting(DisturbStep.SeenChange::kind)
+        .contains(DisturbStep.SeenChange.Kind.SNAPSHOT_RECEIVED);
   }
 
   @Test

@@ -5,17 +5,20 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.CapacityText;
 import org.etcdbench.report.format.DisturbText;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.format.StorageText;
 import org.etcdbench.report.format.TextSummary;
 import org.etcdbench.report.format.TurnsText;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.ResultCommand;
+import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.Summary;
 
 /** Prints summaries for whoever looks. */
@@ -85,6 +88,24 @@ public final class SummaryOutput {
     out.flush();
     try {
       new DisturbText(disturbed, screen.width(), coloured != null).write(to);
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
+    to.flush();
+  }
+
+  /** Prints the summary of a result with events: by database size if it has that, else by event. */
+  public void printDisturbed(BenchResult result) {
+    Optional<StorageAnswer> storage = StorageAnswer.of(result);
+    if (storage.isEmpty()) {
+      print(DisturbAnswer.of(result).orElseThrow());
+      return;
+    }
+    PrintWriter coloured = screen.coloured();
+    PrintWriter to = coloured == null ? out : coloured;
+    out.flush();
+    try {
+      StorageText.write(storage.get(), screen.width(), coloured != null, to);
     } catch (IOException e) {
       throw new FailedException("cannot print: " + e.getMessage(), e);
     }

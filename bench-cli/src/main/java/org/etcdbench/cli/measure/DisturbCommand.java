@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
         "Add, stop, kill or upgrade members under load, and report the impact on clients, the recovery time and any lost writes.",
     footer = {
       "",
-      "Events: ACTION-MEMBER@TIME. The actions are add-member, promote, remove, replace, move-leader, stop, kill, pause, resume, restart, cut-off, reconnect, upgrade, defragment, compact and snapshot. MEMBER, for actions that take one, is leader, follower or a member name. TIME is a time since the start (30s), a delay after the previous event (+10s), or caught-up.",
+      "Events: ACTION-MEMBER@TIME. The actions are add-member, promote, remove, replace, move-leader, stop, kill, pause, resume, restart, cut-off, reconnect, upgrade, defragment, compact, snapshot, list and paged-list. MEMBER, for actions that take one, is leader, follower, learner or a member name. TIME is a time since the start (30s), a delay after the previous event (+10s), or caught-up.",
       "",
       "Examples:",
       "  etcd-bench disturb scale-out",
@@ -144,15 +144,11 @@ public final class DisturbCommand implements Callable<Integer> {
             false);
     session.announce(runner);
     List<String> names = variants.stream().map(Variant::suffix).toList();
-    if (!dryRun) {
-      return new DisturbRun(session, json.asked(), detail.full()).run(runner, names);
+    if (!dryRun || !observe) {
+      return new DisturbRun(session, json.asked(), detail.full()).runOrPrint(runner, names, dryRun);
     }
     PrintWriter out = spec.commandLine().getOut();
-    if (observe) {
-      DisturbDryRun.printObservation(runner.preview(), watched, out);
-    } else {
-      DisturbDryRun.printScript(runner.preview(), names, out);
-    }
+    DisturbDryRun.printObservation(runner.preview(), watched, out);
     out.flush();
     return ExitCode.OK;
   }

@@ -23,9 +23,11 @@ final class DisturbDryRun {
    *
    * @param names of the compared configurations, one for each plan
    */
-  static void printScript(RunPreview preview, List<String> names, PrintWriter out) {
+  static void printScript(
+      RunPreview preview, List<String> names, boolean sizesStorage, PrintWriter out) {
     Plan plan = preview.plan();
-    DisturbPlan disturb = new DisturbPlan(plan, Script.parse(plan.source().script()), Map.of());
+    DisturbPlan disturb =
+        new DisturbPlan(plan, Script.parse(plan.source().script()), Map.of(), sizesStorage);
     List<DisturbEvent> events = disturb.script().events();
     out.println(
         plan.source().name()
@@ -33,6 +35,9 @@ final class DisturbDryRun {
             + Decimals.count(events.size(), "event")
             + " x "
             + Decimals.count(disturb.runs(), "run")
+            + (disturb.byDatabase().size() > 1
+                ? " x " + disturb.byDatabase().size() + " databases"
+                : "")
             + (names.size() > 1 ? " x " + names.size() + " configurations" : "")
             + " on "
             + Decimals.count(plan.sizes().get(0), "member")
@@ -40,9 +45,10 @@ final class DisturbDryRun {
             + Clock.text(preview.expected()));
     for (int i = 0; i < names.size(); i++) {
       printLoad(
-          preview.plans().get(i),
+          new DisturbPlan(preview.plans().get(i), disturb.script(), Map.of()).byDatabase().get(0),
           names.size() > 1 ? "Load of " + names.get(i) + ":" : "Load:",
           out);
+      DryRun.printDatabases(preview.plans().get(i), out);
     }
     out.println();
     out.println("Events, at their earliest times:");

@@ -7,6 +7,9 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.scenario.Database;
+import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.DisturbAnswer;
 
 /**
@@ -23,6 +26,22 @@ record DisturbProgress(RunSession session, List<String> variants)
       session.say(
           "Run " + run + " of " + runs + (variants.size() > 1 ? ": " + variants.get(variant) : ""));
     }
+  }
+
+  @Override
+  public void databaseChosen(Database database) {
+    session.say("Database: " + describe(database));
+  }
+
+  static String describe(Database database) {
+    return ByteSizes.exact(database.sizeBytes())
+        + " with values of "
+        + ByteSizes.exact(database.valueSizeBytes())
+        + ", "
+        + Decimals.count(database.history(), "revision")
+        + " per key and "
+        + database.freePct()
+        + "% free";
   }
 
   @Override

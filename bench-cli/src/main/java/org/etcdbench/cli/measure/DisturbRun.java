@@ -18,8 +18,12 @@ import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.DisturbComparisonText;
 import org.etcdbench.report.format.DisturbJson;
+import org.etcdbench.report.format.StorageJson;
+import org.etcdbench.report.format.StorageText;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbComparison;
+import org.etcdbench.report.summary.StorageAnswer;
+import org.etcdbench.report.summary.StorageComparison;
 import org.etcdbench.report.summary.Summary;
 
 /**
@@ -29,6 +33,18 @@ import org.etcdbench.report.summary.Summary;
  * @param full whether to print the full report instead of the summary
  */
 record DisturbRun(RunSession session, boolean json, boolean full) {
+  /** Prints the plan of a script, or runs it; returns the exit code. */
+  int runOrPrint(Runner runner, List<String> names, boolean dryRun)
+      throws ClusterException, InterruptedException {
+    if (!dryRun) {
+      return run(runner, names);
+    }
+    PrintWriter out = session.command().commandLine().getOut();
+    DisturbDryRun.printScript(runner.preview(), names, "run".equals(session.command().name()), out);
+    out.flush();
+    return ExitCode.OK;
+  }
+
   /**
    * Runs it, and returns the exit code.
    *
@@ -83,8 +99,16 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
   private void printComparison(DisturbComparison comparison, List<BenchResult> measured) {
     PrintWriter out = session.command().commandLine().getOut();
     try {
-      if (json) {
+      boolean storage = StorageAnswer.of(comparison.sides().get(0).result()).isPresent();
+      if (json && storage) {
+        StorageJson.write(new StorageComparison(comparison.sides()), out);
+      } else if (json) {
         DisturbJson.write(comparison, out);
+      } else if (storage && !measured.isEmpty()) {
+        StorageText.write(
+            new StorageComparison(comparison.sides()),
+            session.surroundings().screen().width(),
+            out);
       } else if (!measured.isEmpty()) {
         DisturbComparisonText.write(comparison, session.surroundings().screen().width(), out);
       }
@@ -113,7 +137,7 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
     } else if (outcome.measured() && full) {
       new SummaryOutput(session.surroundings().screen(), to).printFull(result);
     } else if (outcome.measured()) {
-      new SummaryOutput(session.surroundings().screen(), to).print(answer);
+      new SummaryOutput(session.surroundings().screen(), to).printDisturbed(result);
     }
     to.flush();
     outcome

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -52,6 +53,7 @@ final class DryRun {
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));
     printAligned(rows, out);
+    printDatabases(plan, out);
     printPhases(plan, out);
     printAssumptions(plan, out);
   }
@@ -101,6 +103,17 @@ final class DryRun {
         cells.add(right ? blanks + row.get(column) : row.get(column) + blanks);
       }
       out.println(String.join(GAP, cells).stripTrailing());
+    }
+  }
+
+  /** Prints the databases that members start with, if there are any. */
+  static void printDatabases(Plan plan, PrintWriter out) {
+    List<Database> databases =
+        plan.scenarios().stream().flatMap(test -> test.stored().stream()).distinct().toList();
+    if (!databases.isEmpty()) {
+      out.println();
+      out.println("Databases, each built once unless it is cached:");
+      databases.forEach(database -> out.println("  " + DisturbProgress.describe(database)));
     }
   }
 

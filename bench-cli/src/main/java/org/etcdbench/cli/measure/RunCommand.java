@@ -36,6 +36,7 @@ import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.run.DisturbListener;
+import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.DriverKind;
@@ -169,6 +170,14 @@ public final class RunCommand implements Callable<Integer> {
       runner = prepare(session);
     }
     session.announce(runner);
+    if (DisturbPlan.sizesStorage(runner.preview().plan())) {
+      if (served.isPresent()) {
+        throw new UsageException(
+            LiveMetrics.OPTION + " cannot be used with a profile that has events");
+      }
+      return new DisturbRun(session, json.asked(), detail.full())
+          .runOrPrint(runner, List.of(""), dryRun);
+    }
     if (dryRun) {
       DryRun.print(
           runner.preview().plan(), runner.preview().expected(), spec.commandLine().getOut());

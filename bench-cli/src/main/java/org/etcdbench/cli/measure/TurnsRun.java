@@ -22,6 +22,7 @@ import org.etcdbench.cli.results.GateCommand;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.report.compare.ComparedKey;
@@ -86,6 +87,10 @@ final class TurnsRun {
             variants.get(0).etcd(),
             false);
     session.announce(runner);
+    if (DisturbPlan.sizesStorage(runner.preview().plan())) {
+      return new DisturbRun(session, json, full)
+          .runOrPrint(runner, variants.stream().map(Variant::suffix).toList(), dryRun);
+    }
     List<ProgressLine> lines = new ArrayList<>();
     for (int i = 0; i < variants.size(); i++) {
       Plan plan = runner.preview().plans().get(i);

@@ -27,7 +27,7 @@ public final class EtcdOptions {
       names = "--etcd-version",
       paramLabel = "VERSION",
       description =
-          "Version of etcd, such as 3.5 or 3.5.16. It is downloaded if necessary. run and disturb accept several versions (3.4.23,3.5.16), alternate between them and compare them with the first.")
+          "Version of etcd, such as 3.5, 3.5.16 or latest. It is downloaded if necessary. run and disturb accept several versions (3.4.23,3.5.16), alternate between them and compare them with the first.")
   private @Nullable String etcdVersion;
 
   @Option(

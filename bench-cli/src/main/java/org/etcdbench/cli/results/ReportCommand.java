@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.ResultFiles;
@@ -24,7 +23,6 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
-import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -139,9 +137,8 @@ public final class ReportCommand implements Callable<Integer> {
       }
       Path path = results.get(i);
       Path directory = Files.isDirectory(path) ? path : path.resolveSibling("");
-      Optional<DisturbAnswer> disturbed = DisturbAnswer.of(loaded.get(i));
-      if (disturbed.isPresent()) {
-        output.print(disturbed.get());
+      if (loaded.get(i).disturbed().isPresent()) {
+        output.printDisturbed(loaded.get(i));
       } else if (loaded.get(i).searches().isEmpty()) {
         output.print(summaries.get(i), List.of(loaded.get(i)), List.of(path));
       } else {

@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RequestOp;
 import java.util.ArrayList;
@@ -53,12 +54,13 @@ final class PairWriter {
     commit(batch);
   }
 
+  /** The arrays are not copied, so they must not change afterwards. */
   static RequestOp put(byte[] key, byte[] value) {
     return RequestOp.newBuilder()
         .setRequestPut(
             PutRequest.newBuilder()
                 .setKey(ByteString.copyFrom(key))
-                .setValue(ByteString.copyFrom(value)))
+                .setValue(UnsafeByteOperations.unsafeWrap(value)))
         .build();
   }
 

@@ -40,7 +40,7 @@ final class Sharing {
    *
    * @param held closed by whoever carries out the run, unless it is kept
    * @param place of the run on it; null if no other can share it
-   * @param left what the run before has left; null if there was none
+   * @param left what the run before has left, or the initial data; null if the run must look
    */
   record Lent(HeldCluster held, @Nullable SharedCluster place, @Nullable ClusterSnapshot left) {
     Cluster cluster() {
@@ -85,17 +85,33 @@ final class Sharing {
 
   private Lent open(RunOrder.Entry entry) throws ClusterException, InterruptedException {
     String name = entry.scenario().id() + ".r" + entry.run();
+    InitialData data = InitialData.of(List.of(entry.scenario()), List.of());
     HeldCluster held =
         HeldCluster.open(
             session,
             new ClusterRequest(
                 entry.scenario().members(), name, entry.run(), entry.unlimited(), false),
-            InitialData.of(List.of(entry.scenario()), List.of()));
+            data);
     boolean sharable =
         fresh == FreshMembers.REPETITION
             && held.cluster().managed()
             && entry.scenario().driver() != DriverKind.LOOPBACK;
-    return new Lent(held, sharable ? new SharedCluster(shared.incrementAndGet(), 1) : null, null);
+    return new Lent(
+        held,
+        sharable ? new SharedCluster(shared.incrementAndGet(), 1) : null,
+        data.large() && held.cluster().managed() ? unhashed(held) : null);
+  }
+
+  /**
+   * Hashing a large database takes as long as loading it, and it is hashed after the run anyway.
+   */
+  private static ClusterSnapshot unhashed(HeldCluster held) throws InterruptedException {
+    try {
+      return held.cluster().snapshot(false);
+    } catch (InterruptedException e) {
+      held.closeAfter(e);
+      throw e;
+    }
   }
 
   private void giveUp(Lent lent) {

@@ -39,15 +39,18 @@ class ProfileKeysPageTest {
 
   /** A scenario that the key affects, for keys that have no effect on a plain put. */
   private static final Map<String, String> AFFECTED =
-      Map.of(
-          "consistency", "operation: range",
-          "limit", "operation: list",
-          "ttl", "operation: grant",
-          "prev-kv", "operation: watch",
-          "arrival", "operation: put, rate: 5",
-          "max-in-flight", "operation: put, rate: 5",
-          "warmup.window", "operation: put, measurement: {time: 10s}",
-          "warmup.limit", "operation: put, measurement: {time: 10s}");
+      Map.ofEntries(
+          Map.entry("db-history", "operation: put, db-size: 1GiB"),
+          Map.entry("db-free", "operation: put, db-size: 1GiB"),
+          Map.entry("db-value-size", "operation: put, db-size: 1GiB"),
+          Map.entry("consistency", "operation: range"),
+          Map.entry("limit", "operation: list"),
+          Map.entry("ttl", "operation: grant"),
+          Map.entry("prev-kv", "operation: watch"),
+          Map.entry("arrival", "operation: put, rate: 5"),
+          Map.entry("max-in-flight", "operation: put, rate: 5"),
+          Map.entry("warmup.window", "operation: put, measurement: {time: 10s}"),
+          Map.entry("warmup.limit", "operation: put, measurement: {time: 10s}"));
 
   /** Other settings that a key requires in its own map. */
   private static final Map<String, String> REQUIRED =

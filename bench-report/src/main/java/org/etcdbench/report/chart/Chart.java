@@ -16,6 +16,7 @@ public sealed interface Chart
         IntervalChart,
         PercentileChart,
         RateChart,
+        SizeChart,
         SplitBar,
         TimeChart,
         TrendChart {

@@ -61,7 +61,11 @@ final class ComparedKeys {
           MIX,
           TTL,
           WATCHERS,
-          WATCHER ->
+          WATCHER,
+          DB_SIZE,
+          DB_HISTORY,
+          DB_FREE,
+          DB_VALUE_SIZE ->
           alone;
     };
   }

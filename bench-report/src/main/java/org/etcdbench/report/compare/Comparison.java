@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.metric.Metric;
@@ -24,7 +25,15 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
 
   /** What a reader most likely wants to know of a result, first things first. */
   private static final List<ScenarioKey> MOST_TELLING =
-      List.of(ScenarioKey.MEMBERS, ScenarioKey.DRIVER, ScenarioKey.WATCHERS, ScenarioKey.RATE);
+      List.of(
+          ScenarioKey.MEMBERS,
+          ScenarioKey.DRIVER,
+          ScenarioKey.DB_SIZE,
+          ScenarioKey.DB_HISTORY,
+          ScenarioKey.DB_FREE,
+          ScenarioKey.DB_VALUE_SIZE,
+          ScenarioKey.WATCHERS,
+          ScenarioKey.RATE);
 
   /** Copies the lists. */
   public Comparison {
@@ -73,6 +82,9 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
    * All scenarios have this key.
    */
   public static ScenarioKey mostTelling(BenchResult result) {
+    if (result.disturbed().map(DisturbResult::storage).isPresent()) {
+      return ScenarioKey.DB_SIZE;
+    }
     return MOST_TELLING.stream()
         .filter(key -> result.scenarios().stream().allMatch(row -> row.key(key).isPresent()))
         .filter(key -> by(key, result).groups().stream().anyMatch(group -> group.rows().size() > 1))

@@ -41,7 +41,11 @@ public final class RowLabels {
           ScenarioKey.MIX,
           ScenarioKey.TTL,
           ScenarioKey.WATCHERS,
-          ScenarioKey.WATCHER);
+          ScenarioKey.WATCHER,
+          ScenarioKey.DB_SIZE,
+          ScenarioKey.DB_HISTORY,
+          ScenarioKey.DB_FREE,
+          ScenarioKey.DB_VALUE_SIZE);
 
   private final Set<ScenarioKey> named;
 

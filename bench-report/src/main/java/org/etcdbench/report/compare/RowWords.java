@@ -35,7 +35,11 @@ public final class RowWords {
           ScenarioKey.DRIVER,
           ScenarioKey.MIX,
           ScenarioKey.TTL,
-          ScenarioKey.WATCHERS);
+          ScenarioKey.WATCHERS,
+          ScenarioKey.DB_SIZE,
+          ScenarioKey.DB_HISTORY,
+          ScenarioKey.DB_FREE,
+          ScenarioKey.DB_VALUE_SIZE);
 
   private final Set<ScenarioKey> named;
   private final boolean namesLoad;
@@ -114,6 +118,11 @@ public final class RowWords {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 
+  /** A finding's message as a sentence. The name etcd keeps its case. */
+  public static String sentence(String message) {
+    return (message.startsWith("etcd ") ? message : capitalized(message)) + ".";
+  }
+
   /** What is asked of whom: {@code linearizable reads over all members}. */
   public String subject(ScenarioResult row) {
     return row.key(ScenarioKey.TARGET).isPresent()
@@ -168,6 +177,13 @@ public final class RowWords {
     if (named.contains(ScenarioKey.WATCHERS) && row.key(ScenarioKey.WATCHERS).isPresent()) {
       parts.add(Decimals.count(scenario.watchers(), "watcher"));
     }
+    Stream.of(
+            ScenarioKey.DB_SIZE,
+            ScenarioKey.DB_HISTORY,
+            ScenarioKey.DB_FREE,
+            ScenarioKey.DB_VALUE_SIZE)
+        .filter(key -> names(key, row))
+        .forEach(key -> parts.add(database(key, row.key(key).orElseThrow())));
     if (names(ScenarioKey.DRIVER, row)) {
       parts.add("driver " + scenario.driver().label());
     }
@@ -176,6 +192,16 @@ public final class RowWords {
       scenario.mixed().map(Mix::name).ifPresent(parts::add);
     }
     return String.join(", ", parts);
+  }
+
+  /** A value of one of the database's keys: {@code 1GiB database}. */
+  public static String database(ScenarioKey key, String value) {
+    return switch (key) {
+      case DB_HISTORY -> Decimals.count(Integer.parseInt(value), "revision") + " per key";
+      case DB_FREE -> value + "% free";
+      case DB_VALUE_SIZE -> "stored values of " + value + " bytes";
+      default -> value + " database";
+    };
   }
 
   private boolean names(ScenarioKey key, ScenarioResult row) {

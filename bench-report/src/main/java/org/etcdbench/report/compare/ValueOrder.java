@@ -3,9 +3,12 @@ package org.etcdbench.report.compare;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.scenario.Quantities;
+import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
  * The order in which values of a key are shown.
@@ -29,6 +32,12 @@ record ValueOrder(List<String> values) {
    */
   static ValueOrder of(ComparedKey key, List<String> values) {
     List<String> distinct = values.stream().distinct().toList();
+    if (key.ofScenario().equals(Optional.of(ScenarioKey.DB_SIZE))) {
+      return new ValueOrder(
+          distinct.stream()
+              .sorted(Comparator.comparingLong(size -> Quantities.bytes(size).orElse(0)))
+              .toList());
+    }
     boolean numbers =
         key.ofScenario().isPresent()
             && distinct.stream().allMatch(value -> NUMBERS.matcher(value).matches());

@@ -61,7 +61,11 @@ final class CsvFormat implements ReportFormat {
           key("ttl", ScenarioKey.TTL),
           key("watchers", ScenarioKey.WATCHERS),
           key("watcher", ScenarioKey.WATCHER),
-          new Column(RowFigures.THROTTLED, CsvFormat::throttled));
+          new Column(RowFigures.THROTTLED, CsvFormat::throttled),
+          key("db_size", ScenarioKey.DB_SIZE),
+          key("db_history", ScenarioKey.DB_HISTORY),
+          key("db_free", ScenarioKey.DB_FREE),
+          key("db_value_size", ScenarioKey.DB_VALUE_SIZE));
 
   private static final ObjectWriter WRITER =
       CsvMapper.builder()

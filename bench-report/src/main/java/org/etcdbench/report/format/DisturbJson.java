@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** What a disturbance of a cluster came to, for scripts. What there is not, is null. */
 public final class DisturbJson {
   /** Grows when a reader of the version before would misunderstand it. */
-  private static final int VERSION = 1;
+  static final int VERSION = 1;
 
   private DisturbJson() {}
 
@@ -66,7 +67,7 @@ public final class DisturbJson {
     JsonText.write(object, out);
   }
 
-  private static ObjectNode object(BenchResult result) {
+  static ObjectNode object(BenchResult result) {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", VERSION);
     object.put("result", result.id());
@@ -80,6 +81,7 @@ public final class DisturbJson {
               ArrayNode events = object.putArray("events");
               answer.events().forEach(event -> put(events.addObject(), event));
             });
+    StorageJson.put(object, result);
     ArrayNode steps = object.putArray("steps");
     result.disturbed().map(DisturbResult::steps).stream()
         .flatMap(all -> all.stream())
@@ -114,7 +116,7 @@ public final class DisturbJson {
             () -> node.putNull("recovery_seconds"));
   }
 
-  private static ObjectNode put(ObjectNode node, Range range) {
+  static ObjectNode put(ObjectNode node, Range range) {
     return node.put("median", finite(range.median()))
         .put("min", finite(range.min()))
         .put("max", finite(range.max()));
@@ -145,6 +147,8 @@ public final class DisturbJson {
   private static void put(ObjectNode node, DisturbStep step) {
     node.put("event", step.event());
     node.put("run", step.runNumber());
+    Optional.ofNullable(step.database())
+        .ifPresent(database -> node.put("db_size_bytes", database.sizeBytes()));
     node.put("what", step.what());
     node.put("joined", step.joined());
     node.put("failure", step.failed().orElse(null));

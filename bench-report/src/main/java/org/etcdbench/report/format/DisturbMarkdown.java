@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.StorageAnswer;
+import org.etcdbench.report.summary.StorageTables;
 import org.etcdbench.report.table.DisturbCells;
 import org.etcdbench.report.table.DisturbRows;
+import org.etcdbench.report.table.PlainTable;
 import org.etcdbench.report.text.Markdown;
 import org.etcdbench.report.text.MarkdownTable;
 
@@ -44,6 +47,22 @@ final class DisturbMarkdown {
                   Markdown.preformatted(String.join("\n", seen) + "\n")));
     }
     out.append('\n');
+  }
+
+  /**
+   * Writes the figures by database size.
+   *
+   * @throws IOException if {@code out} does
+   */
+  static void write(StorageAnswer answer, Appendable out) throws IOException {
+    out.append("## " + Markdown.escape(answer.title()) + "\n\n**" + answer.standing() + ".** ");
+    out.append(Markdown.escape(String.join(" ", answer.sentences())) + "\n\n");
+    for (PlainTable one : StorageTables.all(answer)) {
+      out.append("### " + one.title() + "\n\n");
+      table(one.headings(), one.textColumns(), one.rows()).write(out);
+      out.append("\n" + Markdown.escape(one.note()) + "\n\n");
+    }
+    out.append(Markdown.escape(String.join(" ", answer.caveats())) + "\n\n");
   }
 
   private static MarkdownTable table(

@@ -62,17 +62,27 @@ public final class DisturbText {
   }
 
   private SummaryPage head() {
+    return head(answer.title(), answer.standing(), answer.sentences(), width, colours);
+  }
+
+  /** A page that starts with a title and an answer. */
+  static SummaryPage head(
+      String title,
+      DisturbAnswer.Standing standing,
+      List<String> sentences,
+      int width,
+      boolean colours) {
     SummaryPage page = new SummaryPage(width, colours);
-    page.title(answer.title());
+    page.title(title);
     page.blank();
     Tint tint =
-        switch (answer.standing()) {
+        switch (standing) {
           case RESULT -> Tint.GOOD;
           case PARTIAL, NOISY -> Tint.DOUBT;
           case LOST, INVALID -> Tint.BAD;
         };
-    String badge = tint.of(answer.standing().name(), colours);
-    for (String sentence : answer.sentences()) {
+    String badge = tint.of(standing.name(), colours);
+    for (String sentence : sentences) {
       page.paragraph(badge, BADGE_WIDTH, sentence);
       badge = "";
     }

@@ -62,6 +62,7 @@ final class JsonFormat implements ReportFormat {
     object.put("profile", result.profile().name());
     object.put("tool_version", result.environment().toolVersion());
     object.put("etcd_version", result.environment().etcdVersion());
+    StorageJson.put(object, result);
     write(object, comparison, out);
   }
 

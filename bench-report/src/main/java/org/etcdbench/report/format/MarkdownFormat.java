@@ -15,6 +15,7 @@ import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.Headline;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Standing;
+import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.table.HostTables;
 import org.etcdbench.report.text.Markdown;
@@ -40,6 +41,10 @@ final class MarkdownFormat implements ReportFormat {
   public void write(BenchResult result, Appendable out) throws IOException {
     if (!result.searches().isEmpty()) {
       CapacityMarkdown.write(result, out);
+    }
+    Optional<StorageAnswer> storage = StorageAnswer.of(result);
+    if (storage.isPresent()) {
+      DisturbMarkdown.write(storage.get(), out);
     }
     Optional<DisturbAnswer> disturbed = DisturbAnswer.of(result);
     if (disturbed.isPresent()) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.Summary;
 
 /** The answer in one screen, without colours: {@link TextSummary}. */
@@ -23,6 +24,11 @@ final class SummaryFormat implements ReportFormat {
   public void write(BenchResult result, Appendable out) throws IOException {
     if (!result.searches().isEmpty()) {
       new CapacityText(result, TextSummary.USUAL_WIDTH, false).write(out);
+      return;
+    }
+    Optional<StorageAnswer> storage = StorageAnswer.of(result);
+    if (storage.isPresent()) {
+      StorageText.write(storage.get(), TextSummary.USUAL_WIDTH, false, out);
       return;
     }
     Optional<DisturbAnswer> disturbed = DisturbAnswer.of(result);

@@ -9,6 +9,8 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.jmh.JmhTable;
 import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.StorageAnswer;
+import org.etcdbench.report.summary.StorageTables;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.table.HostTables;
 
@@ -34,6 +36,12 @@ final class TextFormat implements ReportFormat {
     if (!result.searches().isEmpty()) {
       new CapacityText(result, TextSummary.USUAL_WIDTH, false).writeFull(out);
       out.append('\n');
+    }
+    Optional<StorageAnswer> storage = StorageAnswer.of(result);
+    if (storage.isPresent()) {
+      StorageText.write(storage.get(), TextSummary.USUAL_WIDTH, false, out);
+      out.append('\n');
+      PlainTableText.write(StorageTables.all(storage.get()), out);
     }
     Optional<DisturbAnswer> disturbed = DisturbAnswer.of(result);
     if (disturbed.isPresent()) {

@@ -13,17 +13,22 @@ final class DisturbPart {
   private DisturbPart() {}
 
   static Sheet sheet(DisturbAnswer answer, BenchResult result, String title) {
+    return sheet(
+        title.isBlank() ? answer.title() : title, answer.standing(), answer.sentences(), result);
+  }
+
+  static Sheet sheet(
+      String title, DisturbAnswer.Standing standing, List<String> sentences, BenchResult result) {
     Tone tone =
-        switch (answer.standing()) {
+        switch (standing) {
           case RESULT -> Tone.GOOD;
           case PARTIAL, NOISY -> Tone.WARN;
           case LOST, INVALID -> Tone.BAD;
         };
-    List<String> sentences = answer.sentences();
     return new Sheet(
-        title.isBlank() ? answer.title() : title,
+        title,
         SheetPart.circumstances(result),
-        new Badge(tone, answer.standing().name(), sentences.get(0), ""),
+        new Badge(tone, standing.name(), sentences.get(0), ""),
         String.join(" ", sentences.subList(1, sentences.size())),
         List.of(),
         List.of(),

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.table.HostTables;
 
 /**
@@ -83,13 +84,15 @@ public final class HtmlReport {
     if (!result.searches().isEmpty()) {
       return CapacitySheet.of(result, title);
     }
-    return DisturbAnswer.of(result)
-        .map(answer -> DisturbPart.sheet(answer, result, title))
+    return StorageAnswer.of(result)
+        .map(answer -> StoragePart.sheet(answer, result, title))
+        .or(() -> DisturbAnswer.of(result).map(answer -> DisturbPart.sheet(answer, result, title)))
         .orElseGet(() -> SheetPart.of(reading, title));
   }
 
   private static List<Section> sections(Reading reading) {
     List<Section> sections = new ArrayList<>();
+    StorageAnswer.of(reading.result()).map(StoragePart::of).ifPresent(sections::add);
     DisturbAnswer.of(reading.result()).map(DisturbPart::of).ifPresent(sections::add);
     if (!reading.result().searches().isEmpty()) {
       sections.add(CapacityPart.of(reading.result()));

@@ -32,6 +32,9 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
           ScenarioKey.LIMIT,
           ScenarioKey.TTL,
           ScenarioKey.WATCHERS,
+          ScenarioKey.DB_SIZE,
+          ScenarioKey.DB_HISTORY,
+          ScenarioKey.DB_FREE,
           ScenarioKey.MEMBERS);
 
   /** Keys whose values tell what they are. */

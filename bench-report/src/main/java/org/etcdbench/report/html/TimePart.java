@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.DisturbResult;
@@ -66,7 +67,9 @@ final class TimePart {
                 row.result(),
                 timeline,
                 detailed ? MOST_EVENTS : MOST_EVENTS / 2,
-                reading.result().disturbed().map(DisturbResult::steps).orElse(List.of()));
+                reading.result().disturbed().map(DisturbResult::steps).orElse(List.of()).stream()
+                    .filter(step -> Objects.equals(step.database(), row.scenario().database()))
+                    .toList());
         timelines.put(name, timeline);
         events.put(name, found);
         charts.add(chart(name, row, timeline, found));

@@ -1,6 +1,7 @@
 package org.etcdbench.report.html;
 
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.digits.Decimals;
 
 /** Values of the compared key as one would speak of them. */
@@ -24,6 +25,7 @@ final class Words {
       case KEY_SET -> value;
       case WATCHERS -> value + (value.equals("1") ? " watcher" : " watchers");
       case WATCHER -> value + " watcher";
+      case DB_SIZE, DB_HISTORY, DB_FREE, DB_VALUE_SIZE -> RowWords.database(key, value);
       case TTL -> "lease TTL " + value + " s";
       default -> key.label().replace('_', ' ') + " " + value;
     };

@@ -58,6 +58,10 @@ final class Headings {
     key(ScenarioKey.TTL, "ttl");
     key(ScenarioKey.WATCHERS, "watchers");
     key(ScenarioKey.WATCHER, "watcher");
+    key(ScenarioKey.DB_SIZE, "db size");
+    key(ScenarioKey.DB_HISTORY, "db history");
+    key(ScenarioKey.DB_FREE, "db free");
+    key(ScenarioKey.DB_VALUE_SIZE, "db value size");
     put(Column.Plain.REQUESTS, "requests", "number of keys", "keys", "key count", "operations");
     put(Column.Plain.REQUESTS, "request count", "request number", "number of operations");
     put(Column.Plain.REQUESTS, "请求数", "请求总数", "总请求数", "请求", "请求量", "key 数量", "key数量");

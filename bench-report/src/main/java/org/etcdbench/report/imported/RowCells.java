@@ -37,9 +37,28 @@ final class RowCells {
     } else if (column instanceof Column.Key key) {
       return switch (key.key()) {
         case MEMBERS -> Optional.of(Kind.MEMBERS);
-        case CONNS, CLIENTS, KEY_SPACE, KEY_SIZE, VALUE_SIZE, LIMIT, TTL, WATCHERS ->
+        case CONNS,
+            CLIENTS,
+            KEY_SPACE,
+            KEY_SIZE,
+            VALUE_SIZE,
+            LIMIT,
+            TTL,
+            WATCHERS,
+            DB_HISTORY,
+            DB_FREE,
+            DB_VALUE_SIZE ->
             Optional.of(Kind.COUNT);
-        case OPERATION, TARGET, CONSISTENCY, RATE, ARRIVAL, DRIVER, KEY_SET, MIX, WATCHER ->
+        case OPERATION,
+            TARGET,
+            CONSISTENCY,
+            RATE,
+            ARRIVAL,
+            DRIVER,
+            KEY_SET,
+            MIX,
+            WATCHER,
+            DB_SIZE ->
             Optional.empty();
       };
     }
@@ -81,11 +100,11 @@ final class RowCells {
       case OPERATION -> Words.operation(text, scenario);
       case TARGET -> Words.target(text, scenario);
       case CONSISTENCY -> Words.consistency(text, scenario);
-      case KEY_SIZE, VALUE_SIZE -> scenario.put(key, cells.bytes(text));
+      case KEY_SIZE, VALUE_SIZE, DB_VALUE_SIZE -> scenario.put(key, cells.bytes(text));
       case RATE -> scenario.put(key, cells.decimal(text));
-      case ARRIVAL, DRIVER, KEY_SET, MIX, WATCHER -> scenario.put(key, text);
+      case ARRIVAL, DRIVER, KEY_SET, MIX, WATCHER, DB_SIZE -> scenario.put(key, text);
       case MEMBERS -> scenario.put(key, Long.toString(cells.whole(text, Kind.MEMBERS)));
-      case CONNS, CLIENTS, KEY_SPACE, LIMIT, TTL, WATCHERS ->
+      case CONNS, CLIENTS, KEY_SPACE, LIMIT, TTL, WATCHERS, DB_HISTORY, DB_FREE ->
           scenario.put(key, Long.toString(cells.whole(text, Kind.COUNT)));
     }
   }

@@ -16,6 +16,7 @@ import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -24,6 +25,7 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Quantities;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -99,7 +101,24 @@ final class ScenarioDraft {
             : get(ScenarioKey.MIX).map(ScenarioDraft::mix).orElse(null),
         known.get(ScenarioKey.KEY_SET),
         ttl(operation),
-        watching());
+        watching(),
+        database());
+  }
+
+  private @Nullable Database database() {
+    String size = known.get(ScenarioKey.DB_SIZE);
+    if (size == null) {
+      return null;
+    }
+    return new Database(
+        Quantities.bytes(size)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "db_size must be a size like 256MiB, got: '" + size + "'")),
+        number(ScenarioKey.DB_HISTORY, 1),
+        number(ScenarioKey.DB_FREE, 0),
+        number(ScenarioKey.DB_VALUE_SIZE, Database.DEFAULT_VALUE_BYTES));
   }
 
   private @Nullable Watching watching() {
@@ -168,6 +187,9 @@ final class ScenarioDraft {
       alone.known.put(ScenarioKey.OPERATION, Operation.LIST.label());
     } else if (key == ScenarioKey.ARRIVAL) {
       alone.known.put(ScenarioKey.RATE, "1");
+    } else if (Set.of(ScenarioKey.DB_HISTORY, ScenarioKey.DB_FREE, ScenarioKey.DB_VALUE_SIZE)
+        .contains(key)) {
+      alone.known.put(ScenarioKey.DB_SIZE, "1024GiB");
     } else if (key == ScenarioKey.KEY_SPACE) {
       alone.known.put(ScenarioKey.KEY_SIZE, Integer.toString(Data.MAX_KEY_BYTES));
     }

@@ -38,7 +38,9 @@ final class Caveats {
           Finding.Code.LEARNER_LEFT_OUT,
           Finding.Code.MEMBERS_LEFT_OUT,
           Finding.Code.SHARED_TLS_PORT,
-          Finding.Code.HOSTS_DIFFER);
+          Finding.Code.HOSTS_DIFFER,
+          Finding.Code.DB_SIZE_DIFFERS,
+          Finding.Code.COMPACTION_BUG);
 
   private final List<BenchResult> results;
   private final Set<Finding.Code> codes = EnumSet.noneOf(Finding.Code.class);
@@ -103,7 +105,7 @@ final class Caveats {
     }
     otherPrograms().ifPresent(caveats::add);
     caveats.addAll(workers());
-    warnings.forEach(warning -> caveats.add(RowWords.capitalized(warning) + "."));
+    warnings.forEach(warning -> caveats.add(RowWords.sentence(warning)));
     if (codes.contains(Finding.Code.DATA_IN_MEMORY)) {
       caveats.add("Data was stored in memory; writes to a disk would be slower.");
     }

@@ -21,10 +21,12 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.WriteAudit;
+import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.digits.Decimals;
 
@@ -41,6 +43,9 @@ public record DisturbAnswer(
   private static final int SECONDS_PER_MINUTE = 60;
   private static final Set<Finding.Code> LIMITS =
       EnumSet.of(Finding.Code.MEMBER_UNOBSERVED, Finding.Code.LEARNER_LEFT_OUT);
+
+  private static final Set<Finding.Code> WARNINGS =
+      EnumSet.of(Finding.Code.COMPACTION_BUG, Finding.Code.DB_SIZE_DIFFERS);
 
   /** Copies the lists. */
   public DisturbAnswer {
@@ -82,18 +87,52 @@ public record DisturbAnswer(
   public static Optional<DisturbAnswer> of(BenchResult result) {
     return result
         .disturbed()
+        .map(DisturbAnswer::labelled)
         .map(
             disturbed ->
                 new DisturbAnswer(
-                    title(result),
+                    title(result, observed(result) ? " observed" : " disturbed"),
                     standing(result, disturbed),
                     Stream.concat(sentences(result, disturbed).stream(), targets(result)).toList(),
                     disturbed.steps()));
   }
 
+  /** Where the events ran on several databases, each step names its own. */
+  private static DisturbResult labelled(DisturbResult disturbed) {
+    List<DisturbStep> steps = new ArrayList<>();
+    for (DisturbStep step : disturbed.steps()) {
+      String label = databaseOf(step, disturbed.steps()).map(own -> own + ": ").orElse("");
+      steps.add(
+          new DisturbStep(
+              label + step.event(),
+              label + step.what(),
+              step.failure(),
+              step.atSeconds(),
+              step.tookSeconds(),
+              step.impacts(),
+              step.seen(),
+              step.joined(),
+              step.run(),
+              step.database()));
+    }
+    return new DisturbResult(steps, disturbed.audit(), disturbed.storage());
+  }
+
+  /** The label of a step's database; empty if all steps have the same. */
+  private static Optional<String> databaseOf(DisturbStep step, List<DisturbStep> all) {
+    List<Database> databases =
+        all.stream().flatMap(one -> Stream.ofNullable(one.database())).distinct().toList();
+    return Optional.ofNullable(step.database())
+        .filter(own -> all.stream().anyMatch(other -> !own.equals(other.database())))
+        .map(own -> own.labelAmong(databases));
+  }
+
   /** One sentence for each of the user's targets. */
   static Stream<String> targets(BenchResult result) {
-    return Summary.of(result).objectives().stream().flatMap(objective -> targets(objective));
+    // targets do not apply to the whole of a run that sizes storage
+    return StorageSize.of(result).isPresent()
+        ? Stream.empty()
+        : Summary.of(result).objectives().stream().flatMap(objective -> targets(objective));
   }
 
   private static Stream<String> targets(Objective objective) {
@@ -106,24 +145,36 @@ public record DisturbAnswer(
                     case MISSED -> " was missed";
                     case UNKNOWN -> " could not be evaluated";
                   };
-              String worst =
-                  !objective.slo().figure().atMost()
-                      ? Amounts.number(outcome.worst()) + "/s"
-                      : objective.slo().figure() == Slo.Figure.ERRORS
-                          ? Decimals.percent(outcome.worst(), 2)
-                          : Amounts.time(outcome.worst());
+              String worst = amount(objective.slo(), outcome.worst());
               return "Target "
                   + objective.slo().text()
                   + word
+                  + (objective.outcomes().size() > 1 ? " with " + outcome.value() : "")
                   + (Double.isNaN(outcome.worst()) ? "" : " over the whole run: " + worst)
                   + ".";
             });
   }
 
-  private static String title(BenchResult result) {
+  /** A value of the figure that a target limits. */
+  static String amount(Slo slo, double value) {
+    return switch (slo.figure()) {
+      case QPS -> Amounts.number(value) + "/s";
+      case ERRORS -> Decimals.percent(value, 2);
+      default -> Amounts.time(value);
+    };
+  }
+
+  /**
+   * The cluster and its load.
+   *
+   * @param treated stands between them
+   */
+  static String title(BenchResult result, String treated) {
     Map<Operation, Double> perSec = new LinkedHashMap<>();
     for (ScenarioResult row : result.scenarios()) {
-      if (row.scenario().load() instanceof OpenLoad load
+      // loads on other databases run at other times
+      if (row.scenario().stored().equals(result.scenarios().get(0).scenario().stored())
+          && row.scenario().load() instanceof OpenLoad load
           && load.rate() instanceof Rate.Constant rate) {
         perSec.merge(row.scenario().operation(), rate.perSec(), Double::sum);
       }
@@ -139,7 +190,7 @@ public record DisturbAnswer(
         + (version.isEmpty() ? "" : " " + version)
         + ": "
         + (members == 0 ? "members" : Decimals.count(members, "member"))
-        + (observed(result) ? " observed" : " disturbed")
+        + treated
         + (loads.isEmpty() ? "" : " under " + loads);
   }
 
@@ -194,6 +245,17 @@ public record DisturbAnswer(
     return sentences.values();
   }
 
+  /** The notes that change what the figures mean, a sentence for each code. */
+  static List<String> warnings(BenchResult result) {
+    Map<Finding.Code, String> sentences = new LinkedHashMap<>();
+    result.scenarios().stream()
+        .flatMap(row -> row.verdict().findings().stream())
+        .filter(finding -> WARNINGS.contains(finding.code()))
+        .forEach(
+            finding -> sentences.putIfAbsent(finding.code(), RowWords.sentence(finding.message())));
+    return List.copyOf(sentences.values());
+  }
+
   private static List<String> sentences(BenchResult result, DisturbResult disturbed) {
     List<String> sentences = new ArrayList<>();
     disturbed.audited().ifPresent(audit -> sentences.add(sentence(audit)));
@@ -210,6 +272,7 @@ public record DisturbAnswer(
         .flatMap(step -> step.failed().stream().map(why -> step.event() + " failed: " + why))
         .distinct()
         .forEach(sentences::add);
+    sentences.addAll(warnings(result));
     if (sentences.isEmpty()) {
       sentences.add(
           result.status() == Status.COMPLETE
@@ -225,7 +288,8 @@ public record DisturbAnswer(
         Collections.max(
             event.runs(), Comparator.comparingDouble(step -> caughtUpSeconds(step, all)));
     return JoinTimes.sentence(slowest, sameRun(slowest, all))
-        .map(sentence -> runs(all) == 1 ? sentence : "In the slowest run, " + sentence);
+        .map(sentence -> runs(all) == 1 ? sentence : "In the slowest run, " + sentence)
+        .map(sentence -> databaseOf(slowest, all).map(label -> label + ": ").orElse("") + sentence);
   }
 
   private static double caughtUpSeconds(DisturbStep added, List<DisturbStep> all) {
@@ -241,7 +305,12 @@ public record DisturbAnswer(
   }
 
   private static List<DisturbStep> sameRun(DisturbStep step, List<DisturbStep> all) {
-    return all.stream().filter(other -> other.runNumber() == step.runNumber()).toList();
+    return all.stream()
+        .filter(
+            other ->
+                other.runNumber() == step.runNumber()
+                    && Objects.equals(other.database(), step.database()))
+        .toList();
   }
 
   private static String sentence(WriteAudit audit) {

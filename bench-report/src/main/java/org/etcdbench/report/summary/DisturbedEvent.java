@@ -3,16 +3,17 @@ package org.etcdbench.report.summary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Operation;
 
 /**
@@ -27,13 +28,15 @@ public record DisturbedEvent(List<DisturbStep> runs) {
     runs = List.copyOf(runs);
   }
 
-  /** Groups the steps of all runs by their position in the script. */
+  /** Groups the steps of all runs by their database and their position in the script. */
   public static List<DisturbedEvent> of(List<DisturbStep> steps) {
-    Map<Integer, Integer> counts = new HashMap<>();
-    Map<Integer, List<DisturbStep>> byPosition = new TreeMap<>();
+    record Place(Optional<Database> database, int number) {}
+    Map<Place, Integer> countsByRun = new HashMap<>();
+    Map<Place, List<DisturbStep>> byPosition = new LinkedHashMap<>();
     for (DisturbStep step : steps) {
-      int position = counts.merge(step.runNumber(), 1, Integer::sum);
-      byPosition.computeIfAbsent(position, key -> new ArrayList<>()).add(step);
+      Optional<Database> database = Optional.ofNullable(step.database());
+      int position = countsByRun.merge(new Place(database, step.runNumber()), 1, Integer::sum);
+      byPosition.computeIfAbsent(new Place(database, position), key -> new ArrayList<>()).add(step);
     }
     return byPosition.values().stream().map(DisturbedEvent::new).toList();
   }
@@ -102,7 +105,8 @@ public record DisturbedEvent(List<DisturbStep> runs) {
                             .toList(),
                         step.seen(),
                         step.joined(),
-                        step.run()))
+                        step.run(),
+                        step.database()))
             .toList());
   }
 
@@ -155,7 +159,7 @@ public record DisturbedEvent(List<DisturbStep> runs) {
   /** The median and the extremes of a figure over the runs. */
   public record Range(double median, double min, double max) {
 
-    private static Optional<Range> of(DoubleStream values) {
+    static Optional<Range> of(DoubleStream values) {
       double[] ascending = values.sorted().toArray();
       int count = ascending.length;
       return count == 0

@@ -2,6 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
@@ -31,6 +32,10 @@ final class Objectives {
               .toList(),
           true);
     }
+    Optional<List<StorageSize>> sizes = StorageSize.of(results.get(0));
+    if (results.size() == 1 && sizes.isPresent()) {
+      return StorageTargets.of(slo, results.get(0), sizes.get());
+    }
     List<Outcome> outcomes = new ArrayList<>();
     for (String value : comparison.values()) {
       List<Comparison.Row> rows =
@@ -55,7 +60,7 @@ final class Objectives {
     return new Objective(slo, outcomes);
   }
 
-  private static boolean isLatency(Slo slo) {
+  static boolean isLatency(Slo slo) {
     return slo.figure() != Slo.Figure.QPS && slo.figure() != Slo.Figure.ERRORS;
   }
 

@@ -51,7 +51,7 @@ public final class DatabaseCache implements DatabaseImages {
       Path held = own.path().resolve(name);
       if (!Files.exists(held)) {
         if (!take(root.resolve(name), held)) {
-          builder.build(held, own.path(), expectedBytes, filler);
+          builder.build(held, own.path().resolve("build"), expectedBytes, filler);
           publish(held, root.resolve(name));
         }
         Files.setLastModifiedTime(held, FileTime.from(builder.time().now()));

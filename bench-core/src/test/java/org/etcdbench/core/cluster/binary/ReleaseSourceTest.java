@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.etcdbench.core.time.SimulatedTime;
+import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,6 +159,35 @@ class ReleaseSourceTest {
       exchange.getResponseBody().write(content);
     }
     exchange.close();
+  }
+
+  private LatestSearch latest(Path dir, Time time) {
+    BinaryCache cache = new BinaryCache(dir.resolve("cache"), new VersionProbe(COMMANDS));
+    return new LatestSearch(
+        new Sources(List.of(new CacheSource(cache, new VersionProbe(COMMANDS)))),
+        source(dir),
+        new DistributionSource(
+            new Commands(Map.of("PATH", dir.toString())), new AptMachine(dir), cache, step -> {}),
+        dir.resolve("stamp"),
+        time);
+  }
+
+  @Test
+  void fetchesTheLatestReleaseAndAsksAgainOnlyAfterADay(@TempDir Path dir) throws Exception {
+    SimulatedTime time = new SimulatedTime();
+    Scripts.etcd(dir.resolve("cache/etcd/9.9.8/etcd"), "9.9.8");
+    Scripts.etcd(dir.resolve("cache/etcd/10.0.0-rc.1/etcd"), "10.0.0-rc.1");
+    byte[] release = release(dir, "9.9.9");
+    publish(release, sha256(release));
+    files.put("/latest/download/SHA256SUMS", files.get(SUMS));
+
+    assertThat(latest(dir, time).find(new ArrayList<>()).orElseThrow().version())
+        .isEqualTo("9.9.9");
+    files.clear();
+    assertThat(latest(dir, time).find(new ArrayList<>()).orElseThrow().notice()).isNull();
+    time.sleep(Duration.ofDays(1));
+    assertThat(latest(dir, time).find(new ArrayList<>()).orElseThrow().notice())
+        .startsWith("using etcd 9.9.9 as the latest version, because");
   }
 
   private void publish(byte[] release, String checksum) {

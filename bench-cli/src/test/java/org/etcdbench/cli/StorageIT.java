@@ -1,0 +1,91 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.StorageRun;
+import org.etcdbench.core.result.StorageRun.Kind;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.report.summary.StorageFigure;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The database as a dimension, from the command line. */
+@SystemTest
+class StorageIT {
+  @TempDir(factory = EtcdForTests.TempDirs.class)
+  private Path directory;
+
+  private CliRun cli(String command) throws Exception {
+    Map<String, String> environment = new HashMap<>(System.getenv());
+    environment.put("ETCD_BENCH_CACHE", directory.resolve("cache").toString());
+    environment.put("ETCD_BENCH_ETCD", EtcdForTests.version("3.5").path().toString());
+    return CliRun.runWith(
+        environment, (command + " -p generator-warmup=0s --out " + results()).split(" ", -1));
+  }
+
+  private Path results() {
+    return directory.resolve("results");
+  }
+
+  @Test
+  void measuresEveryFigureOfTheStorageProfile() throws Exception {
+    CliRun run =
+        cli("run storage -p members=1 -p db-size=48MiB -p rate=100"
+                + " -p events=paged-list@3s,restart@+1s,add-member@+1s,remove-learner@caught-up,compact@+1s,defragment@+1s")
+            .measures(results());
+
+    BenchResult result = ResultStore.load(results().resolve("latest"));
+    StorageRun measured = result.disturbed().orElseThrow().storage().get(0);
+    assertThat(measured.phases())
+        .extracting(StorageRun.Phase::kind)
+        .containsExactly(
+            Kind.STEADY,
+            Kind.PAGED_LIST,
+            Kind.RESTART,
+            Kind.JOIN,
+            Kind.COMPACTION,
+            Kind.DEFRAGMENTATION);
+    assertThat(measured.phases().get(1).bytes()).isBetween(12_900_000L, 13_100_000L);
+    assertThat(StorageFigure.SIZE.of(measured).orElseThrow()).isCloseTo(48, withinPercentage(10));
+    assertThat(StorageFigure.RECOVERED.of(measured).orElseThrow()).isBetween(10.0, 30.0);
+    // the database and the program
+    assertThat(StorageFigure.MAPPED.of(measured).orElseThrow()).isBetween(30.0, 150.0);
+    assertThat(run.out()).contains("by database size", "Peak memory: heap / mapped", "etcd#19406");
+    assertThat(results().resolve("latest/report.html"))
+        .content()
+        .contains("Peak memory of a member");
+    assertThat(results().resolve("latest/timeseries.csv")).content().contains("member:m1");
+  }
+
+  @Test
+  void comparesAnyWorkloadByDatabaseSize() throws Exception {
+    Path profile =
+        Files.writeString(
+            directory.resolve("turnover.yaml"),
+            "scenarios: [{ mix: { range: 50, create: 25, remove: 25 }, key-space: 1000, load: 1/1, members: 1 }]");
+    cli("run "
+            + profile
+            + " -p db-size=16MiB,8MiB --runs 1 -p warmup.iterations=0 -p measurement.iterations=1 -p measurement.time=1s")
+        .measures(results());
+
+    assertThat(ResultStore.load(results().resolve("latest")).scenarios())
+        .hasSize(8)
+        .allSatisfy(
+            row -> {
+              assertThat(row.errors()).isZero();
+              assertThat(row.runs().get(0).before().members().get(0).dbSizeBytes())
+                  .isCloseTo(row.scenario().database().sizeBytes(), withinPercentage(10));
+            });
+    assertThat(
+            CliRun.run("compare", "--by", "db-size", results().resolve("latest").toString()).out())
+        .contains("16MiB compared with 8MiB");
+  }
+}

@@ -1,0 +1,126 @@
+package org.etcdbench.report.chart;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.scenario.ByteSizes;
+
+/**
+ * Figures of one unit against the size of the database.
+ *
+ * @param lines may be empty
+ */
+public record SizeChart(String title, Unit unit, List<Line> lines) implements Chart {
+  private static final double TOP = 28;
+  private static final double PLOT_HEIGHT = 170;
+  private static final double BELOW = 42;
+  private static final double RIGHT_MARGIN = 30;
+  private static final int MOST_TICKS = 6;
+
+  /** Copies the list. */
+  public SizeChart {
+    lines = List.copyOf(lines);
+  }
+
+  /**
+   * One figure.
+   *
+   * @param values by ascending size
+   */
+  public record Line(String label, List<Value> values) {
+    /** Copies the list. */
+    public Line {
+      values = List.copyOf(values);
+    }
+  }
+
+  /** The median and the range of a figure at one size. */
+  public record Value(double sizeMib, double median, double min, double max) {}
+
+  @Override
+  public String description() {
+    return lines.stream()
+        .map(
+            line ->
+                line.values().stream()
+                    .map(this::text)
+                    .collect(Collectors.joining(", ", line.label() + ": ", ".")))
+        .collect(Collectors.joining(" "));
+  }
+
+  private String text(Value value) {
+    return unit.text(value.median()) + " at " + Unit.MIB.text(value.sizeMib());
+  }
+
+  @Override
+  public String svg(String id) {
+    Legend legend =
+        new Legend(
+            IntStream.range(0, lines.size())
+                .mapToObj(
+                    i -> new Legend.Entry(lines.get(i).label(), LineStyle.of(i), Legend.Kind.LINE))
+                .toList(),
+            0,
+            Svg.WIDTH);
+    double bottom = TOP + PLOT_HEIGHT;
+    Svg svg = Svg.of(this, id, Svg.WIDTH, bottom + BELOW + legend.height());
+    Scale ys = Scale.fromZero(values().mapToDouble(Value::max), bottom, TOP, MOST_TICKS);
+    Frame frame = new Frame(Axes.widthOf(ys, unit), TOP, Svg.WIDTH - RIGHT_MARGIN, bottom);
+    Scale xs =
+        new Scale(
+            false,
+            0,
+            values().mapToDouble(Value::sizeMib).max().orElse(1),
+            frame.left(),
+            frame.right(),
+            values().map(Value::sizeMib).distinct().sorted().toList());
+    Axes axes = new Axes(svg, frame);
+    axes.left(ys, unit, title);
+    axes.bottom(xs, mib -> ByteSizes.exact(Math.round(mib * (1 << 20))), "database size");
+    for (int i = 0; i < lines.size(); i++) {
+      draw(svg, lines.get(i), LineStyle.of(i), xs, ys);
+    }
+    legend.draw(svg, bottom + BELOW);
+    return svg.finish();
+  }
+
+  private Stream<Value> values() {
+    return lines.stream().flatMap(line -> line.values().stream());
+  }
+
+  private void draw(Svg svg, Line line, LineStyle style, Scale xs, Scale ys) {
+    if (line.values().size() > 1) {
+      svg.path(
+              LinePath.of(
+                  line.values().stream()
+                      .map(value -> new Point(value.sizeMib(), value.median()))
+                      .toList(),
+                  xs,
+                  ys))
+          .ink(style.ink())
+          .stroked(1.75);
+      if (!style.dash().isEmpty()) {
+        svg.attr("stroke-dasharray", style.dash());
+      }
+      svg.end();
+    }
+    for (Value value : line.values()) {
+      double x = xs.at(value.sizeMib());
+      if (value.max() > value.min()) {
+        svg.path(
+                "M%s %sV%s"
+                    .formatted(
+                        Svg.number(x),
+                        Svg.number(ys.at(value.min())),
+                        Svg.number(ys.at(value.max()))))
+            .ink(style.ink())
+            .stroked(1)
+            .end();
+      }
+      svg.path(style.marker().path(x, ys.at(value.median()), 4))
+          .ink(style.ink())
+          .endWithTip(line.label() + ": " + text(value));
+    }
+  }
+}

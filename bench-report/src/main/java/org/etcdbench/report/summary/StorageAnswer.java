@@ -1,0 +1,197 @@
+package org.etcdbench.report.summary;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.StorageRun;
+import org.etcdbench.report.digits.Decimals;
+
+/**
+ * What a cluster needs, and what its clients notice, at each database size.
+ *
+ * @param sentences the most important first; at least one
+ * @param sizes from small to large
+ * @param caveats what limits the figures, a sentence each
+ */
+public record StorageAnswer(
+    String title,
+    DisturbAnswer.Standing standing,
+    List<String> sentences,
+    List<StorageSize> sizes,
+    List<String> caveats) {
+  /** Copies the lists. */
+  public StorageAnswer {
+    sentences = List.copyOf(sentences);
+    sizes = List.copyOf(sizes);
+    caveats = List.copyOf(caveats);
+  }
+
+  /** Of a result; empty unless it sized a cluster by its data. */
+  public static Optional<StorageAnswer> of(BenchResult result) {
+    return StorageSize.of(result).map(sizes -> of(result, sizes));
+  }
+
+  private static StorageAnswer of(BenchResult result, List<StorageSize> sizes) {
+    DisturbAnswer events = DisturbAnswer.of(result).orElseThrow();
+    List<String> sentences = new ArrayList<>(problems(result, events));
+    sentences.addAll(targets(result));
+    if (!sizes.isEmpty()) {
+      sentences.addAll(largest(sizes.get(sizes.size() - 1)));
+    }
+    if (sentences.isEmpty()) {
+      sentences.add("The run stopped before the first event.");
+    }
+    return new StorageAnswer(
+        DisturbAnswer.title(result, " by database size"),
+        // noise only keeps events from being attributed, which these figures do not claim
+        events.standing() == DisturbAnswer.Standing.NOISY
+            ? DisturbAnswer.Standing.RESULT
+            : events.standing(),
+        sentences,
+        sizes,
+        caveats(result, sizes));
+  }
+
+  /** The most runs of any size. */
+  public int runs() {
+    return runs(sizes);
+  }
+
+  private static int runs(List<StorageSize> sizes) {
+    return sizes.stream().mapToInt(size -> size.runs().size()).max().orElse(0);
+  }
+
+  /** The figures that any size has. */
+  public List<StorageFigure> figures() {
+    return Stream.of(StorageFigure.values())
+        .filter(figure -> sizes.stream().anyMatch(size -> size.range(figure).isPresent()))
+        .toList();
+  }
+
+  /** Why the result is not complete and valid; empty if it is. */
+  static List<String> problems(BenchResult result, DisturbAnswer events) {
+    List<String> problems = new ArrayList<>();
+    if (events.standing() == DisturbAnswer.Standing.LOST) {
+      problems.add(events.sentences().get(0));
+    }
+    if (result.status() != BenchResult.Status.COMPLETE) {
+      problems.add("The run stopped before all sizes were measured.");
+    }
+    events.steps().stream()
+        .flatMap(step -> step.failed().stream().map(why -> step.event() + " failed: " + why + "."))
+        .distinct()
+        .forEach(problems::add);
+    if (!result.valid()) {
+      problems.addAll(DisturbAnswer.findings(result));
+    }
+    return problems;
+  }
+
+  /** The largest size that meets all targets, and why the others do not. */
+  static List<String> targets(BenchResult result) {
+    List<StorageSize> sizes = StorageSize.of(result).orElseThrow();
+    List<Objective> objectives =
+        result.profile().objectives().stream()
+            .map(slo -> StorageTargets.of(slo, result, sizes))
+            .toList();
+    if (objectives.isEmpty() || sizes.isEmpty()) {
+      return List.of();
+    }
+    String names =
+        objectives.stream()
+            .map(objective -> objective.slo().text())
+            .collect(Collectors.joining(" and "));
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        IntStream.range(0, sizes.size())
+            .filter(
+                i ->
+                    objectives.stream()
+                        .allMatch(
+                            objective ->
+                                objective.outcomes().get(i).verdict() == Objective.Verdict.MET))
+            .mapToObj(
+                i ->
+                    sizes.get(i).label()
+                        + " is the largest measured size that meets "
+                        + names
+                        + ".")
+            .reduce((smaller, larger) -> larger)
+            .orElse("No measured size is shown to meet " + names + "."));
+    for (Objective objective : objectives) {
+      String name = objectives.size() == 1 ? "it" : objective.slo().text();
+      for (Objective.Outcome outcome : objective.outcomes()) {
+        if (outcome.verdict() == Objective.Verdict.MISSED) {
+          sentences.add(
+              outcome.value()
+                  + " misses "
+                  + name
+                  + ": "
+                  + DisturbAnswer.amount(objective.slo(), outcome.worst())
+                  + " for "
+                  + outcome.test()
+                  + ".");
+        } else if (outcome.verdict() == Objective.Verdict.UNKNOWN) {
+          sentences.add(
+              outcome.value()
+                  + " has too few successful or valid measurements to check "
+                  + name
+                  + ".");
+        }
+      }
+    }
+    return sentences;
+  }
+
+  private static List<String> largest(StorageSize size) {
+    List<String> costs = new ArrayList<>();
+    size.text(StorageFigure.RESIDENT)
+        .ifPresent(memory -> costs.add("a member uses up to " + memory + " of memory"));
+    size.text(StorageFigure.BLOCKED_TIME)
+        .ifPresent(time -> costs.add("a defragmentation blocks a member for " + time));
+    size.text(StorageFigure.COMPACTION_P99)
+        .ifPresent(p99 -> costs.add("p99 is " + p99 + " during compaction"));
+    if (costs.size() > 1) {
+      costs.set(costs.size() - 1, "and " + costs.get(costs.size() - 1));
+    }
+    return List.of(
+        costs.isEmpty()
+            ? "The largest measured size is " + size.label() + "."
+            : "With " + size.label() + ", " + String.join(", ", costs) + ".");
+  }
+
+  private static List<String> caveats(BenchResult result, List<StorageSize> sizes) {
+    List<String> caveats = new ArrayList<>(DisturbAnswer.warnings(result));
+    long failed =
+        sizes.stream()
+            .flatMap(size -> size.runs().stream())
+            .flatMap(run -> run.phases().stream())
+            .filter(phase -> StorageTargets.appliesTo(phase.kind()))
+            .flatMap(phase -> phase.requests().stream())
+            .mapToLong(StorageRun.Requests::failed)
+            .sum();
+    if (failed > 0) {
+      caveats.add(
+          Decimals.count(failed, "request")
+              + " failed while all members were running; latencies cover only successes.");
+    }
+    if (runs(sizes) > 0) {
+      caveats.add(
+          runs(sizes) == 1
+              ? "Each size ran once; --runs 5 shows how much the figures vary."
+              : "Figures are medians of " + runs(sizes) + " runs; --full has their ranges.");
+    }
+    if (result.scenarios().stream()
+        .flatMap(row -> row.verdict().findings().stream())
+        .anyMatch(finding -> finding.code() == Finding.Code.SHARED_HOST)) {
+      caveats.add(
+          "Members and the load shared one machine; for your own hardware, see docs/guides/ssh.md.");
+    }
+    return caveats;
+  }
+}

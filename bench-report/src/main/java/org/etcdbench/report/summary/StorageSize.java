@@ -1,0 +1,55 @@
+package org.etcdbench.report.summary;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.DisturbResult;
+import org.etcdbench.core.result.StorageRun;
+import org.etcdbench.core.scenario.Database;
+
+/**
+ * All runs on one database.
+ *
+ * @param label tells it from the other databases of its result
+ * @param runs at least one
+ */
+public record StorageSize(Database database, String label, List<StorageRun> runs) {
+  /** Copies the list. */
+  public StorageSize {
+    runs = List.copyOf(runs);
+  }
+
+  /** The databases of a result from small to large; empty unless it sized a cluster by its data. */
+  static Optional<List<StorageSize>> of(BenchResult result) {
+    return result.disturbed().map(DisturbResult::storage).map(StorageSize::of);
+  }
+
+  private static List<StorageSize> of(List<StorageRun> runs) {
+    Map<Database, List<StorageRun>> byDatabase =
+        runs.stream()
+            .collect(
+                Collectors.groupingBy(
+                    StorageRun::database, LinkedHashMap::new, Collectors.toList()));
+    return byDatabase.entrySet().stream()
+        .map(
+            one ->
+                new StorageSize(
+                    one.getKey(), one.getKey().labelAmong(byDatabase.keySet()), one.getValue()))
+        .sorted(Comparator.comparingLong(size -> size.database().sizeBytes()))
+        .toList();
+  }
+
+  /** A figure over the runs; empty if no run has it. */
+  public Optional<DisturbedEvent.Range> range(StorageFigure figure) {
+    return DisturbedEvent.Range.of(runs.stream().flatMapToDouble(run -> figure.of(run).stream()));
+  }
+
+  /** The median of a figure with its unit; empty if no run has it. */
+  Optional<String> text(StorageFigure figure) {
+    return range(figure).map(range -> figure.unit().text(range.median()));
+  }
+}
