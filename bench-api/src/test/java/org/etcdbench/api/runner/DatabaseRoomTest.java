@@ -31,7 +31,7 @@ class DatabaseRoomTest {
     room.require(plan("db-size=3GiB"));
     assertThatThrownBy(() -> room.require(plan("db-size=1GiB,4GiB")))
         .hasMessageContainingAll(
-            "db-size 4GiB needs 17.2 GiB of memory for 4 members", "only 16.0 GiB");
+            "db-size 4GiB needs 16.4 GiB of memory for 4 members", "only 16.0 GiB");
   }
 
   @Test

@@ -92,4 +92,9 @@ record RepetitionListener(
   public RequestListener requests(Scenario scenario, IterationResult.Kind kind) {
     return target.requests(scenario, kind);
   }
+
+  @Override
+  public void prefilling(long doneBytes, long totalBytes) {
+    target.prefilling(doneBytes, totalBytes);
+  }
 }

@@ -82,7 +82,7 @@ class ProblemsTest {
           members: []                   | 10 | members must have at least one value, got: []
           members: [3, [5]]             | 14 | members needs a value here, got: a list
           etcd: 3.5                     | 7  | etcd must be a map, got: a single value
-          etcd: {version: x3.5}         | 17 | etcd.version must be a full or partial version, like 3.5 or 3.5.12, got: 'x3.5'
+          etcd: {version: x3.5}         | 17 | etcd.version must be a full or partial version, like 3.5 or 3.5.12, or latest, got: 'x3.5'
           etcd: {args: [""]}            | 15 | etcd.args must be an etcd argument, got: ''
           etcd: {versoin: 3.5}          | 8  | unknown key 'versoin'; allowed here: version, args, tls, auth (did you mean 'version'?)
           max-error-pct: 101            | 16 | max-error-pct must be 0..100, got: 101.0

@@ -27,7 +27,7 @@ class BothListenersTest {
   private static Object[] anything(Method method) {
     Object[] args = new Object[method.getParameterCount()];
     for (int i = 0; i < args.length; i++) {
-      args[i] = method.getParameterTypes()[i] == int.class ? 1 : null;
+      args[i] = method.getParameterTypes()[i].isPrimitive() ? 1 : null;
     }
     return args;
   }

@@ -103,7 +103,11 @@ class ScenarioTest {
             "mix=",
             "ttl=",
             "watchers=",
-            "watcher=");
+            "watcher=",
+            "db_size=",
+            "db_history=",
+            "db_free=",
+            "db_value_size=");
     assertThat(ScenarioKey.CONSISTENCY.of(Scenarios.put(1, 1))).isEmpty();
   }
 

@@ -180,6 +180,14 @@ public record StorageAnswer(
           Decimals.count(failed, "request")
               + " failed while all members were running; latencies cover only successes.");
     }
+    if (sizes.stream()
+        .anyMatch(
+            size ->
+                size.range(StorageFigure.COMPACTION_TIME).isPresent()
+                    && size.range(StorageFigure.COMPACTION_P99).isEmpty())) {
+      caveats.add(
+          "A compaction was too short for a p99, which needs 1,000 requests; raise -p rate to measure it.");
+    }
     if (runs(sizes) > 0) {
       caveats.add(
           runs(sizes) == 1

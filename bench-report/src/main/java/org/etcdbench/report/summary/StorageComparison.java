@@ -143,6 +143,17 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
   /** The conclusion, followed by what must be known about each side. */
   public List<String> sentences() {
     List<String> sentences = new ArrayList<>(conclusion());
+    changes().stream()
+        .filter(change -> change.pairs() < pairs())
+        .forEach(
+            change ->
+                sentences.add(
+                    change.figure().label()
+                        + " was measured in only "
+                        + change.pairs()
+                        + " of "
+                        + pairs()
+                        + " pairs of runs; if it lacks requests, raise -p rate."));
     for (DisturbComparison.Side side : sides) {
       Stream.concat(
               StorageAnswer.problems(side.result(), side.answer()).stream(),

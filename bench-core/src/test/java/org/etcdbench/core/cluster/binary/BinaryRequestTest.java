@@ -27,12 +27,12 @@ class BinaryRequestTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"latest", "v3.5", "3.", ".5", "3..5", "3.5.16.1", " 3.5", "3.5.x", "-1"})
+  @ValueSource(strings = {"newest", "v3.5", "3.", ".5", "3..5", "3.5.16.1", " 3.5", "3.5.x", "-1"})
   void rejectsWhatIsNoVersion(String asked) {
     assertThatThrownBy(() -> new BinaryRequest(null, asked))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "--etcd-version must be numbers separated by dots like 3.5 or 3.5.16, got: '"
+            "--etcd-version must be numbers separated by dots like 3.5 or 3.5.16, or latest, got: '"
                 + asked
                 + "'");
   }
