@@ -19,25 +19,27 @@ import org.jspecify.annotations.Nullable;
  * An Indexed Job of workers.
  *
  * @param profile its name, of letters, digits, {@code -} and {@code _}
+ * @param id makes the names unique, because a finished Job cannot be applied again
  * @param text of the profile; null for a built-in one
  * @param secret to be mounted; null for none
  * @param claim where results are kept; null to have them go with the pods
  */
 record KubernetesJob(
     String profile,
+    String id,
     int workers,
     int cpus,
     String image,
     @Nullable String text,
     @Nullable String secret,
     @Nullable String claim) {
-  /** Leaves room in a host's name for the index. */
-  private static final int LONGEST_NAME = 50;
+  /** Leaves room in a host's name for the ID and the index. */
+  private static final int LONGEST_NAME = 40;
 
   /** The documents for {@code kubectl apply}, with the arguments for a profile of this name. */
   String manifest(Function<String, List<String>> arguments) {
     String full = "etcd-bench-" + profile.toLowerCase(Locale.ROOT).replace('_', '-');
-    String name = full.substring(0, Math.min(full.length(), LONGEST_NAME)).replaceFirst("-+$", "");
+    String name = full.substring(0, Math.min(full.length(), LONGEST_NAME)).replaceFirst("-+$", "") + "-" + id;
     List<String> args = new ArrayList<>();
     // Kubernetes would take $(NAME) for a variable
     arguments

@@ -92,7 +92,7 @@ final class WorkersCommand implements Runnable {
       names = "--image",
       paramLabel = "NAME",
       description = "With --kubernetes: container image of etcd-bench. Default: etcd-bench.")
-  private String image = "etcd-bench";
+  private @Nullable String image;
 
   @Option(
       names = "--secret",
@@ -140,13 +140,23 @@ final class WorkersCommand implements Runnable {
                 ? script(slurm, name, builtIn ? name : file.toAbsolutePath().toString())
                 : new KubernetesJob(
                         name,
-                        counts.get(0),
-                        cpus,
-                        image,
+Long.toString(surroundings.time().now().toEpochMilli(), Character.MAX_RADIX),
+counts.get(0),
+cpus,
+image(),
                         builtIn ? null : text(file),
                         secret,
                         claim)
                     .manifest(this::arguments));
+  }
+
+  private String image() {
+    if (image != null) {
+      return image;
+    }
+    spec.commandLine().getErr().println(
+        "# WARNING: without --image, the Job uses 'etcd-bench'. Nodes that do not have that image will look for it on Docker Hub, where this project publishes none. Push the image to your registry and set --image.");
+    return "etcd-bench";
   }
 
   /** What can be known to be wrong before any machine is waited for. */

@@ -85,7 +85,7 @@ class SummarySizeTest {
   @Test
   void aLargeMixCountsTheRowsThatItOmits() throws IOException, ProfileException {
     assertThat(assertFits(new SyntheticResults("kubernetes").result()))
-        .contains("steady", "rollout", "restart", "event-storm")
+        .contains("steady", "rollout", "restart", "event-storm", "compaction")
         .containsPattern("The full report \\(--full\\) has \\d+ more rows");
   }
 

@@ -87,6 +87,7 @@ class ArchitectureTest {
         knows("driver.coordination"),
         knows("driver.http2"),
         knows("watch..", "driver", "scenario..", "time..", "workload.."),
+        knows("kubernetes..", "driver", "result", "scenario..", "time..", "workload.."),
         knows("coordination..", "driver..", "scenario..", "time..", "workload.."));
   }
 
@@ -183,6 +184,7 @@ class ArchitectureTest {
         knows("quota..", "cluster", "observe", "result", "scenario..", "time.."),
         knows(
             "run..",
+            "kubernetes..",
             "workers..",
             "access..",
             "capacity..",
@@ -390,6 +392,7 @@ class ArchitectureTest {
             ".capacity",
             ".capture",
             ".disturb",
+            ".kubernetes",
             ".watch",
             ".workers",
             ".workload",

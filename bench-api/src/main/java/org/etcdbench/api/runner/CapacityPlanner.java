@@ -1,4 +1,6 @@
 package org.etcdbench.api.runner;
+import org.etcdbench.core.scenario.ApiServers;
+import org.etcdbench.core.scenario.SteadyLoads;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,8 +109,13 @@ record CapacityPlanner(Experiment.Capacity asked) {
    *
    * @throws RunRefusedException if a target is missing, or cannot be searched for
    */
-  CapacityPlan plan(Plan profile) {
-    List<Slo> targets = profile.source().objectives();
+  CapacityPlan plan(Plan phased) {
+    Plan profile = phased.with(phased.scenarios().stream().map(SteadyLoads::heaviestPhase).toList());
+    boolean kubernetes = profile.scenarios().stream().allMatch(test -> test.apiServers().isPresent());
+    List<Slo> targets =
+        profile.source().objectives().isEmpty() && kubernetes
+            ? List.of(ApiServers.SUSTAINED_TARGET)
+            : profile.source().objectives();
     if (targets.isEmpty()) {
       throw new RunRefusedException("specify at least one target, such as --slo 'put.p99<20ms'");
     }

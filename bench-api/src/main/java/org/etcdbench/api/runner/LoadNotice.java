@@ -1,4 +1,7 @@
 package org.etcdbench.api.runner;
+import org.etcdbench.core.scenario.ApiServers;
+import java.util.Comparator;
+import java.util.Optional;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -97,6 +100,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
               + ByteSizes.format((long) prefill.bytesPerSec())
               + "/s");
     }
+    apiServers().ifPresent(lines::add);
     lines.add(writes());
     lines.add(
         cluster.safety().keepKeys()
@@ -106,6 +110,16 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
                 + " keys/s");
     lines.add(stops);
     return lines;
+  }
+
+  private Optional<String> apiServers() {
+    return plan.scenarios().stream()
+        .flatMap(test -> test.apiServers().stream())
+        .max(Comparator.comparingInt(ApiServers::count))
+        .map(servers -> "API servers: " + servers.count() + ", each with " + ApiServers.CACHED_RESOURCES
+            + " watch streams and "
+            + (servers.housekeeping() == null ? "a list of the prefilled keys every 5 min" : "up to two lists of the prefilled keys")
+            + "; they compact the history of all keys only with --allow-compact");
   }
 
   private String members() {

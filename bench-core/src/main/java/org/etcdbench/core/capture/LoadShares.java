@@ -1,4 +1,5 @@
 package org.etcdbench.core.capture;
+import org.etcdbench.core.scenario.ApiServers;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ final class LoadShares {
   private static final double LEAST_SHARE = 0.01;
 
   private final Seen seen;
+  private final int apiServers;
   private final List<KeySet> sets;
   private final ToLongFunction<KeySet> weight;
 
@@ -28,7 +30,8 @@ final class LoadShares {
     boolean written = seen.sets().stream().anyMatch(set -> set.changes() > 0);
     this.seen = seen;
     this.weight = written ? KeySet::changes : KeySet::keys;
-    this.sets = fewer(seen.sets());
+    this.apiServers = Kubernetes.apiServers(seen).orElse(0);
+    this.sets = fewer(seen.sets().stream().filter(set -> apiServers == 0 || !Kubernetes.isBackground(set)).toList());
   }
 
   /** The loads of all sets that have any, the one with the most changes first. */
@@ -54,12 +57,17 @@ final class LoadShares {
     Map<KeySet, Double> shares = shares(0);
     Map<KeySet, Double> readShares = shares(LEAST_SHARE);
     Map<KeySet, Writers> writers = writers();
-    double ranges = seen.calls().map(ClientCalls::rangesPerSec).orElse(0.0);
+    double ranges =
+        Math.max(0, seen.calls().map(ClientCalls::rangesPerSec).orElse(0.0) - apiServers * ApiServers.READS_PER_SEC);
     List<SetLoad> loads = new ArrayList<>();
     for (KeySet set : sets) {
       double reads = ranges * readShares.getOrDefault(set, 0.0);
+            if (apiServers > 0 && Kubernetes.expires(set)) {
+        loads.add(new SetLoad(set, Map.of(Operation.RANGE, reads, Operation.CREATE_LEASED, seen.perSec(set.written()))));
+        continue;
+      }
       loads.add(
-          seen.writes().isPresent()
+seen.writes().isPresent()
               ? SetLoad.of(set, writers.getOrDefault(set, Writers.PUT), seen.seconds(), reads)
               : unwatched(set, shares.getOrDefault(set, 0.0), reads));
     }

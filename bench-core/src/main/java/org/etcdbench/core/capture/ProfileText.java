@@ -1,4 +1,6 @@
 package org.etcdbench.core.capture;
+import java.util.Locale;
+import java.util.Optional;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
@@ -21,7 +23,7 @@ final class ProfileText {
 
   /** The order of a set's lines. */
   private static final List<Operation> WRITES =
-      List.of(Operation.TXN, Operation.PUT, Operation.CREATE, Operation.REMOVE, Operation.DELETE);
+      List.of(Operation.TXN, Operation.PUT, Operation.CREATE, Operation.CREATE_LEASED, Operation.REMOVE, Operation.DELETE);
 
   private static final String SETTINGS =
       """
@@ -30,6 +32,21 @@ final class ProfileText {
           conns: 10
           arrival: poisson
           measurement: { iterations: 3, time: 20s }
+          mix:
+      """;
+
+  /** Five minutes contain one compaction and one list of all keys by each server. */
+  private static final String KUBERNETES_SETTINGS =
+      """
+      # Counted from their keys. Each sends its own watches, leases, polls and lists.
+      api-servers: %d
+      runs: 1
+      scenarios:
+        - target: all
+          conns: 10
+          arrival: poisson
+          timeout: 30s
+          measurement: { iterations: 1, time: 5m }
           mix:
       """;
 
@@ -49,8 +66,9 @@ final class ProfileText {
   private String write(Seen seen, List<SetLoad> loads) {
     List<String> head = new ArrayList<>(SeenText.summary(seen));
     head.addAll(SeenText.writes(seen, loads));
+    Optional<Integer> apiServers = Kubernetes.apiServers(seen);
     String others = SeenText.others(seen);
-    if (!others.isEmpty()) {
+if (!others.isEmpty() && apiServers.isEmpty()) {
       head.add("Not reproduced by this profile: " + others + " (measured)");
     }
     head.add(
@@ -58,7 +76,7 @@ final class ProfileText {
     head.forEach(line -> comment("", line));
     text.append("name: captured\n");
     text.append("description: ").append(quoted(SeenText.description(seen))).append('\n');
-    text.append(SETTINGS);
+    text.append(apiServers.map(count -> String.format(Locale.ROOT, KUBERNETES_SETTINGS, count)).orElse(SETTINGS));
     loads.stream().filter(SetLoad::writes).forEach(load -> writes(load, seen));
     seen.calls()
         .filter(calls -> calls.rangesPerSec() > 0)

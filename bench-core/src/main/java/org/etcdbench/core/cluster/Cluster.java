@@ -44,6 +44,11 @@ public interface Cluster extends AutoCloseable {
     return keyPrefix().isEmpty();
   }
 
+  /** Whether a load may compact the history of all keys. */
+  default boolean mayCompact() {
+    return managed();
+  }
+
   /** Which members, or members and generator, share a machine; empty if that is not known. */
   Optional<SharedHost> sharedHost();
 

@@ -28,6 +28,15 @@ public interface Driver extends AutoCloseable {
   }
 
   /**
+   * Opens a connection for the requests of a Kubernetes API server; closed by the caller.
+   *
+   * @throws UnsupportedOperationException if the driver has none
+   */
+  default StorageClient storage(Endpoint endpoint) {
+    throw new UnsupportedOperationException("this driver does not support API servers");
+  }
+
+  /**
    * What members promise of locks and leases, and were seen not to keep, as a sentence; empty if
    * they kept all.
    */

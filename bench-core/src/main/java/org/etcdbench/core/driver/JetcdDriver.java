@@ -64,6 +64,11 @@ final class JetcdDriver implements Driver {
   }
 
   @Override
+  public StorageClient storage(Endpoint endpoint) {
+    return new GrpcStorageClient(endpoint, settings);
+  }
+
+  @Override
   public void close() {
     direct.shutdown();
     elsewhere.shutdown();

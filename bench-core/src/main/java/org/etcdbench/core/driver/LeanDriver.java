@@ -128,6 +128,11 @@ final class LeanDriver implements Driver {
   }
 
   @Override
+  public StorageClient storage(Endpoint endpoint) {
+    return new GrpcStorageClient(endpoint, settings);
+  }
+
+  @Override
   public void close() {
     resolver.shutdown();
     // the loops' last tasks, which close connections, still run; nobody waits for them

@@ -1,4 +1,5 @@
 package org.etcdbench.core.load;
+import java.util.function.Consumer;
 
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class Loops {
   private volatile @Nullable Duration renewalSpread;
   private RequestListener listener = RequestListener.NONE;
   private Duration settling = Duration.ZERO;
+  private @Nullable Consumer<String> phaseListener;
 
   /**
    * The loops of a run.
@@ -91,6 +93,11 @@ public final class Loops {
   /** The loops that are made from now on have these watchers, and rows of their events. */
   public void watchedBy(Watchers connected) {
     watchers = connected;
+  }
+
+  /** The loops that are made from now on pass the name of each phase to this when it starts. */
+  public void announcePhases(Consumer<String> started) {
+    phaseListener = started;
   }
 
   /** The loops that are made from now on tell of each request that counts. */
@@ -157,7 +164,8 @@ public final class Loops {
         scenario.phases().isEmpty()
             ? List.of(span(Duration.ZERO, ((IterationLength.Time) length).duration()))
             : scenario.phases().stream().map(p -> span(p.at(), p.end())).toList();
-    return open(connections, open, spans, index, limits, watch);
+    LoadLoop loop = open(connections, open, spans, index, limits, watch);
+    return phaseListener == null ? loop : new PhaseStarts(time, loop, scenario.phases(), phaseListener);
   }
 
   private LoadLoop expiry(List<Connection> connections, OpenLoad writes, int index, Limits limits) {

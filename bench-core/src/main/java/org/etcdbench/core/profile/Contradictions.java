@@ -99,6 +99,7 @@ final class Contradictions {
             .toList();
     layer.mix().calls().plain().forEach(call -> phaseExists("mix.phase", call.phase(), names));
     phaseExists("rewatch", layer.watch().rewatch(), names);
+    phaseExists("housekeeping", layer.watch().housekeeping(), names);
   }
 
   private void phaseExists(String key, Axis<String> named, List<String> phases) {
@@ -121,6 +122,13 @@ final class Contradictions {
             operation == Operation.WATCH || operation.makesEvent() || operation.usesUpKeys(),
         own.watchers(),
         "watchers requires an operation that writes values, and this scenario has none");
+    belongsTo(Operation::makesEvent, own.apiServers(),
+        "api-servers requires an operation that updates keys, and this scenario has none");
+    if (layer.watch().apiServers().given()) {
+      return;
+    }
+    own.housekeeping().values().forEach(one -> problems.add(one.place(),
+        "housekeeping requires api-servers; set their number, such as api-servers: 3"));
     if (!layer.watch().watchers().given() && !layer.operation().plain().contains(Operation.WATCH)) {
       Stream.concat(own.prevKv().values().stream(), own.rewatch().values().stream())
           .forEach(

@@ -140,7 +140,9 @@ final class Expansion {
               .max()
               .orElse(0);
       Load asked = layer.load().rated() ? ((OpenLoad) load).ofRates(mix) : load;
-      sizes(new Row(Operation.MIX, null, null, target, fitting(asked, largest), data, mix, null));
+      watchers(
+ new Row(Operation.MIX, null, null, target, fitting(asked, largest), data, mix, null),
+ layer.nodes().given() && layer.load().rated() ? nodes : null);
     }
   }
 
@@ -175,7 +177,11 @@ final class Expansion {
   }
 
   private void sizes(Row row) {
-    List<Watching> each = row.makesEvents() ? layer.watch().each(row.operation()) : List.of();
+    watchers(row, null);
+  }
+
+  private void watchers(Row row, @Nullable Integer nodes) {
+List<Watching> each = row.makesEvents() ? layer.watch().each(row.operation(), nodes) : List.of();
     if (each.isEmpty()) {
       sizes(row, null);
     }

@@ -19,6 +19,8 @@ final class Keys {
           "watchers",
           "prev-kv",
           "rewatch",
+          "api-servers",
+          "housekeeping",
           "target",
           "load",
           "conns",
@@ -116,7 +118,7 @@ final class Keys {
               SCENARIO.stream()
                   .filter(
                       k ->
-                          !List.of("warmup", "measurement", "phases", "rewatch", "mix").contains(k))
+                          !List.of("warmup", "measurement", "phases", "rewatch", "housekeeping", "mix").contains(k))
                   .toList(),
               WHOLE,
               inside("warmup", WARMUP),
@@ -131,7 +133,7 @@ final class Keys {
   static Set<String> displacedBy(String key) {
     return switch (key) {
       case "runs", "forks" -> Set.of("runs", "forks");
-      case "operation" -> Set.of("operation", "mix");
+      case "operation" -> Set.of("operation", "mix", "api-servers", "housekeeping");
       case "load" ->
           Set.of("load", "conns", "clients", "rate", "phases", "arrival", "max-in-flight");
       case "conns" -> Set.of("conns", "load");

@@ -50,7 +50,7 @@ final class Overrides {
       known.add(new Placed(override, place));
       displaced.addAll(Keys.displacedBy(key));
       if (displaced.contains("phases")) {
-        displaced.add("rewatch");
+        displaced.addAll(List.of("rewatch", "housekeeping"));
       }
     }
   }

@@ -1,4 +1,6 @@
 package org.etcdbench.core.profile;
+import org.etcdbench.core.scenario.ApiServers;
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Optional;
@@ -9,34 +11,57 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watching;
 
 /** What one map says of watchers. */
-record WatchLayer(Axis<Integer> watchers, Axis<Boolean> prevKv, Axis<String> rewatch) {
+record WatchLayer(Axis<Integer> watchers, Axis<Boolean> prevKv, Axis<String> rewatch, Axis<Integer> apiServers, Axis<String> housekeeping) {
   static WatchLayer read(Section section) {
     return new WatchLayer(
         section.axis("watchers", (name, text) -> Watching.by(Values.count(name, text)).watchers()),
         section.single("prev-kv", Values::flag),
-        section.single("rewatch", Values.text(Call.NAME, "the name of a phase")));
+        section.single("rewatch", Values.text(Call.NAME, "the name of a phase")),
+        section.single("api-servers", (name, text) -> new ApiServers(Values.count(name, text), null, null).count()),
+        section.single("housekeeping", Values.text(Call.NAME, "the name of a phase")));
   }
 
   WatchLayer over(WatchLayer below) {
     return new WatchLayer(
-        watchers.over(below.watchers), prevKv.over(below.prevKv), rewatch.over(below.rewatch));
+        watchers.over(below.watchers), prevKv.over(below.prevKv), rewatch.over(below.rewatch), apiServers.over(below.apiServers), housekeeping.over(below.housekeeping));
   }
 
   /** One for each scenario of a load that writes values; none if it says nothing of watchers. */
-  List<Watching> each(Operation asked) {
-    return (asked == Operation.WATCH ? watchers.orDefault(Defaults.WATCHERS) : watchers)
-        .plain().stream()
-            .map(
-                count ->
-                    new Watching(
-                        count, prevKv.only(false), rewatch.given() ? rewatch.only("") : null, null))
-            .toList();
+  List<Watching> each(Operation asked, @Nullable Integer nodes) {
+    ApiServers servers =
+        apiServers.given()
+            ? new ApiServers(apiServers.only(1), nodes, housekeeping.given() ? housekeeping.only("") : null)
+            : null;
+    Axis<Integer> counts =
+        servers != null
+            ? watchers.orDefault(servers.count())
+            : asked == Operation.WATCH ? watchers.orDefault(Defaults.WATCHERS) : watchers;
+    return counts.plain().stream()
+        .map(count -> new Watching(count, prevKv.only(servers != null), rewatch.given() ? rewatch.only("") : null, null, servers))
+        .toList();
+  }
+
+  /** Why a scenario cannot have its API servers, or needs them; empty if all is well. */
+  private static Optional<String> apiServerObjection(Scenario scenario) {
+    if (scenario.apiServers().isEmpty()) {
+      return scenario.operations().stream()
+          .filter(Operation::sharesLease)
+          .findFirst()
+          .map(operation -> operation.label() + " requires api-servers and a call that updates keys; set api-servers: 1 and add a txn call");
+    }
+    if (scenario.driver() == DriverKind.LOOPBACK) {
+      return Optional.of("api-servers requires an etcd cluster and cannot run with the loopback driver");
+    }
+    return scenario.kinds().stream().anyMatch(kind -> kind.keys() == null)
+        ? Optional.of("api-servers requires a mix whose calls all name their resource, such as keys: pods")
+        : Optional.empty();
   }
 
   /** Why a scenario cannot have its watchers; empty if it can, or has none. */
   static Optional<String> objection(Scenario scenario) {
-    if (scenario.operations().stream().noneMatch(Operation::watches)) {
-      return Optional.empty();
+    Optional<String> ofApiServers = apiServerObjection(scenario);
+    if (ofApiServers.isPresent() || scenario.operations().stream().noneMatch(Operation::watches)) {
+      return ofApiServers;
     }
     if (scenario.driver() == DriverKind.LOOPBACK) {
       return Optional.of(

@@ -1,4 +1,5 @@
 package org.etcdbench.core.quota;
+import org.etcdbench.core.scenario.ApiServers;
 
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,9 @@ public final class ScenarioWrites {
 
   /** A page; larger values have pages of their own, the last of which is not full. */
   private static final long PAGE_BYTES = 4096;
+
+  /** An API server's first keys, its first leases and their ends, and a compaction. */
+  private static final int API_SERVER_START = 10;
 
   private static final int KEYS_PER_DELETION = 1_000;
 
@@ -159,10 +163,19 @@ public final class ScenarioWrites {
               + scenario.measurement().count() * open.peakPerSec() * longest.toSeconds();
     }
     double sessions = operation.hasLeases() ? 2.0 * scenario.load().conns() : 0;
+    double servers = scenario.apiServers().map(ApiServers::count).orElse(0);
+    load += servers * (API_SERVER_START + ApiServers.RAFT_ENTRIES_PER_SEC * seconds(scenario));
     double keys = count(scenario);
     // cleanup deletes up to 1,000 keys at once, and at least ten where keys are sparse
     double deletions = keys <= KEYS_PER_DELETION ? 1 : keys / 10;
     return before(scenario) + load + CHANCE_SIGMAS * Math.sqrt(load) + sessions + deletions;
+  }
+
+  /** How long its load lasts, as far as that is set by time. */
+  private static double seconds(Scenario scenario) {
+    return Stream.of(scenario.warmup(), scenario.measurement())
+        .mapToDouble(all -> all.length() instanceof IterationLength.Time each ? all.count() * each.duration().toSeconds() : 0)
+        .sum();
   }
 
   /** How many requests its load has, as far as that is foreseen. */

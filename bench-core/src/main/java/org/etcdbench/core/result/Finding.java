@@ -157,7 +157,11 @@ public record Finding(Code code, String message) {
     /** An etcd version whose compaction is known to delay requests compacted during the run. */
     COMPACTION_BUG(Severity.NOTE),
     /** An etcd version that omits batches from its compaction pause metric compacted. */
-    COMPACTION_PAUSES_INCOMPLETE(Severity.NOTE);
+    COMPACTION_PAUSES_INCOMPLETE(Severity.NOTE),
+    /** What the imitated API servers did besides the load: lists, compaction and retries. */
+    API_SERVERS(Severity.NOTE),
+    /** An imitated API server could not list its keys or compact the history. */
+    API_SERVER_FAILED(Severity.NOTE);
 
     private final Severity severity;
 

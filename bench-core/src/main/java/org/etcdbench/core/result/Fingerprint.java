@@ -1,4 +1,5 @@
 package org.etcdbench.core.result;
+import org.etcdbench.core.scenario.ApiServers;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -160,6 +161,8 @@ public record Fingerprint(Map<String, String> items) {
     }
     scenario.mixed().ifPresent(mix -> items.put("mix_shares", mix.shares()));
     scenario.watched().filter(Watching::prevKv).ifPresent(by -> items.put("prev_kv", "true"));
+    scenario.apiServers().ifPresent(servers -> items.put("api_servers", Integer.toString(servers.count())));
+    scenario.apiServers().map(ApiServers::housekeeping).ifPresent(phase -> items.put("housekeeping", phase));
     scenario.watched().map(Watching::rewatch).ifPresent(phase -> items.put("rewatch", phase));
     return items;
   }

@@ -1,4 +1,6 @@
 package org.etcdbench.core.run;
+import org.etcdbench.core.kubernetes.ApiServerDriver;
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +47,7 @@ final class ActiveLoad implements AutoCloseable {
   private final Scenario scenario;
   private final WorkerShare share;
   private final Driver driver;
+  private final @Nullable ApiServerDriver apiServers;
   private final Loops loops;
   private final Watchers watchers;
   private final Limits limits;
@@ -70,12 +73,14 @@ final class ActiveLoad implements AutoCloseable {
   private ActiveLoad(Spec spec, Driver driver, Time time, Function<LongSupplier, Limits> limits) {
     this.scenario = spec.scenario();
     this.share = spec.workload().share();
-    this.driver = driver;
+    this.apiServers = scenario.apiServers().isEmpty() ? null : new ApiServerDriver(driver, scenario, spec.workload(), time);
+    this.driver = apiServers == null ? driver : apiServers;
     Loops made = new Loops(time, scenario, spec.workload(), spec.run(), spec.watch());
     made.goOnFrom(spec.firstRequest());
     this.loops = made;
     this.watchers =
-        new Watchers(time, driver, scenario.watched().orElse(Watching.by(0)), spec.workload());
+        new Watchers(time, driver, scenario.watched().orElse(Watching.by(0)), spec.workload(),
+ apiServers == null ? List.of(spec.workload().keys()) : apiServers.watchedKeys());
     int workers = share.workers();
     this.limits = limits.apply(() -> made.sent() * workers);
   }
@@ -172,6 +177,14 @@ final class ActiveLoad implements AutoCloseable {
     }
   }
 
+  /** Starts the background requests of the scenario's API servers, if it has any. Only for worker 1. */
+  void startApiServers(Cluster cluster) {
+    if (apiServers != null) {
+      apiServers.startBackground(pinned.stream().distinct().toList(), cluster.mayCompact());
+      loops.announcePhases(apiServers::phaseStarts);
+    }
+  }
+
   Scenario scenario() {
     return scenario;
   }
@@ -236,6 +249,9 @@ final class ActiveLoad implements AutoCloseable {
         .flatMap(Optional::stream)
         .forEach(promise -> found.add(new Finding(Finding.Code.PROMISE_BROKEN, promise)));
     loops.renewalSpread().ifPresent(spread -> found.add(LeaseChecks.of(scenario, spread)));
+    if (apiServers != null) {
+      found.addAll(apiServers.findings());
+    }
     return found;
   }
 

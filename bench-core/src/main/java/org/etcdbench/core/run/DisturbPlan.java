@@ -1,4 +1,5 @@
 package org.etcdbench.core.run;
+import org.etcdbench.core.scenario.SteadyLoads;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,7 @@ public record DisturbPlan(
   public DisturbPlan {
     Objects.requireNonNull(script, "script is null");
     binaries = Map.copyOf(binaries);
+    plan = steady(plan);
     for (Plan one : byDatabase(plan)) {
       requireLoads(one, expected(script));
       if (sizesStorage && one.scenarios().get(0).stored().isEmpty()) {
@@ -98,7 +100,8 @@ public record DisturbPlan(
    *
    * @throws IllegalArgumentException naming the first that does not
    */
-  static Plan requireLoads(Plan plan, Duration length) {
+  static Plan requireLoads(Plan asked, Duration length) {
+    Plan plan = steady(asked);
     if (plan.sizes().size() > 1) {
       throw new IllegalArgumentException(
           "disturb needs a single cluster size, but the profile has sizes "
@@ -112,7 +115,7 @@ public record DisturbPlan(
             scenario.id()
                 + ": clients wait for each response, so they send no requests during an outage; set a rate instead of clients, like rate: 300");
       }
-      if (scenario.operations().stream().anyMatch(DisturbPlan::needsCalm)) {
+      if (scenario.operations().stream().anyMatch(operation -> needsCalm(operation, scenario))) {
         throw new IllegalArgumentException(
             scenario.id()
                 + ": tests that use watchers, history or expiry, or that create and delete keys, cannot continue after a member is lost or a write gets no response; use the run command for them");
@@ -142,11 +145,16 @@ public record DisturbPlan(
     return Stream.concat(plan.scenarios().stream(), AuditedKeys.of(plan).stream()).toList();
   }
 
-  private static boolean needsCalm(Operation operation) {
+  private static Plan steady(Plan plan) {
+    return plan.with(plan.scenarios().stream().map(SteadyLoads::firstPhase).distinct().toList());
+  }
+
+  /** API servers accept that a key they create already exists, or that one they delete is gone. */
+  private static boolean needsCalm(Operation operation, Scenario scenario) {
     return operation.watches()
         || operation.needsRevision()
         || operation.endsLeasesAtOnce()
-        || operation.usesUpKeys();
+        || (operation.usesUpKeys() && scenario.apiServers().isEmpty());
   }
 
   /**

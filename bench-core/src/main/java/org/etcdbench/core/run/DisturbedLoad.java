@@ -73,6 +73,7 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
             new ActiveLoad.Spec(scenario, workload, 1, this, Plan.LONGEST_RUN, part.first()),
             members,
             monitor);
+    load.startApiServers(monitor.guards().cluster());
     Order order =
         new Order(
             new SharedLoad(

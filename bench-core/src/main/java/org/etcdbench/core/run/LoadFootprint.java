@@ -1,4 +1,5 @@
 package org.etcdbench.core.run;
+import org.etcdbench.core.scenario.ApiServers;
 
 import java.time.Duration;
 import java.util.List;
@@ -153,11 +154,20 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
     return new Peak(
         test.load() instanceof OpenLoad open ? open.peakPerSec() : 0,
         test.clients().orElse(0),
-        test.load().conns() + Math.min(test.watchers(), test.load().conns()),
-        test.watchers(),
+        connections(test),
+        Math.max(test.watchers(), test.apiServers().map(ApiServers::count).orElse(0)),
         events,
         leases(test),
         bytes);
+  }
+
+  /** With API servers, reads, transactions and the watches of each set are on separate connections. */
+  private static int connections(Scenario test) {
+    int conns = test.load().conns();
+    int watching = Math.min(test.watchers(), conns);
+    return test.apiServers()
+        .map(servers -> 2 * (conns + servers.count()) + watching * test.mixed().orElseThrow().keySets().size())
+        .orElse(conns + watching);
   }
 
   private static double perSec(Scenario test) {

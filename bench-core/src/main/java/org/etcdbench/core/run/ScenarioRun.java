@@ -205,6 +205,7 @@ final class ScenarioRun {
     try {
       warmConnections(load);
       load.startWatchers(cluster.control());
+      load.startApiServers(cluster);
       for (Optional<Step> step = steps.next(); step.isPresent(); step = steps.next()) {
         Leadership now =
             Elections.await(cluster.control(), time, () -> monitor.trouble().isPresent());

@@ -1,4 +1,6 @@
 package org.etcdbench.core.scenario;
+import static org.etcdbench.core.scenario.Trait.SHARES_LEASE;
+import java.util.stream.Stream;
 
 import static org.etcdbench.core.scenario.Trait.ALL_KEYS;
 import static org.etcdbench.core.scenario.Trait.LEASES;
@@ -101,7 +103,13 @@ public enum Operation {
    * Several of these in one load, see {@link Mix}: what each of them is, its {@link Call} says, and
    * of all together {@link Scenario}.
    */
-  MIX("*", "requests", "key", 1, NEEDS_KEYS, WRITES);
+  MIX("*", "requests", "key", 1, NEEDS_KEYS, WRITES),
+
+  /**
+   * Creates a new key on a shared lease, which deletes it later: this is how the Kubernetes API
+   * server stores an event. Only for a mix with {@link ApiServers}, which do not watch these keys.
+   */
+  CREATE_LEASED("Txn", "leased creations", "key", 1, NEEDS_KEYS, WRITES, SHARES_LEASE);
 
   private final String method;
   private final String noun;
@@ -134,14 +142,14 @@ public enum Operation {
   /** All that a scenario can measure alone. */
   public static List<Operation> alone() {
     return Arrays.stream(values())
-        .filter(operation -> operation != MIX && operation != CALL)
+        .filter(operation -> operation != MIX && operation != CALL && !operation.sharesLease())
         .toList();
   }
 
   /** All that a single request can be, and so a part of a mix. */
   public static List<Operation> ofRequests() {
-    return alone().stream()
-        .filter(operation -> !operation.hasLeases() && !operation.watches())
+    return Stream.concat(alone().stream(), Stream.of(CREATE_LEASED))
+.filter(operation -> !operation.hasLeases() && !operation.watches())
         .toList();
   }
 
@@ -202,7 +210,7 @@ public enum Operation {
 
   /** Whether watchers are told a value when it succeeds. */
   public boolean makesEvent() {
-    return carriesValue() && !mustMiss();
+    return carriesValue() && !mustMiss() && !sharesLease();
   }
 
   /** Whether members count it as one call of its {@link #method}. */
@@ -248,6 +256,11 @@ public enum Operation {
   /** Whether the member that is asked may answer alone, if a scenario says so. */
   public boolean hasConsistency() {
     return needsKeys() && !writes() && !watches();
+  }
+
+  /** Whether it creates keys that a shared lease deletes. */
+  public boolean sharesLease() {
+    return has(SHARES_LEASE);
   }
 
   /** Whether its clients hold leases. */

@@ -290,6 +290,11 @@ public record Scenario(
     return Optional.ofNullable(watching);
   }
 
+  /** The Kubernetes API servers that it imitates; empty for other loads. */
+  public Optional<ApiServers> apiServers() {
+    return watched().map(Watching::apiServers);
+  }
+
   /** How many are told of its writes. */
   public int watchers() {
     return watching == null ? 0 : watching.watchers();
@@ -404,6 +409,7 @@ public record Scenario(
     leases().ifPresent(lasting -> id.append("-t").append(lasting.toSeconds()));
     watched().ifPresent(by -> id.append("-w").append(by.watchers()));
     watched().map(Watching::watcher).ifPresent(one -> id.append('-').append(one.label()));
+    apiServers().ifPresent(servers -> id.append("-a").append(servers.count()));
     stored().ifPresent(state -> id.append('-').append(state.id()));
     id.append('-').append(driver.label());
     return id.toString();

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param rewatch the phase at whose beginning all connect anew and go on where they were; null for
  *     none
  * @param watcher whose events a row has; null in rows of requests
+ * @param apiServers the Kubernetes API servers that the load imitates; null for none
  */
 public record Watching(
-    int watchers, boolean prevKv, @Nullable String rewatch, @Nullable Watcher watcher) {
+    int watchers, boolean prevKv, @Nullable String rewatch, @Nullable Watcher watcher, @Nullable ApiServers apiServers) {
   /** The largest number of watchers. */
   public static final int MAX_WATCHERS = 100_000;
 
@@ -27,12 +28,17 @@ public record Watching(
     }
   }
 
+  /** Without API servers. */
+  public Watching(int watchers, boolean prevKv, @Nullable String rewatch, @Nullable Watcher watcher) {
+    this(watchers, prevKv, rewatch, watcher, null);
+  }
+
   /** So many that stay connected, and are told new values alone. */
   public static Watching by(int watchers) {
     return new Watching(watchers, false, null, null);
   }
 
   Watching of(Watcher one) {
-    return new Watching(watchers, prevKv, rewatch, one);
+    return new Watching(watchers, prevKv, rewatch, one, apiServers);
   }
 }

@@ -28,7 +28,8 @@ public final class ServerCounts {
 
     boolean countable =
         scenario.driver() != DriverKind.LOOPBACK
-            && scenario.operation().singleCall()
+            && scenario.apiServers().isEmpty()
+ && scenario.operation().singleCall()
             && scenario.kinds().stream().allMatch(kind -> kind.operation().singleCall());
     if (!countable
         || members.stream().noneMatch(ServerCounts::counts)

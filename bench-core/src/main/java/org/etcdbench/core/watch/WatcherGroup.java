@@ -1,4 +1,5 @@
 package org.etcdbench.core.watch;
+import java.util.List;
 
 import java.util.Arrays;
 import org.etcdbench.core.driver.Driver;
@@ -9,18 +10,14 @@ import org.etcdbench.core.driver.WatchedKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of one connection. Its lock is that connection's alone: another thread takes it only
- * between loads, and to connect anew.
+ * Watchers that share one connection for each set of keys. Only those connections take its lock,
+ * apart from another thread between loads and when they reconnect.
  */
 final class WatcherGroup {
   private final Watchers all;
   private final Endpoint endpoint;
   private final int first;
-
-  /** By watcher: the revision of its last event. */
-  private final long[] revisions;
-
-  private @Nullable Listener listener;
+  private final List<Subscription> subscriptions;
   private Events events = Events.NONE;
 
   /**
@@ -29,34 +26,49 @@ final class WatcherGroup {
    * @param first number of the first of them among all
    * @param revision before all writes of the load
    */
-  WatcherGroup(Watchers all, Endpoint endpoint, int first, int count, long revision) {
+  WatcherGroup(Watchers all, Endpoint endpoint, int first, int count, List<WatchedKeys> sets, long revision) {
     this.all = all;
     this.endpoint = endpoint;
     this.first = first;
-    this.revisions = new long[count];
-    Arrays.fill(revisions, revision);
+    this.subscriptions = sets.stream().map(keys -> new Subscription(keys, count, revision)).toList();
   }
 
-  /**
-   * Connects; from the second time on each goes on where it was, and what comes over the earlier
-   * connection does not count.
-   */
-  WatchConnection connect(Driver driver, WatchedKeys keys) {
-    Listener next;
-    boolean again;
-    synchronized (this) {
-      again = listener != null;
-      next = new Listener(revisions.clone());
-      listener = next;
-    }
-    long oldest = Arrays.stream(next.known).min().orElseThrow();
-    return driver.watch(endpoint, again ? keys.since(oldest + 1) : keys, revisions.length, next);
+  /** Connects. From the second time on, each watcher resumes, and the earlier connections are ignored. */
+  List<WatchConnection> connect(Driver driver) {
+    return subscriptions.stream().map(one -> one.connect(driver)).toList();
   }
 
   /** When this returns, those before are told nothing more. */
   synchronized void tell(Events others) {
     events = others;
   }
+
+  /** The watches of one set of keys. */
+  private final class Subscription {
+    private final WatchedKeys keys;
+
+    /** By watcher: the revision of its last event. */
+    private final long[] revisions;
+
+    private @Nullable Listener listener;
+
+    Subscription(WatchedKeys keys, int count, long revision) {
+      this.keys = keys;
+      this.revisions = new long[count];
+      Arrays.fill(revisions, revision);
+    }
+
+    WatchConnection connect(Driver driver) {
+      Listener next;
+      boolean again;
+      synchronized (WatcherGroup.this) {
+        again = listener != null;
+        next = new Listener(revisions.clone());
+        listener = next;
+      }
+      long oldest = Arrays.stream(next.known).min().orElseThrow();
+      return driver.watch(endpoint, again ? keys.since(oldest + 1) : keys, revisions.length, next);
+    }
 
   private final class Listener implements WatchListener {
     /** By watcher: all begin behind the one that had least, so others are told some again. */
@@ -81,4 +93,5 @@ final class WatcherGroup {
       all.lose("watchers on " + endpoint.member() + " were lost: " + why);
     }
   }
+}
 }

@@ -33,7 +33,7 @@ public final class Watchers implements AutoCloseable {
 
   private final Time time;
   private final Driver driver;
-  private final WatchedKeys keys;
+  private final List<WatchedKeys> sets;
   private final int count;
   private final WorkerShare worker;
   private final int[] ranks;
@@ -51,7 +51,11 @@ public final class Watchers implements AutoCloseable {
    * look at its own: only these were timed by its clock.
    */
   public Watchers(Time time, Driver driver, Watching watching, Workload load) {
-    Keys written = load.keys();
+    this(time, driver, watching, load, List.of(load.keys()));
+  }
+
+  /** The same, where each watcher has a separate stream for each of these sets of keys. */
+  public Watchers(Time time, Driver driver, Watching watching, Workload load, List<Keys> written) {
     this.worker = load.share();
     this.time = time;
     this.driver = driver;
@@ -59,11 +63,15 @@ public final class Watchers implements AutoCloseable {
     this.ranks =
         Watcher.among(watching.watchers()).stream().mapToInt(one -> one.rank(count)).toArray();
     this.arrivals = new Arrivals(count);
-    byte[] from =
-        written.prefix().isEmpty()
+    this.sets = written.stream().map(set -> under(set).withPrevKv(watching.prevKv())).toList();
+  }
+
+  private static WatchedKeys under(Keys written) {
+byte[] from =
+written.prefix().isEmpty()
             ? new byte[1]
             : written.prefix().getBytes(StandardCharsets.UTF_8);
-    this.keys = new WatchedKeys(from, written.end(), 0).withPrevKv(watching.prevKv());
+    return new WatchedKeys(from, written.end(), 0);
   }
 
   /**
@@ -77,14 +85,14 @@ public final class Watchers implements AutoCloseable {
     int first = 0;
     for (int i = 0; i < conns; i++) {
       int share = count / conns + (i < count % conns ? 1 : 0);
-      groups.add(new WatcherGroup(this, pinned.get(i), first, share, revision));
+      groups.add(new WatcherGroup(this, pinned.get(i), first, share, sets, revision));
       first += share;
     }
     return open();
   }
 
   private CompletableFuture<Void> open() {
-    connections = groups.stream().map(group -> group.connect(driver, keys)).toList();
+    connections = groups.stream().flatMap(group -> group.connect(driver).stream()).toList();
     return CompletableFuture.allOf(
         connections.stream()
             .map(one -> one.ready().toCompletableFuture())

@@ -1,4 +1,5 @@
 package org.etcdbench.core.workload;
+import org.etcdbench.core.scenario.Consistency;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -180,6 +181,12 @@ public final class Workload {
     Request request = new Request(operation, scenario.consistency(), keys.newBuffer(), value, page);
     request.at(pastRevision);
     return request;
+  }
+
+  /** A linearizable list of all its keys, in pages of this many. */
+  public Request listAll(int limit) {
+    return new Request(Operation.LIST_ALL, Consistency.LINEARIZABLE, keys.key(0), NONE,
+        new Request.Page(limit, keys.behindLast()));
   }
 
   /** Makes the request the one with this index; allocates nothing. */

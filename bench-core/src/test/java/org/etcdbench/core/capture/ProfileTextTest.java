@@ -1,4 +1,6 @@
 package org.etcdbench.core.capture;
+import java.util.stream.IntStream;
+import org.etcdbench.core.cluster.reading.KeyChange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -150,5 +152,28 @@ class ProfileTextTest {
             "keys-123456",
             "keys-12e456",
             "registry-pods-2");
+  }
+
+
+  @Test
+  void imitatesTheApiServersThatKeepAKeyAndLetsTheirEventsExpire() throws Exception {
+    KeySet servers = Sets.of("/registry/masterleases", 2, 0, 12, 0, 130);
+    KeySet events = Sets.of("/registry/events", 100);
+    IntStream.range(0, 120).forEach(i -> events.changed(new byte[20], new KeyChange(KeyChange.Kind.CREATED, 1000, true)));
+
+    JsonNode profile = profile(text(seen("etcd-1", List.of(leases, servers, events), WRITES, calls(2.94, 0, 12.2))));
+
+    assertThat(profile.at("/api-servers").asInt()).isEqualTo(2);
+    assertThat(profile.findValuesAsText("operation")).containsExactly("txn", "create-leased");
+    assertThat(profile.findValuesAsText("rate")).containsExactly("10", "2");
+  }
+
+  @Test
+  void keysThatTransactionsCreateAndNobodyDeletesAreNotPut() throws Exception {
+    KeySet growing = Sets.of("/registry/jobs", 10, 60, 0, 0, 100);
+
+    JsonNode profile = profile(text(seen("etcd-1", List.of(growing), WRITES, calls(0, 0, 1))));
+
+    assertThat(profile.findValuesAsText("operation")).containsExactly("txn");
   }
 }

@@ -1,4 +1,10 @@
 package org.etcdbench.report.summary;
+import org.etcdbench.core.scenario.ApiServers;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Call;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,11 +34,27 @@ record CapacitySentences(CapacityAnswer answer) {
     if (first.asked().isPresent()) {
       return asked(first, first.asked().get());
     }
-    return capacity()
-        + answer
+    return nodes().orElse("") + capacity()
++ answer
             .planningPerSec()
             .map(perSec -> " Plan for up to " + Amounts.number(perSec) + "/s.")
             .orElse("");
+  }
+
+  /** The weights of a mix for a number of nodes are its rates, and a search multiplies them all. */
+  private Optional<String> nodes() {
+    Scenario test = answer.searches().get(0).scenario();
+    return test.apiServers()
+        .map(ApiServers::nodes)
+        .map(nodes -> nodes / test.mixed().orElseThrow().calls().stream().mapToDouble(Call::weight).sum())
+        .flatMap(nodesPerRate -> answer.planningPerSec().or(answer::holds).map(perSec -> twoDigits(perSec * nodesPerRate)))
+        .map(nodes -> "The request rate is enough for " + (answer.estimate().isEmpty() ? "at least " : "about ") + Amounts.number(nodes)
+            + " nodes; check their data and lists with 'run -p nodes=" + nodes + "'. ");
+  }
+
+  /** Rounded down. */
+  private static long twoDigits(double nodes) {
+    return new BigDecimal(nodes).round(new MathContext(2, RoundingMode.DOWN)).longValue();
   }
 
   private String capacity() {

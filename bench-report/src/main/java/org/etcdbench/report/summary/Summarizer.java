@@ -83,13 +83,14 @@ final class Summarizer {
     Headlines headlines = new Headlines(comparison, effects, differences, figures, testOf);
     String tolerance = effects.comparesSizes() ? Tolerance.change(comparison.values()) : "";
     Explanation explanation = Explanation.of(comparison);
-    Headline headline = headlines.headline(List.of(uncompared(told), tolerance));
+    String sufficient = results.size() > 1 ? "" : KubernetesAnswer.of(comparison.groups().stream().flatMap(group -> group.rows().stream()).toList());
+    Headline headline = headlines.headline(List.of(sufficient, uncompared(told), tolerance));
     Answer answer =
         new Answer(comparison.key(), members(), latency, told, throughputs(figures, testOf));
     return new Summary(
         Title.of(results, comparison),
         Standings.of(results, wholes),
-        headline.isEmpty() ? text(answer) : headline.text(),
+        headline.isEmpty() ? text(answer, sufficient) : headline.text(),
         headline.isEmpty() ? answer.certainty() : headlines.certainty(),
         comparison.key(),
         comparison.values(),
@@ -105,10 +106,11 @@ final class Summarizer {
   }
 
   /** Between results, a sentence about one cluster would not say which of them it describes. */
-  private String text(Answer answer) {
-    return comparison.key() instanceof ComparedKey.OfResult && results.size() > 1
-        ? ""
-        : answer.text();
+  private String text(Answer answer, String sufficient) {
+    if (comparison.key() instanceof ComparedKey.OfResult && results.size() > 1) {
+      return "";
+    }
+    return sufficient.isEmpty() ? answer.text() : sufficient;
   }
 
   /** Events have nothing to be compared with if the base has no watchers. */

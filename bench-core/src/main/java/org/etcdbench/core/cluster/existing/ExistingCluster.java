@@ -1,4 +1,5 @@
 package org.etcdbench.core.cluster.existing;
+import org.etcdbench.core.cluster.Allowance;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +45,11 @@ final class ExistingCluster extends ConnectedCluster {
   @Override
   public Map<String, Long> limitsWithoutQuota() {
     return limitsWithoutQuota;
+  }
+
+  @Override
+  public boolean mayCompact() {
+    return settings.allowed().contains(Allowance.COMPACT);
   }
 
   @Override

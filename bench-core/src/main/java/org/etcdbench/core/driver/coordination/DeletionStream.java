@@ -31,18 +31,13 @@ final class DeletionStream implements StreamObserver<WatchResponse> {
             .setCreateRequest(
                 WatchCreateRequest.newBuilder()
                     .setKey(from)
-                    .setRangeEnd(behind(from))
+                    .setRangeEnd(Prefixes.behind(from))
                     .addFilters(WatchCreateRequest.FilterType.NOPUT))
             .build());
     return created.thenApply(begun -> requests::onCompleted);
   }
 
-  /** The first key that does not begin with this; a prefix ends with a sign of ASCII. */
-  static ByteString behind(ByteString prefix) {
-    byte[] end = prefix.toByteArray();
-    end[end.length - 1]++;
-    return ByteString.copyFrom(end);
-  }
+
 
   @Override
   public void onNext(WatchResponse response) {

@@ -1,4 +1,5 @@
 package org.etcdbench.core.driver.coordination;
+import io.grpc.Deadline;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.CampaignRequest;
@@ -50,48 +51,10 @@ public final class StubCoordinator implements Coordinator {
 
   private <Q, R, T> CompletableFuture<T> call(
       MethodDescriptor<Q, R> method, Q request, Function<R, T> read) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
-    CallOptions options =
-        CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    ClientCalls.asyncUnaryCall(
-        channel.newCall(method, options), request, new Answered<>(answer, read));
-    return answer;
+    return UnaryCalls.send(channel, method, request, Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS), read);
   }
 
-  /** Waits for the status as well as for the message. */
-  private static final class Answered<R, T> implements StreamObserver<R> {
-    private final CompletableFuture<T> answer;
-    private final Function<R, T> read;
-    private @Nullable R received;
 
-    Answered(CompletableFuture<T> answer, Function<R, T> read) {
-      this.answer = answer;
-      this.read = read;
-    }
-
-    @Override
-    public void onNext(R message) {
-      received = message;
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-      answer.completeExceptionally(failure);
-    }
-
-    @Override
-    public void onCompleted() {
-      R message = received;
-      if (message == null) {
-        answer.completeExceptionally(
-            Status.INTERNAL
-                .withDescription("the response contains no message")
-                .asRuntimeException());
-      } else {
-        answer.complete(read.apply(message));
-      }
-    }
-  }
 
   @Override
   public CompletableFuture<Granted> grant(long ttlSeconds) {

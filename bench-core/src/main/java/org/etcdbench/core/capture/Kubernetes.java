@@ -1,0 +1,30 @@
+package org.etcdbench.core.capture;
+import org.etcdbench.core.scenario.ApiServers;
+import java.util.Optional;
+
+/** Recognizes the keys of Kubernetes API servers. */
+final class Kubernetes {
+  /** Each API server keeps one key here. */
+  private static final String ENDPOINTS = "/registry/masterleases";
+
+  private Kubernetes() {}
+
+  /** How many API servers use the cluster; empty if none does, or none was seen to update an object. */
+  static Optional<Integer> apiServers(Seen seen) {
+    return seen.sets().stream()
+        .filter(set -> isBackground(set) && set.keys() > 0 && seen.writes().isPresent())
+        .filter(set -> seen.sets().stream().anyMatch(other -> !isBackground(other) && !expires(other) && other.updated() > 0))
+        .findFirst()
+        .map(set -> (int) Math.min(ApiServers.MAX_COUNT, set.keys()));
+  }
+
+  /** Whether {@code api-servers} writes these keys by itself. */
+  static boolean isBackground(KeySet set) {
+    return set.path().equals(ENDPOINTS);
+  }
+
+  /** Whether its keys are created on leases and left to expire, as events are. */
+  static boolean expires(KeySet set) {
+    return 2 * set.leased() > set.written() && 2 * set.created() > set.written();
+  }
+}

@@ -1,0 +1,63 @@
+package org.etcdbench.core.driver;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * The requests of the Kubernetes API server's storage layer, over one connection to one member. Safe
+ * for use by several threads. Nothing blocks, and each request ends within the driver's timeout.
+ */
+public interface StorageClient extends AutoCloseable {
+  /**
+   * What a conditional write did.
+   *
+   * @param revision of the key afterwards; 0 if it does not exist
+   * @param conflicts how often the key had another revision than expected
+   */
+  record Written(long revision, int conflicts) {}
+
+  /** A watch of a prefix whose events are discarded. */
+  interface Watch {
+    /** Asks for a progress notification. A broken stream is opened again first. */
+    void requestProgress();
+
+    /** Opens a broken stream again, from its last revision. */
+    void repair();
+  }
+
+  /** Creates a key unless it exists; a lease of 0 is none. */
+  CompletableFuture<Written> create(byte[] key, byte[] value, long lease);
+
+  /** Writes a key if it has this revision. Otherwise reads its revision and tries again. */
+  CompletableFuture<Written> update(byte[] key, byte[] value, long revision, long lease);
+
+  /** Deletes a key in the same way, unless it is already gone. */
+  CompletableFuture<Written> delete(byte[] key, long revision);
+
+  /** Reads one key, and returns the cluster's revision. */
+  CompletableFuture<Long> get(byte[] key);
+
+  /** Reads all keys under a prefix in one response. */
+  CompletableFuture<Void> list(String prefix);
+
+  /** Counts the keys under a prefix. */
+  CompletableFuture<Void> count(String prefix);
+
+  /** Passes on the revision of each key under a prefix, page by page. */
+  CompletableFuture<Void> revisions(String prefix, ObjLongConsumer<byte[]> each);
+
+  /** Returns the ID of a new lease. */
+  CompletableFuture<Long> grant(Duration ttl);
+
+  /** Ends a lease, and deletes its keys. */
+  CompletableFuture<Void> revoke(long lease);
+
+  /** Starts a compaction, without waiting for the members to finish it. */
+  CompletableFuture<Void> compact(long revision);
+
+  /** Watches a prefix on its own stream, with previous values and progress notifications. */
+  Watch watch(String prefix);
+
+  @Override
+  void close();
+}

@@ -1,0 +1,77 @@
+package org.etcdbench.core.kubernetes;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.etcdbench.core.driver.StorageClient;
+import org.etcdbench.core.time.Time;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
+
+/**
+ * The leases that one API server's events share. Like {@code etcd3/lease_manager.go} in Kubernetes,
+ * it takes a new one after a minute or 1,000 objects. For several threads.
+ */
+final class EventLeases {
+  /**
+   * Real events last an hour. This is short enough for a minute's events to expire together during
+   * a run, as they do in a cluster that has been running for an hour.
+   */
+  static final Duration TTL = Duration.ofSeconds(90);
+
+  private static final Duration REUSE = Duration.ofSeconds(60);
+  private static final int MOST_OBJECTS = 1000;
+
+  private final Time time;
+  private final AtomicReference<@Nullable Lease> current = new AtomicReference<>();
+  private final Queue<Lease> granted = new ConcurrentLinkedQueue<>();
+
+  private record Lease(CompletableFuture<Long> id, long askedNs, AtomicInteger objects) {}
+
+  /** A lease, and a number that no other object on it has. */
+  record Place(long lease, int number) {}
+
+  EventLeases(Time time) {
+    this.time = time;
+  }
+
+  /** A place for one more object. The client is asked for a new lease if one is needed. */
+  // the grant's outcome is passed on to the lease's own future
+  @SuppressWarnings("FutureReturnValueIgnored")
+  CompletableFuture<Place> take(StorageClient client) {
+    while (true) {
+      long nowNs = time.nanoTime();
+      Lease lease = current.get();
+      if (lease != null && !lease.id().isCompletedExceptionally() && nowNs - lease.askedNs() < REUSE.toNanos()) {
+        int number = lease.objects().getAndIncrement();
+        if (number < MOST_OBJECTS) {
+          return lease.id().thenApply(id -> new Place(id, number));
+        }
+      }
+      Lease next = new Lease(new CompletableFuture<>(), nowNs, new AtomicInteger(1));
+      if (current.compareAndSet(lease, next)) {
+        granted.removeIf(old -> nowNs - old.askedNs() > TTL.toNanos());
+        granted.add(next);
+        client.grant(TTL).whenComplete((id, failure) -> {
+          if (failure == null) {
+            next.id().complete(id);
+          } else {
+            next.id().completeExceptionally(failure);
+          }
+        });
+        return next.id().thenApply(id -> new Place(id, 0));
+      }
+    }
+  }
+
+  /** The leases that may not have expired yet. */
+  List<Long> live() {
+    return granted.stream()
+        .map(Lease::id)
+        .filter(id -> id.isDone() && !id.isCompletedExceptionally())
+        .map(CompletableFuture::join)
+        .toList();
+  }
+}
