@@ -2,7 +2,7 @@
 # lists, a member restarts, a new member joins, the history is compacted and a member is
 # defragmented.
 #
-#   etcd-bench run storage                                   # about 8 minutes
+#   etcd-bench run storage                                   # about 9 minutes
 #   etcd-bench run storage -p db-size=1GiB,4GiB,8GiB -p members=1
 #   etcd-bench run storage --slo 'p99<100ms'                 # the largest size that meets a target
 #

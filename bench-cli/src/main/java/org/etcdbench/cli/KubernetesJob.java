@@ -39,7 +39,8 @@ record KubernetesJob(
   /** The documents for {@code kubectl apply}, with the arguments for a profile of this name. */
   String manifest(Function<String, List<String>> arguments) {
     String full = "etcd-bench-" + profile.toLowerCase(Locale.ROOT).replace('_', '-');
-    String name = full.substring(0, Math.min(full.length(), LONGEST_NAME)).replaceFirst("-+$", "") + "-" + id;
+    String name =
+        full.substring(0, Math.min(full.length(), LONGEST_NAME)).replaceFirst("-+$", "") + "-" + id;
     List<String> args = new ArrayList<>();
     // Kubernetes would take $(NAME) for a variable
     arguments

@@ -140,10 +140,11 @@ final class WorkersCommand implements Runnable {
                 ? script(slurm, name, builtIn ? name : file.toAbsolutePath().toString())
                 : new KubernetesJob(
                         name,
-Long.toString(surroundings.time().now().toEpochMilli(), Character.MAX_RADIX),
-counts.get(0),
-cpus,
-image(),
+                        Long.toString(
+                            surroundings.time().now().toEpochMilli(), Character.MAX_RADIX),
+                        counts.get(0),
+                        cpus,
+                        image(),
                         builtIn ? null : text(file),
                         secret,
                         claim)
@@ -154,8 +155,10 @@ image(),
     if (image != null) {
       return image;
     }
-    spec.commandLine().getErr().println(
-        "# WARNING: without --image, the Job uses 'etcd-bench'. Nodes that do not have that image will look for it on Docker Hub, where this project publishes none. Push the image to your registry and set --image.");
+    spec.commandLine()
+        .getErr()
+        .println(
+            "# WARNING: without --image, the Job uses 'etcd-bench'. Nodes that do not have that image will look for it on Docker Hub, where this project publishes none. Push the image to your registry and set --image.");
     return "etcd-bench";
   }
 

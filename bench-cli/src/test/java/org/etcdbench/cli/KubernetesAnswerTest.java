@@ -1,11 +1,12 @@
 package org.etcdbench.cli;
-import org.etcdbench.report.summary.CapacityAnswer;
-import org.etcdbench.core.profile.ProfileException;
-import org.junit.jupiter.api.Test;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.Summary;
+import org.junit.jupiter.api.Test;
 
 /** In these made-up results, p99 is 400 ms for each member. */
 class KubernetesAnswerTest {
@@ -16,7 +17,8 @@ class KubernetesAnswerTest {
   @Test
   void namesThePhaseThatMissesItsTargetAndStatesTheTargets() throws ProfileException {
     assertThat(answer())
-        .startsWith("3 members are not sufficient for 1,000 nodes: over 1% of the requests in steady took longer than 150 ms.")
+        .startsWith(
+            "3 members are not sufficient for 1,000 nodes: over 1% of the requests in steady took longer than 150 ms.")
         .contains("where p99 is 1.2 s", "Targets: p99 under 150 ms in steady");
   }
 
@@ -34,9 +36,11 @@ class KubernetesAnswerTest {
 
   @Test
   void aCapacitySearchAnswersInNodes() throws ProfileException {
-    CapacityAnswer answer = CapacityAnswer.of(new SyntheticResults("kubernetes").capacity(1, 5)).get(0);
+    CapacityAnswer answer =
+        CapacityAnswer.of(new SyntheticResults("kubernetes").capacity(1, 5)).get(0);
     double nodes = 100 * answer.planningPerSec().or(answer::holds).orElseThrow() / 22.53;
 
-    assertThat(Double.parseDouble(answer.sentence().replaceAll("(?s).*nodes=(\\d+).*", "$1"))).isBetween(0.9 * nodes, nodes);
+    assertThat(Double.parseDouble(answer.sentence().replaceAll("(?s).*nodes=(\\d+).*", "$1")))
+        .isBetween(0.9 * nodes, nodes);
   }
 }

@@ -65,8 +65,9 @@ class WorkersCommandTest {
     Container worker = job.getSpec().getTemplate().getSpec().getContainers().get(0);
     assertThat(strictly(documents[0], ConfigMap.class).getData())
         .isEqualTo(Map.of("My-Load.yaml", text));
-    assertThat(job.getMetadata().getName()).matches("etcd-bench-my-load-[0-9a-z]{8,9}")
-.isEqualTo(strictly(documents[0], ConfigMap.class).getMetadata().getName());
+    assertThat(job.getMetadata().getName())
+        .matches("etcd-bench-my-load-[0-9a-z]{8,9}")
+        .isEqualTo(strictly(documents[0], ConfigMap.class).getMetadata().getName());
     assertThat(job.getSpec().getCompletions())
         .isEqualTo(job.getSpec().getParallelism())
         .isEqualTo(4);

@@ -1,6 +1,4 @@
 package org.etcdbench.api.runner;
-import org.etcdbench.core.scenario.ApiServers;
-import org.etcdbench.core.scenario.SteadyLoads;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +12,7 @@ import org.etcdbench.core.capacity.RateSearch;
 import org.etcdbench.core.run.CapacityPlan;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -22,6 +21,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.SteadyLoads;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the tests of a profile into capacity searches. */
@@ -110,8 +110,10 @@ record CapacityPlanner(Experiment.Capacity asked) {
    * @throws RunRefusedException if a target is missing, or cannot be searched for
    */
   CapacityPlan plan(Plan phased) {
-    Plan profile = phased.with(phased.scenarios().stream().map(SteadyLoads::heaviestPhase).toList());
-    boolean kubernetes = profile.scenarios().stream().allMatch(test -> test.apiServers().isPresent());
+    Plan profile =
+        phased.with(phased.scenarios().stream().map(SteadyLoads::heaviestPhase).toList());
+    boolean kubernetes =
+        profile.scenarios().stream().allMatch(test -> test.apiServers().isPresent());
     List<Slo> targets =
         profile.source().objectives().isEmpty() && kubernetes
             ? List.of(ApiServers.SUSTAINED_TARGET)

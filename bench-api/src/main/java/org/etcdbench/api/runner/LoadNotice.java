@@ -1,14 +1,13 @@
 package org.etcdbench.api.runner;
-import org.etcdbench.core.scenario.ApiServers;
-import java.util.Comparator;
-import java.util.Optional;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.cluster.QuotaLimits;
@@ -17,6 +16,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.WriteForecast;
+import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Scenario;
@@ -116,10 +116,17 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
     return plan.scenarios().stream()
         .flatMap(test -> test.apiServers().stream())
         .max(Comparator.comparingInt(ApiServers::count))
-        .map(servers -> "API servers: " + servers.count() + ", each with " + ApiServers.CACHED_RESOURCES
-            + " watch streams and "
-            + (servers.housekeeping() == null ? "a list of the prefilled keys every 5 min" : "up to two lists of the prefilled keys")
-            + "; they compact the history of all keys only with --allow-compact");
+        .map(
+            servers ->
+                "API servers: "
+                    + servers.count()
+                    + ", each with "
+                    + ApiServers.CACHED_RESOURCES
+                    + " watch streams and "
+                    + (servers.housekeeping() == null
+                        ? "a list of the prefilled keys every 5 min"
+                        : "up to two lists of the prefilled keys")
+                    + "; they compact the history of all keys only with --allow-compact");
   }
 
   private String members() {

@@ -1,6 +1,7 @@
 package org.etcdbench.core.capture;
-import org.etcdbench.core.scenario.ApiServers;
+
 import java.util.Optional;
+import org.etcdbench.core.scenario.ApiServers;
 
 /** Recognizes the keys of Kubernetes API servers. */
 final class Kubernetes {
@@ -9,11 +10,17 @@ final class Kubernetes {
 
   private Kubernetes() {}
 
-  /** How many API servers use the cluster; empty if none does, or none was seen to update an object. */
+  /**
+   * How many API servers use the cluster; empty if none does, or none was seen to update an object.
+   */
   static Optional<Integer> apiServers(Seen seen) {
     return seen.sets().stream()
         .filter(set -> isBackground(set) && set.keys() > 0 && seen.writes().isPresent())
-        .filter(set -> seen.sets().stream().anyMatch(other -> !isBackground(other) && !expires(other) && other.updated() > 0))
+        .filter(
+            set ->
+                seen.sets().stream()
+                    .anyMatch(
+                        other -> !isBackground(other) && !expires(other) && other.updated() > 0))
         .findFirst()
         .map(set -> (int) Math.min(ApiServers.MAX_COUNT, set.keys()));
   }

@@ -1,5 +1,4 @@
 package org.etcdbench.core.capture;
-import org.etcdbench.core.scenario.ApiServers;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Operation;
 
 /** Makes loads of what was seen, and shares out what members count for all keys together. */
@@ -31,7 +31,11 @@ final class LoadShares {
     this.seen = seen;
     this.weight = written ? KeySet::changes : KeySet::keys;
     this.apiServers = Kubernetes.apiServers(seen).orElse(0);
-    this.sets = fewer(seen.sets().stream().filter(set -> apiServers == 0 || !Kubernetes.isBackground(set)).toList());
+    this.sets =
+        fewer(
+            seen.sets().stream()
+                .filter(set -> apiServers == 0 || !Kubernetes.isBackground(set))
+                .toList());
   }
 
   /** The loads of all sets that have any, the one with the most changes first. */
@@ -58,16 +62,23 @@ final class LoadShares {
     Map<KeySet, Double> readShares = shares(LEAST_SHARE);
     Map<KeySet, Writers> writers = writers();
     double ranges =
-        Math.max(0, seen.calls().map(ClientCalls::rangesPerSec).orElse(0.0) - apiServers * ApiServers.READS_PER_SEC);
+        Math.max(
+            0,
+            seen.calls().map(ClientCalls::rangesPerSec).orElse(0.0)
+                - apiServers * ApiServers.READS_PER_SEC);
     List<SetLoad> loads = new ArrayList<>();
     for (KeySet set : sets) {
       double reads = ranges * readShares.getOrDefault(set, 0.0);
-            if (apiServers > 0 && Kubernetes.expires(set)) {
-        loads.add(new SetLoad(set, Map.of(Operation.RANGE, reads, Operation.CREATE_LEASED, seen.perSec(set.written()))));
+      if (apiServers > 0 && Kubernetes.expires(set)) {
+        loads.add(
+            new SetLoad(
+                set,
+                Map.of(
+                    Operation.RANGE, reads, Operation.CREATE_LEASED, seen.perSec(set.written()))));
         continue;
       }
       loads.add(
-seen.writes().isPresent()
+          seen.writes().isPresent()
               ? SetLoad.of(set, writers.getOrDefault(set, Writers.PUT), seen.seconds(), reads)
               : unwatched(set, shares.getOrDefault(set, 0.0), reads));
     }

@@ -1,6 +1,4 @@
 package org.etcdbench.core.capture;
-import java.util.Locale;
-import java.util.Optional;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
@@ -8,7 +6,9 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.etcdbench.core.scenario.Operation;
 
 /** Writes a profile with a load like what was seen, and with a comment on each figure. */
@@ -23,7 +23,13 @@ final class ProfileText {
 
   /** The order of a set's lines. */
   private static final List<Operation> WRITES =
-      List.of(Operation.TXN, Operation.PUT, Operation.CREATE, Operation.CREATE_LEASED, Operation.REMOVE, Operation.DELETE);
+      List.of(
+          Operation.TXN,
+          Operation.PUT,
+          Operation.CREATE,
+          Operation.CREATE_LEASED,
+          Operation.REMOVE,
+          Operation.DELETE);
 
   private static final String SETTINGS =
       """
@@ -68,7 +74,7 @@ final class ProfileText {
     head.addAll(SeenText.writes(seen, loads));
     Optional<Integer> apiServers = Kubernetes.apiServers(seen);
     String others = SeenText.others(seen);
-if (!others.isEmpty() && apiServers.isEmpty()) {
+    if (!others.isEmpty() && apiServers.isEmpty()) {
       head.add("Not reproduced by this profile: " + others + " (measured)");
     }
     head.add(
@@ -76,7 +82,10 @@ if (!others.isEmpty() && apiServers.isEmpty()) {
     head.forEach(line -> comment("", line));
     text.append("name: captured\n");
     text.append("description: ").append(quoted(SeenText.description(seen))).append('\n');
-    text.append(apiServers.map(count -> String.format(Locale.ROOT, KUBERNETES_SETTINGS, count)).orElse(SETTINGS));
+    text.append(
+        apiServers
+            .map(count -> String.format(Locale.ROOT, KUBERNETES_SETTINGS, count))
+            .orElse(SETTINGS));
     loads.stream().filter(SetLoad::writes).forEach(load -> writes(load, seen));
     seen.calls()
         .filter(calls -> calls.rangesPerSec() > 0)

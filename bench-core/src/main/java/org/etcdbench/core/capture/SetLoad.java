@@ -41,8 +41,8 @@ record SetLoad(KeySet set, Map<Operation, Double> perSec) {
     Map<Operation, Double> perSec = new EnumMap<>(Operation.class);
     perSec.put(Operation.RANGE, reads);
     if (deletes == 0) {
-perSec.put(Operation.TXN, by.createByTxn() ? txns + puts : txns);
-perSec.put(Operation.PUT, by.createByTxn() ? 0 : puts);
+      perSec.put(Operation.TXN, by.createByTxn() ? txns + puts : txns);
+      perSec.put(Operation.PUT, by.createByTxn() ? 0 : puts);
     } else if (balanced && !by.createByTxn()) {
       perSec.put(Operation.TXN, txns);
       perSec.put(Operation.PUT, deletes);

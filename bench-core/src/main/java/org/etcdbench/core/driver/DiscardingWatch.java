@@ -1,18 +1,20 @@
 package org.etcdbench.core.driver;
+
 import com.google.protobuf.ByteString;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.grpc.stub.StreamObserver;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
-
 import io.etcd.jetcd.api.WatchProgressRequest;
+import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Channel;
+import io.grpc.stub.StreamObserver;
+import java.util.Objects;
 import org.etcdbench.core.driver.coordination.Prefixes;
+import org.jspecify.annotations.Nullable;
 
-/** A watch stream that makes a member do the work of sending events, and keeps only their revision. */
+/**
+ * A watch stream that makes a member do the work of sending events, and keeps only their revision.
+ */
 final class DiscardingWatch implements StorageClient.Watch, StreamObserver<WatchResponse> {
   private final Channel channel;
   private final ByteString prefix;
@@ -53,7 +55,10 @@ final class DiscardingWatch implements StorageClient.Watch, StreamObserver<Watch
   public synchronized void requestProgress() {
     repair();
     Objects.requireNonNull(requests)
-        .onNext(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+        .onNext(
+            WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                .build());
   }
 
   @Override

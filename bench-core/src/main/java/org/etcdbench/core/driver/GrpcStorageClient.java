@@ -1,33 +1,33 @@
 package org.etcdbench.core.driver;
+
 import com.google.protobuf.ByteString;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.util.function.Function;
+import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
-import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
-import org.etcdbench.core.scenario.Outcome;
-import java.util.concurrent.TimeUnit;
-import io.etcd.jetcd.Watch;
-import org.etcdbench.core.driver.coordination.Prefixes;
-
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.CompactionRequest;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
+import org.etcdbench.core.driver.coordination.Prefixes;
 import org.etcdbench.core.driver.coordination.UnaryCalls;
+import org.etcdbench.core.scenario.Outcome;
 
 /** Sends the same messages as etcd's {@code client/v3/kubernetes}, through grpc-java. */
 final class GrpcStorageClient implements StorageClient {
@@ -53,7 +53,8 @@ final class GrpcStorageClient implements StorageClient {
     return Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  private <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request, Deadline deadline) {
+  private <Q, R> CompletableFuture<R> call(
+      MethodDescriptor<Q, R> method, Q request, Deadline deadline) {
     return UnaryCalls.send(channel, method, request, deadline, Function.<R>identity())
         .whenComplete(
             (response, failure) -> {
@@ -69,9 +70,11 @@ final class GrpcStorageClient implements StorageClient {
     ByteString name = ByteString.copyFrom(key);
     TxnRequest txn = guarded(name, 0, put(name, value, lease)).build();
     return call(KVGrpc.getTxnMethod(), txn, deadline())
-        .thenApply(response -> response.getSucceeded()
-            ? new Written(response.getHeader().getRevision(), 0)
-            : new Written(0, 1));
+        .thenApply(
+            response ->
+                response.getSucceeded()
+                    ? new Written(response.getHeader().getRevision(), 0)
+                    : new Written(0, 1));
   }
 
   @Override
@@ -83,22 +86,33 @@ final class GrpcStorageClient implements StorageClient {
   @Override
   public CompletableFuture<Written> delete(byte[] key, long revision) {
     ByteString name = ByteString.copyFrom(key);
-    RequestOp delete = RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(name)).build();
+    RequestOp delete =
+        RequestOp.newBuilder()
+            .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(name))
+            .build();
     return change(name, delete, new Written(revision, 0), deadline());
   }
 
-  private CompletableFuture<Written> change(ByteString key, RequestOp write, Written known, Deadline deadline) {
+  private CompletableFuture<Written> change(
+      ByteString key, RequestOp write, Written known, Deadline deadline) {
     TxnRequest txn =
         guarded(key, known.revision(), write)
-            .addFailure(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
+            .addFailure(
+                RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
             .build();
     return call(KVGrpc.getTxnMethod(), txn, deadline)
         .thenCompose(
             response ->
                 response.getSucceeded()
                     ? CompletableFuture.completedFuture(
-                        new Written(write.hasRequestPut() ? response.getHeader().getRevision() : 0, known.conflicts()))
-                    : change(key, write, new Written(revisionRead(response), known.conflicts() + 1), deadline));
+                        new Written(
+                            write.hasRequestPut() ? response.getHeader().getRevision() : 0,
+                            known.conflicts()))
+                    : change(
+                        key,
+                        write,
+                        new Written(revisionRead(response), known.conflicts() + 1),
+                        deadline));
   }
 
   private static long revisionRead(TxnResponse response) {
@@ -108,13 +122,21 @@ final class GrpcStorageClient implements StorageClient {
 
   private static TxnRequest.Builder guarded(ByteString key, long revision, RequestOp write) {
     return TxnRequest.newBuilder()
-        .addCompare(Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD).setModRevision(revision))
+        .addCompare(
+            Compare.newBuilder()
+                .setKey(key)
+                .setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(revision))
         .addSuccess(write);
   }
 
   private static RequestOp put(ByteString key, byte[] value, long lease) {
     return RequestOp.newBuilder()
-        .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value)).setLease(lease))
+        .setRequestPut(
+            PutRequest.newBuilder()
+                .setKey(key)
+                .setValue(ByteString.copyFrom(value))
+                .setLease(lease))
         .build();
   }
 
@@ -139,7 +161,8 @@ final class GrpcStorageClient implements StorageClient {
     return pages(under(prefix).setKeysOnly(true).setLimit(KEYS_PER_PAGE), each);
   }
 
-  private CompletableFuture<Void> pages(RangeRequest.Builder request, ObjLongConsumer<byte[]> each) {
+  private CompletableFuture<Void> pages(
+      RangeRequest.Builder request, ObjLongConsumer<byte[]> each) {
     return range(request)
         .thenCompose(
             page -> {
@@ -165,25 +188,36 @@ final class GrpcStorageClient implements StorageClient {
 
   @Override
   public CompletableFuture<Long> grant(Duration ttl) {
-    return call(LeaseGrpc.getLeaseGrantMethod(), LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build(), deadline())
+    return call(
+            LeaseGrpc.getLeaseGrantMethod(),
+            LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build(),
+            deadline())
         .thenApply(response -> response.getID());
   }
 
   @Override
   public CompletableFuture<Void> revoke(long lease) {
-    return call(LeaseGrpc.getLeaseRevokeMethod(), LeaseRevokeRequest.newBuilder().setID(lease).build(), deadline())
+    return call(
+            LeaseGrpc.getLeaseRevokeMethod(),
+            LeaseRevokeRequest.newBuilder().setID(lease).build(),
+            deadline())
         .thenRun(() -> {});
   }
 
   @Override
   public CompletableFuture<Void> compact(long revision) {
-    return call(KVGrpc.getCompactMethod(), CompactionRequest.newBuilder().setRevision(revision).build(), deadline())
+    return call(
+            KVGrpc.getCompactMethod(),
+            CompactionRequest.newBuilder().setRevision(revision).build(),
+            deadline())
         .handle((response, failure) -> failure)
         .thenCompose(
             // OUT_OF_RANGE: the history has already been compacted further
-            failure -> failure == null || Status.fromThrowable(failure).getCode() == Status.Code.OUT_OF_RANGE
-                ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.failedFuture(failure));
+            failure ->
+                failure == null
+                        || Status.fromThrowable(failure).getCode() == Status.Code.OUT_OF_RANGE
+                    ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   @Override

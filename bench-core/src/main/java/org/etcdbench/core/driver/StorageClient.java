@@ -1,11 +1,13 @@
 package org.etcdbench.core.driver;
-import java.util.concurrent.CompletableFuture;
+
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
 
 /**
- * The requests of the Kubernetes API server's storage layer, over one connection to one member. Safe
- * for use by several threads. Nothing blocks, and each request ends within the driver's timeout.
+ * The requests of the Kubernetes API server's storage layer, over one connection to one member.
+ * Safe for use by several threads. Nothing blocks, and each request ends within the driver's
+ * timeout.
  */
 public interface StorageClient extends AutoCloseable {
   /**

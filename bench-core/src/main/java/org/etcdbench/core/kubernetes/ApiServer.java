@@ -1,18 +1,19 @@
 package org.etcdbench.core.kubernetes;
-import org.etcdbench.core.scenario.ApiServers;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.CompletableFuture;
-import org.etcdbench.core.driver.Completion;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.etcdbench.core.scenario.Outcome;
-import java.nio.charset.StandardCharsets;
-import org.etcdbench.core.driver.StorageClient;
-import java.util.stream.Stream;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.driver.StorageClient;
+import org.etcdbench.core.scenario.ApiServers;
+import org.etcdbench.core.scenario.Outcome;
+
 /**
  * The background requests of one API server, as kube-apiserver 1.34 sends them. Used by one thread
  * at a time. A failed request is simply sent again at its next turn.
@@ -47,7 +48,13 @@ final class ApiServer implements AutoCloseable {
    * @param prefix of the keys that belong to no resource of the load
    * @param timed whether the load's own watchers receive the changes
    */
-  ApiServer(int number, StorageClient client, Connection lists, List<Resource> resources, String prefix, boolean timed) {
+  ApiServer(
+      int number,
+      StorageClient client,
+      Connection lists,
+      List<Resource> resources,
+      String prefix,
+      boolean timed) {
     this.client = client;
     this.lists = lists;
     this.resources = resources;
@@ -56,7 +63,9 @@ final class ApiServer implements AutoCloseable {
     this.identityKey = (prefix + "identities/" + number).getBytes(StandardCharsets.UTF_8);
     List<Resource> cached = resources.stream().filter(Resource::cached).toList();
     this.unchanging =
-        IntStream.range(0, Math.max(1, ApiServers.CACHED_RESOURCES - cached.size())).mapToObj(i -> prefix + "resource-" + i + "/").toList();
+        IntStream.range(0, Math.max(1, ApiServers.CACHED_RESOURCES - cached.size()))
+            .mapToObj(i -> prefix + "resource-" + i + "/")
+            .toList();
     this.watches =
         Stream.concat(
                 unchanging.stream(),
@@ -70,7 +79,9 @@ final class ApiServer implements AutoCloseable {
     watches.forEach(StorageClient.Watch::repair);
     for (; polls < (second + 1) * ApiServers.CACHED_RESOURCES / POLL_SECONDS; polls++) {
       // a consistent read from the cache: ask for the revision, and wait for the watch to reach it
-      client.get(prefix.getBytes(StandardCharsets.UTF_8)).thenAccept(now -> revision.accumulateAndGet(now, Math::max));
+      client
+          .get(prefix.getBytes(StandardCharsets.UTF_8))
+          .thenAccept(now -> revision.accumulateAndGet(now, Math::max));
       watches.get((int) (polls % watches.size())).requestProgress();
     }
     if (second % ENDPOINT_SECONDS == 0) {
@@ -94,7 +105,9 @@ final class ApiServer implements AutoCloseable {
   }
 
   private CompletableFuture<Void> write(byte[] key, int valueBytes, long lease) {
-    return client.update(key, new byte[valueBytes], own.of(key), lease).thenAccept(written -> own.written(key, written));
+    return client
+        .update(key, new byte[valueBytes], own.of(key), lease)
+        .thenAccept(written -> own.written(key, written));
   }
 
   /** The newest revision that it has seen; 0 before the first response. */

@@ -1,33 +1,34 @@
 package org.etcdbench.core.kubernetes;
-import org.etcdbench.core.scenario.ApiServers;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
+
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.etcdbench.core.driver.Endpoint;
-import java.util.concurrent.ExecutionException;
-import org.etcdbench.core.result.Finding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import org.etcdbench.core.scenario.Scenario;
-import java.nio.charset.StandardCharsets;
-import org.etcdbench.core.driver.StorageClient;
-import java.util.stream.Stream;
-import org.etcdbench.core.time.Time;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.StorageClient;
 import org.etcdbench.core.driver.WatchConnection;
 import org.etcdbench.core.driver.WatchListener;
 import org.etcdbench.core.driver.WatchedKeys;
-import org.etcdbench.core.workload.Workload;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.scenario.ApiServers;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Keys;
+import org.etcdbench.core.workload.Workload;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-import org.etcdbench.core.driver.Connection;
-import org.etcdbench.core.driver.Driver;
 /** Makes another driver's connections behave like those of Kubernetes API servers. */
 public final class ApiServerDriver implements Driver {
   private static final Logger log = LoggerFactory.getLogger(ApiServerDriver.class);
@@ -81,13 +82,17 @@ public final class ApiServerDriver implements Driver {
   }
 
   @Override
-  public WatchConnection watch(Endpoint endpoint, WatchedKeys keys, int watchers, WatchListener listener) {
+  public WatchConnection watch(
+      Endpoint endpoint, WatchedKeys keys, int watchers, WatchListener listener) {
     return driver.watch(endpoint, keys, watchers, listener);
   }
 
   /** The prefixes whose changes the load's own watchers must receive. */
   public List<Keys> watchedKeys() {
-    return resources.stream().filter(one -> one.cached() && one.changes()).map(one -> one.keys().keys()).toList();
+    return resources.stream()
+        .filter(one -> one.cached() && one.changes())
+        .map(one -> one.keys().keys())
+        .toList();
   }
 
   /** Starts the background requests. The servers connect to these members in turn. */
@@ -96,7 +101,14 @@ public final class ApiServerDriver implements Driver {
     List<ApiServer> all = new ArrayList<>();
     for (int i = 0; i < servers.count(); i++) {
       Endpoint member = members.get(i % members.size());
-      all.add(new ApiServer(i + 1, driver.storage(member), driver.connect(member), resources, prefix, scenario.watchers() > 0));
+      all.add(
+          new ApiServer(
+              i + 1,
+              driver.storage(member),
+              driver.connect(member),
+              resources,
+              prefix,
+              scenario.watchers() > 0));
     }
     background = new Background(all, servers.housekeeping() == null, mayCompact, time);
     background.start();
@@ -116,13 +128,19 @@ public final class ApiServerDriver implements Driver {
   public List<Finding> findings() {
     List<String> parts = new ArrayList<>(background == null ? List.of() : background.report());
     if (revisions.conflicts() > 0) {
-      parts.add(String.format(Locale.ROOT, "%,d conflicts occurred in %,d writes, and their retries count as latency", revisions.conflicts(), revisions.writes()));
+      parts.add(
+          String.format(
+              Locale.ROOT,
+              "%,d conflicts occurred in %,d writes, and their retries count as latency",
+              revisions.conflicts(),
+              revisions.writes()));
     }
     List<Finding> findings = new ArrayList<>();
     if (!parts.isEmpty()) {
       findings.add(new Finding(Finding.Code.API_SERVERS, String.join("; ", parts)));
     }
-    Optional.ofNullable(background).flatMap(Background::failure)
+    Optional.ofNullable(background)
+        .flatMap(Background::failure)
         .ifPresent(why -> findings.add(new Finding(Finding.Code.API_SERVER_FAILED, why)));
     return findings;
   }

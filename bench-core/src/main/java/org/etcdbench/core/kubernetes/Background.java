@@ -1,19 +1,20 @@
 package org.etcdbench.core.kubernetes;
+
+import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.Deque;
 import org.etcdbench.core.driver.GrpcFailures;
-import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import org.etcdbench.core.time.Time;
-import java.util.concurrent.TimeUnit;
-import com.google.common.util.concurrent.Uninterruptibles;
-import com.google.common.base.Throwables;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the background requests of all API servers of a load, on one thread. */
 // each outcome is recorded where the request is sent
@@ -83,8 +84,13 @@ final class Background implements AutoCloseable {
       recentRevisions.stream()
           .filter(revision -> revision > 0)
           .findFirst()
-          .ifPresent(revision -> servers.get(0).compact(revision)
-              .exceptionally(why -> failed("compact the history", GrpcFailures.message(why))));
+          .ifPresent(
+              revision ->
+                  servers
+                      .get(0)
+                      .compact(revision)
+                      .exceptionally(
+                          why -> failed("compact the history", GrpcFailures.message(why))));
     }
     listAll();
   }
@@ -97,7 +103,10 @@ final class Background implements AutoCloseable {
       server
           .listAll()
           .thenRun(() -> slowestListsNs.accumulateAndGet(time.nanoTime() - startNs, Math::max))
-          .exceptionally(why -> failed("list its keys", String.valueOf(Throwables.getRootCause(why).getMessage())))
+          .exceptionally(
+              why ->
+                  failed(
+                      "list its keys", String.valueOf(Throwables.getRootCause(why).getMessage())))
           .thenRun(unfinishedLists::decrementAndGet);
     }
   }
@@ -110,16 +119,23 @@ final class Background implements AutoCloseable {
   /** The first list or compaction that failed, or that outlasted the load. */
   Optional<String> failure() {
     return Optional.ofNullable(failure.get())
-        .or(() -> unfinishedLists.get() == 0 || periodic
-            ? Optional.empty()
-            : Optional.of("an API server had not finished listing its keys when the load ended"));
+        .or(
+            () ->
+                unfinishedLists.get() == 0 || periodic
+                    ? Optional.empty()
+                    : Optional.of(
+                        "an API server had not finished listing its keys when the load ended"));
   }
 
   /** What it has done, as parts of a sentence. */
   List<String> report() {
     List<String> parts = new ArrayList<>();
     if (slowestListsNs.get() > 0) {
-      parts.add(String.format(Locale.ROOT, "an API server needed up to %.1f s to list all its keys", slowestListsNs.get() / NS_PER_S));
+      parts.add(
+          String.format(
+              Locale.ROOT,
+              "an API server needed up to %.1f s to list all its keys",
+              slowestListsNs.get() / NS_PER_S));
     }
     if (housekept && !mayCompact) {
       parts.add("the history was not compacted, because that needs --allow-compact");

@@ -1,14 +1,15 @@
 package org.etcdbench.core.kubernetes;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.CompletableFuture;
+
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.etcdbench.core.driver.StorageClient;
 import org.etcdbench.core.time.Time;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leases that one API server's events share. Like {@code etcd3/lease_manager.go} in Kubernetes,
@@ -44,7 +45,9 @@ final class EventLeases {
     while (true) {
       long nowNs = time.nanoTime();
       Lease lease = current.get();
-      if (lease != null && !lease.id().isCompletedExceptionally() && nowNs - lease.askedNs() < REUSE.toNanos()) {
+      if (lease != null
+          && !lease.id().isCompletedExceptionally()
+          && nowNs - lease.askedNs() < REUSE.toNanos()) {
         int number = lease.objects().getAndIncrement();
         if (number < MOST_OBJECTS) {
           return lease.id().thenApply(id -> new Place(id, number));
@@ -54,13 +57,16 @@ final class EventLeases {
       if (current.compareAndSet(lease, next)) {
         granted.removeIf(old -> nowNs - old.askedNs() > TTL.toNanos());
         granted.add(next);
-        client.grant(TTL).whenComplete((id, failure) -> {
-          if (failure == null) {
-            next.id().complete(id);
-          } else {
-            next.id().completeExceptionally(failure);
-          }
-        });
+        client
+            .grant(TTL)
+            .whenComplete(
+                (id, failure) -> {
+                  if (failure == null) {
+                    next.id().complete(id);
+                  } else {
+                    next.id().completeExceptionally(failure);
+                  }
+                });
         return next.id().thenApply(id -> new Place(id, 0));
       }
     }

@@ -1,12 +1,13 @@
 package org.etcdbench.core.kubernetes;
-import java.util.stream.Collectors;
+
 import java.util.LinkedHashMap;
 import java.util.List;
-import org.etcdbench.core.scenario.Operation;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Workload;
 
-import org.etcdbench.core.workload.Request;
 /**
  * One set of keys of a load, which stands for a type of Kubernetes object.
  *
@@ -24,10 +25,16 @@ record Resource(Workload keys, Set<Operation> operations) {
 
   static List<Resource> of(Workload load) {
     return load.eachKind().stream()
-        .collect(Collectors.groupingBy(kind -> kind.keys().prefix(), LinkedHashMap::new, Collectors.toList()))
+        .collect(
+            Collectors.groupingBy(
+                kind -> kind.keys().prefix(), LinkedHashMap::new, Collectors.toList()))
         .values()
         .stream()
-        .map(kinds -> new Resource(kinds.get(0), kinds.stream().map(Workload::operation).collect(Collectors.toSet())))
+        .map(
+            kinds ->
+                new Resource(
+                    kinds.get(0),
+                    kinds.stream().map(Workload::operation).collect(Collectors.toSet())))
         .toList();
   }
 
@@ -46,7 +53,8 @@ record Resource(Workload keys, Set<Operation> operations) {
   }
 
   boolean changes() {
-    return operations.stream().anyMatch(operation -> operation.makesEvent() || operation.usesUpKeys());
+    return operations.stream()
+        .anyMatch(operation -> operation.makesEvent() || operation.usesUpKeys());
   }
 
   /** Whether it has keys before the load starts. */

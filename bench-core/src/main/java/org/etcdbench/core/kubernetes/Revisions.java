@@ -1,12 +1,15 @@
 package org.etcdbench.core.kubernetes;
+
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.Map;
-import java.nio.charset.StandardCharsets;
 import org.etcdbench.core.driver.StorageClient;
 
-/** The last known revision of each key, as an API server has it in its cache. For several threads. */
+/**
+ * The last known revision of each key, as an API server has it in its cache. For several threads.
+ */
 final class Revisions {
   /** Strings hold single bytes in this charset, so they are compact keys for any bytes. */
   private static final Charset BYTES = StandardCharsets.ISO_8859_1;

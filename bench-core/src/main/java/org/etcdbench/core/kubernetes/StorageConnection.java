@@ -1,17 +1,20 @@
 package org.etcdbench.core.kubernetes;
+
+import com.google.common.primitives.Bytes;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
-import org.etcdbench.core.driver.Completion;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.etcdbench.core.driver.Completion;
+import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.ForwardingConnection;
 import org.etcdbench.core.driver.GrpcFailures;
-import java.nio.charset.StandardCharsets;
 import org.etcdbench.core.driver.StorageClient;
-import com.google.common.primitives.Bytes;
-
 import org.etcdbench.core.workload.Request;
-import org.etcdbench.core.driver.Connection;
-/** Sends a load's transactions as an API server does, and leaves its reads to another connection. */
+
+/**
+ * Sends a load's transactions as an API server does, and leaves its reads to another connection.
+ */
 final class StorageConnection extends ForwardingConnection {
   private final StorageClient client;
   private final Revisions revisions;
@@ -19,7 +22,12 @@ final class StorageConnection extends ForwardingConnection {
   private final CompletionStage<Void> ready;
 
   /** It is ready when {@code loaded} is: the client is connected and the revisions are known. */
-  StorageConnection(Connection reads, StorageClient client, Revisions revisions, EventLeases leases, CompletionStage<?> loaded) {
+  StorageConnection(
+      Connection reads,
+      StorageClient client,
+      Revisions revisions,
+      EventLeases leases,
+      CompletionStage<?> loaded) {
     super(reads);
     this.client = client;
     this.revisions = revisions;
@@ -37,12 +45,17 @@ final class StorageConnection extends ForwardingConnection {
   public void submit(Request request, Completion completion) {
     byte[] key = request.key();
     switch (request.operation()) {
-      case TXN -> finish(noting(key, client.update(key, request.value(), revisions.of(key), 0)), completion);
+      case TXN ->
+          finish(
+              noting(key, client.update(key, request.value(), revisions.of(key), 0)), completion);
       case CREATE -> finish(noting(key, client.create(key, request.value(), 0)), completion);
       case REMOVE -> finish(noting(key, client.delete(key, revisions.of(key))), completion);
       case CREATE_LEASED ->
           finish(
-              leases.take(client).thenCompose(place -> client.create(unique(key, place), request.value(), place.lease())),
+              leases
+                  .take(client)
+                  .thenCompose(
+                      place -> client.create(unique(key, place), request.value(), place.lease())),
               completion);
       default -> super.submit(request, completion);
     }
@@ -55,14 +68,18 @@ final class StorageConnection extends ForwardingConnection {
 
   /** Like the name of an event: that of its object, and a number. */
   private static byte[] unique(byte[] key, EventLeases.Place place) {
-    return Bytes.concat(key, ("." + Long.toHexString(place.lease()) + "." + place.number()).getBytes(StandardCharsets.UTF_8));
+    return Bytes.concat(
+        key,
+        ("." + Long.toHexString(place.lease()) + "." + place.number())
+            .getBytes(StandardCharsets.UTF_8));
   }
 
   // the outcome goes to the completion
   @SuppressWarnings("FutureReturnValueIgnored")
   private void finish(CompletableFuture<?> write, Completion completion) {
     // a success must not be reported from within submit, and a driver's loop may run tasks directly
-    Executor where = write.isDone() ? task -> CompletableFuture.runAsync(() -> loop().execute(task)) : loop();
+    Executor where =
+        write.isDone() ? task -> CompletableFuture.runAsync(() -> loop().execute(task)) : loop();
     write.whenCompleteAsync(
         (done, failure) -> {
           if (failure == null) {

@@ -1,10 +1,10 @@
 package org.etcdbench.core.load;
-import java.util.function.Consumer;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.etcdbench.core.coordination.BrokenPromises;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.record.RequestListener;
@@ -165,7 +165,9 @@ public final class Loops {
             ? List.of(span(Duration.ZERO, ((IterationLength.Time) length).duration()))
             : scenario.phases().stream().map(p -> span(p.at(), p.end())).toList();
     LoadLoop loop = open(connections, open, spans, index, limits, watch);
-    return phaseListener == null ? loop : new PhaseStarts(time, loop, scenario.phases(), phaseListener);
+    return phaseListener == null
+        ? loop
+        : new PhaseStarts(time, loop, scenario.phases(), phaseListener);
   }
 
   private LoadLoop expiry(List<Connection> connections, OpenLoad writes, int index, Limits limits) {

@@ -1,11 +1,12 @@
 package org.etcdbench.core.load;
-import java.util.ArrayDeque;
-import java.util.function.Consumer;
-import java.util.Deque;
+
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import org.etcdbench.core.time.Time;
+import java.util.function.Consumer;
 import org.etcdbench.core.scenario.Phase;
+import org.etcdbench.core.time.Time;
 
 /** A load in phases that announces the start of each named one. */
 final class PhaseStarts implements LoadLoop {
@@ -26,7 +27,8 @@ final class PhaseStarts implements LoadLoop {
   @Override
   public List<LoopResult> run() {
     long startedNs = time.nanoTime();
-    Collector collector = Collector.start(time, PRECISION, () -> announce(time.nanoTime() - startedNs));
+    Collector collector =
+        Collector.start(time, PRECISION, () -> announce(time.nanoTime() - startedNs));
     try {
       return load.run();
     } finally {

@@ -122,13 +122,20 @@ final class Contradictions {
             operation == Operation.WATCH || operation.makesEvent() || operation.usesUpKeys(),
         own.watchers(),
         "watchers requires an operation that writes values, and this scenario has none");
-    belongsTo(Operation::makesEvent, own.apiServers(),
+    belongsTo(
+        Operation::makesEvent,
+        own.apiServers(),
         "api-servers requires an operation that updates keys, and this scenario has none");
     if (layer.watch().apiServers().given()) {
       return;
     }
-    own.housekeeping().values().forEach(one -> problems.add(one.place(),
-        "housekeeping requires api-servers; set their number, such as api-servers: 3"));
+    own.housekeeping()
+        .values()
+        .forEach(
+            one ->
+                problems.add(
+                    one.place(),
+                    "housekeeping requires api-servers; set their number, such as api-servers: 3"));
     if (!layer.watch().watchers().given() && !layer.operation().plain().contains(Operation.WATCH)) {
       Stream.concat(own.prevKv().values().stream(), own.rewatch().values().stream())
           .forEach(

@@ -141,8 +141,8 @@ final class Expansion {
               .orElse(0);
       Load asked = layer.load().rated() ? ((OpenLoad) load).ofRates(mix) : load;
       watchers(
- new Row(Operation.MIX, null, null, target, fitting(asked, largest), data, mix, null),
- layer.nodes().given() && layer.load().rated() ? nodes : null);
+          new Row(Operation.MIX, null, null, target, fitting(asked, largest), data, mix, null),
+          layer.nodes().given() && layer.load().rated() ? nodes : null);
     }
   }
 
@@ -181,7 +181,8 @@ final class Expansion {
   }
 
   private void watchers(Row row, @Nullable Integer nodes) {
-List<Watching> each = row.makesEvents() ? layer.watch().each(row.operation(), nodes) : List.of();
+    List<Watching> each =
+        row.makesEvents() ? layer.watch().each(row.operation(), nodes) : List.of();
     if (each.isEmpty()) {
       sizes(row, null);
     }

@@ -118,7 +118,14 @@ final class Keys {
               SCENARIO.stream()
                   .filter(
                       k ->
-                          !List.of("warmup", "measurement", "phases", "rewatch", "housekeeping", "mix").contains(k))
+                          !List.of(
+                                  "warmup",
+                                  "measurement",
+                                  "phases",
+                                  "rewatch",
+                                  "housekeeping",
+                                  "mix")
+                              .contains(k))
                   .toList(),
               WHOLE,
               inside("warmup", WARMUP),

@@ -1,43 +1,62 @@
 package org.etcdbench.core.profile;
-import org.etcdbench.core.scenario.ApiServers;
-import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watching;
+import org.jspecify.annotations.Nullable;
 
 /** What one map says of watchers. */
-record WatchLayer(Axis<Integer> watchers, Axis<Boolean> prevKv, Axis<String> rewatch, Axis<Integer> apiServers, Axis<String> housekeeping) {
+record WatchLayer(
+    Axis<Integer> watchers,
+    Axis<Boolean> prevKv,
+    Axis<String> rewatch,
+    Axis<Integer> apiServers,
+    Axis<String> housekeeping) {
   static WatchLayer read(Section section) {
     return new WatchLayer(
         section.axis("watchers", (name, text) -> Watching.by(Values.count(name, text)).watchers()),
         section.single("prev-kv", Values::flag),
         section.single("rewatch", Values.text(Call.NAME, "the name of a phase")),
-        section.single("api-servers", (name, text) -> new ApiServers(Values.count(name, text), null, null).count()),
+        section.single(
+            "api-servers",
+            (name, text) -> new ApiServers(Values.count(name, text), null, null).count()),
         section.single("housekeeping", Values.text(Call.NAME, "the name of a phase")));
   }
 
   WatchLayer over(WatchLayer below) {
     return new WatchLayer(
-        watchers.over(below.watchers), prevKv.over(below.prevKv), rewatch.over(below.rewatch), apiServers.over(below.apiServers), housekeeping.over(below.housekeeping));
+        watchers.over(below.watchers),
+        prevKv.over(below.prevKv),
+        rewatch.over(below.rewatch),
+        apiServers.over(below.apiServers),
+        housekeeping.over(below.housekeeping));
   }
 
   /** One for each scenario of a load that writes values; none if it says nothing of watchers. */
   List<Watching> each(Operation asked, @Nullable Integer nodes) {
     ApiServers servers =
         apiServers.given()
-            ? new ApiServers(apiServers.only(1), nodes, housekeeping.given() ? housekeeping.only("") : null)
+            ? new ApiServers(
+                apiServers.only(1), nodes, housekeeping.given() ? housekeeping.only("") : null)
             : null;
     Axis<Integer> counts =
         servers != null
             ? watchers.orDefault(servers.count())
             : asked == Operation.WATCH ? watchers.orDefault(Defaults.WATCHERS) : watchers;
     return counts.plain().stream()
-        .map(count -> new Watching(count, prevKv.only(servers != null), rewatch.given() ? rewatch.only("") : null, null, servers))
+        .map(
+            count ->
+                new Watching(
+                    count,
+                    prevKv.only(servers != null),
+                    rewatch.given() ? rewatch.only("") : null,
+                    null,
+                    servers))
         .toList();
   }
 
@@ -47,13 +66,18 @@ record WatchLayer(Axis<Integer> watchers, Axis<Boolean> prevKv, Axis<String> rew
       return scenario.operations().stream()
           .filter(Operation::sharesLease)
           .findFirst()
-          .map(operation -> operation.label() + " requires api-servers and a call that updates keys; set api-servers: 1 and add a txn call");
+          .map(
+              operation ->
+                  operation.label()
+                      + " requires api-servers and a call that updates keys; set api-servers: 1 and add a txn call");
     }
     if (scenario.driver() == DriverKind.LOOPBACK) {
-      return Optional.of("api-servers requires an etcd cluster and cannot run with the loopback driver");
+      return Optional.of(
+          "api-servers requires an etcd cluster and cannot run with the loopback driver");
     }
     return scenario.kinds().stream().anyMatch(kind -> kind.keys() == null)
-        ? Optional.of("api-servers requires a mix whose calls all name their resource, such as keys: pods")
+        ? Optional.of(
+            "api-servers requires a mix whose calls all name their resource, such as keys: pods")
         : Optional.empty();
   }
 

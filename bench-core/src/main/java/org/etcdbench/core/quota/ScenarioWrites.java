@@ -1,10 +1,10 @@
 package org.etcdbench.core.quota;
-import org.etcdbench.core.scenario.ApiServers;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.IterationLength;
@@ -174,7 +174,11 @@ public final class ScenarioWrites {
   /** How long its load lasts, as far as that is set by time. */
   private static double seconds(Scenario scenario) {
     return Stream.of(scenario.warmup(), scenario.measurement())
-        .mapToDouble(all -> all.length() instanceof IterationLength.Time each ? all.count() * each.duration().toSeconds() : 0)
+        .mapToDouble(
+            all ->
+                all.length() instanceof IterationLength.Time each
+                    ? all.count() * each.duration().toSeconds()
+                    : 0)
         .sum();
   }
 

@@ -1,5 +1,4 @@
 package org.etcdbench.core.result;
-import org.etcdbench.core.scenario.ApiServers;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -161,8 +161,13 @@ public record Fingerprint(Map<String, String> items) {
     }
     scenario.mixed().ifPresent(mix -> items.put("mix_shares", mix.shares()));
     scenario.watched().filter(Watching::prevKv).ifPresent(by -> items.put("prev_kv", "true"));
-    scenario.apiServers().ifPresent(servers -> items.put("api_servers", Integer.toString(servers.count())));
-    scenario.apiServers().map(ApiServers::housekeeping).ifPresent(phase -> items.put("housekeeping", phase));
+    scenario
+        .apiServers()
+        .ifPresent(servers -> items.put("api_servers", Integer.toString(servers.count())));
+    scenario
+        .apiServers()
+        .map(ApiServers::housekeeping)
+        .ifPresent(phase -> items.put("housekeeping", phase));
     scenario.watched().map(Watching::rewatch).ifPresent(phase -> items.put("rewatch", phase));
     return items;
   }

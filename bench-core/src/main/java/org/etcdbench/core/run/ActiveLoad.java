@@ -1,6 +1,4 @@
 package org.etcdbench.core.run;
-import org.etcdbench.core.kubernetes.ApiServerDriver;
-import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +14,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.kubernetes.ApiServerDriver;
 import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoadLoop;
 import org.etcdbench.core.load.LoadWatch;
@@ -34,6 +33,7 @@ import org.etcdbench.core.watch.Watchers;
 import org.etcdbench.core.workers.Order;
 import org.etcdbench.core.workload.WorkerShare;
 import org.etcdbench.core.workload.Workload;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The driver, connections, watchers and loops of one scenario. Every load starts here, so none can
@@ -73,14 +73,21 @@ final class ActiveLoad implements AutoCloseable {
   private ActiveLoad(Spec spec, Driver driver, Time time, Function<LongSupplier, Limits> limits) {
     this.scenario = spec.scenario();
     this.share = spec.workload().share();
-    this.apiServers = scenario.apiServers().isEmpty() ? null : new ApiServerDriver(driver, scenario, spec.workload(), time);
+    this.apiServers =
+        scenario.apiServers().isEmpty()
+            ? null
+            : new ApiServerDriver(driver, scenario, spec.workload(), time);
     this.driver = apiServers == null ? driver : apiServers;
     Loops made = new Loops(time, scenario, spec.workload(), spec.run(), spec.watch());
     made.goOnFrom(spec.firstRequest());
     this.loops = made;
     this.watchers =
-        new Watchers(time, driver, scenario.watched().orElse(Watching.by(0)), spec.workload(),
- apiServers == null ? List.of(spec.workload().keys()) : apiServers.watchedKeys());
+        new Watchers(
+            time,
+            driver,
+            scenario.watched().orElse(Watching.by(0)),
+            spec.workload(),
+            apiServers == null ? List.of(spec.workload().keys()) : apiServers.watchedKeys());
     int workers = share.workers();
     this.limits = limits.apply(() -> made.sent() * workers);
   }
@@ -177,7 +184,9 @@ final class ActiveLoad implements AutoCloseable {
     }
   }
 
-  /** Starts the background requests of the scenario's API servers, if it has any. Only for worker 1. */
+  /**
+   * Starts the background requests of the scenario's API servers, if it has any. Only for worker 1.
+   */
   void startApiServers(Cluster cluster) {
     if (apiServers != null) {
       apiServers.startBackground(pinned.stream().distinct().toList(), cluster.mayCompact());

@@ -16,13 +16,13 @@ import org.etcdbench.core.scenario.Scenario;
  * @param revisions that it holds
  */
 record DatabaseTimes(double bytes, double revisions, int members) {
-  private static final double BUILD_BYTES_PER_SEC = 150e6;
+  private static final double BUILD_BYTES_PER_SEC = 100e6;
   private static final double BUILD_REVISIONS_PER_SEC = 100e3;
-  private static final double COPY_BYTES_PER_SEC = 500e6;
+  private static final double COPY_BYTES_PER_SEC = 250e6;
   private static final double LOAD_REVISIONS_PER_SEC = 500e3;
-  private static final double COMPACTED_REVISIONS_PER_SEC = 40e3;
-  private static final double DEFRAGMENTED_BYTES_PER_SEC = 200e6;
-  private static final double SNAPSHOT_BYTES_PER_SEC = 150e6;
+  private static final double COMPACTED_REVISIONS_PER_SEC = 25e3;
+  private static final double DEFRAGMENTED_BYTES_PER_SEC = 100e6;
+  private static final double SNAPSHOT_BYTES_PER_SEC = 70e6;
 
   /** Starting and stopping the member that builds a database, or restarting a cluster. */
   private static final double START_SECONDS = 3;

@@ -1,5 +1,4 @@
 package org.etcdbench.core.run;
-import org.etcdbench.core.scenario.SteadyLoads;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import org.etcdbench.core.disturb.When;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.SteadyLoads;
 
 /**
  * A cluster that is to be disturbed under load.

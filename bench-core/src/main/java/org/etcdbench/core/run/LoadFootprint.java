@@ -1,5 +1,4 @@
 package org.etcdbench.core.run;
-import org.etcdbench.core.scenario.ApiServers;
 
 import java.time.Duration;
 import java.util.List;
@@ -7,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.function.DoubleBinaryOperator;
 import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.quota.ScenarioWrites;
+import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
@@ -161,12 +161,17 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
         bytes);
   }
 
-  /** With API servers, reads, transactions and the watches of each set are on separate connections. */
+  /**
+   * With API servers, reads, transactions and the watches of each set are on separate connections.
+   */
   private static int connections(Scenario test) {
     int conns = test.load().conns();
     int watching = Math.min(test.watchers(), conns);
     return test.apiServers()
-        .map(servers -> 2 * (conns + servers.count()) + watching * test.mixed().orElseThrow().keySets().size())
+        .map(
+            servers ->
+                2 * (conns + servers.count())
+                    + watching * test.mixed().orElseThrow().keySets().size())
         .orElse(conns + watching);
   }
 

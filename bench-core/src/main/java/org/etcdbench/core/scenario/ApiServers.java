@@ -1,9 +1,11 @@
 package org.etcdbench.core.scenario;
+
 import org.jspecify.annotations.Nullable;
 
 /**
  * The Kubernetes API servers that a load imitates. Its transactions then compare each key's real
- * revision, each set of keys has its own watches, and the servers' background requests are sent too.
+ * revision, each set of keys has its own watches, and the servers' background requests are sent
+ * too.
  *
  * @param count how many
  * @param nodes of the Kubernetes cluster; null if the profile does not scale with them
@@ -17,7 +19,9 @@ public record ApiServers(int count, @Nullable Integer nodes, @Nullable String ho
   /** The resource types that kube-apiserver 1.34 caches, each with its own watch stream. */
   public static final int CACHED_RESOURCES = 56;
 
-  /** Each server grants a lease, lets one expire and writes two keys every 10 s, plus event leases. */
+  /**
+   * Each server grants a lease, lets one expire and writes two keys every 10 s, plus event leases.
+   */
   public static final double RAFT_ENTRIES_PER_SEC = 0.5;
 
   /** Each server's background reads: 0.85 polls, 0.4 for its endpoint, 0.19 lists, 0.03 counts. */

@@ -1,6 +1,4 @@
 package org.etcdbench.core.scenario;
-import static org.etcdbench.core.scenario.Trait.SHARES_LEASE;
-import java.util.stream.Stream;
 
 import static org.etcdbench.core.scenario.Trait.ALL_KEYS;
 import static org.etcdbench.core.scenario.Trait.LEASES;
@@ -13,6 +11,7 @@ import static org.etcdbench.core.scenario.Trait.OMITS_VALUES;
 import static org.etcdbench.core.scenario.Trait.PAGED;
 import static org.etcdbench.core.scenario.Trait.PAST_REVISION;
 import static org.etcdbench.core.scenario.Trait.SEVERAL_CALLS;
+import static org.etcdbench.core.scenario.Trait.SHARES_LEASE;
 import static org.etcdbench.core.scenario.Trait.TAKES_TURNS;
 import static org.etcdbench.core.scenario.Trait.USES_UP_KEYS;
 import static org.etcdbench.core.scenario.Trait.WAITS_FOR_LEASES;
@@ -22,6 +21,7 @@ import static org.etcdbench.core.scenario.Trait.WRITES;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * What a request asks a member to do, with all that the other parts must know of it: those that
@@ -149,7 +149,7 @@ public enum Operation {
   /** All that a single request can be, and so a part of a mix. */
   public static List<Operation> ofRequests() {
     return Stream.concat(alone().stream(), Stream.of(CREATE_LEASED))
-.filter(operation -> !operation.hasLeases() && !operation.watches())
+        .filter(operation -> !operation.hasLeases() && !operation.watches())
         .toList();
   }
 

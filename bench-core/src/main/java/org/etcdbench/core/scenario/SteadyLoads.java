@@ -1,9 +1,10 @@
 package org.etcdbench.core.scenario;
+
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the phases of an API server load into the constant load that other commands need. */
 public final class SteadyLoads {
@@ -32,11 +33,14 @@ public final class SteadyLoads {
     }
     Mix mix = test.mix();
     Phase heaviest =
-        Collections.max(test.phases(), Comparator.comparingDouble(phase -> bytesPerSec(mix, phase)));
+        Collections.max(
+            test.phases(), Comparator.comparingDouble(phase -> bytesPerSec(mix, phase)));
     return inPhase(
         test,
         heaviest,
-        mix.name() == null || heaviest.name() == null ? mix.name() : mix.name() + " in " + heaviest.name(),
+        mix.name() == null || heaviest.name() == null
+            ? mix.name()
+            : mix.name() + " in " + heaviest.name(),
         SteadyLoads::enoughKeys,
         test.watchers());
   }
@@ -45,7 +49,8 @@ public final class SteadyLoads {
     double all = mix.calls().stream().mapToDouble(phase::weight).sum();
     return mix.calls().stream()
         .filter(call -> call.operation().carriesValue())
-        .mapToDouble(call -> phase.fromPerSec() * phase.weight(call) / all * call.data().meanValueBytes())
+        .mapToDouble(
+            call -> phase.fromPerSec() * phase.weight(call) / all * call.data().meanValueBytes())
         .sum();
   }
 
@@ -64,13 +69,25 @@ public final class SteadyLoads {
     List<Call> calls =
         test.mixed().orElseThrow().calls().stream()
             .filter(call -> phase.weight(call) > 0)
-            .map(call -> new Call(call.operation(), call.consistency(), call.limit(),
-                data.apply(call.data()), call.keys(), phase.weight(call), null))
+            .map(
+                call ->
+                    new Call(
+                        call.operation(),
+                        call.consistency(),
+                        call.limit(),
+                        data.apply(call.data()),
+                        call.keys(),
+                        phase.weight(call),
+                        null))
             .toList();
     OpenLoad load = (OpenLoad) test.load();
     return with(
         test,
-        new OpenLoad(load.conns(), new Rate.Constant(phase.fromPerSec()), load.arrival(), load.maxInFlight()),
+        new OpenLoad(
+            load.conns(),
+            new Rate.Constant(phase.fromPerSec()),
+            load.arrival(),
+            load.maxInFlight()),
         new Mix(calls, name),
         watchers);
   }
@@ -78,9 +95,25 @@ public final class SteadyLoads {
   private static Scenario with(Scenario test, Load load, Mix mix, int watchers) {
     ApiServers servers = test.apiServers().orElseThrow();
     return new Scenario(
-        test.members(), test.driver(), test.operation(), test.consistency(), test.target(), load,
-        test.data(), test.warmup(), test.measurement(), test.timeout(), test.limit(), mix, test.keys(), test.ttl(),
-        new Watching(watchers, test.watched().orElseThrow().prevKv(), null, null,
+        test.members(),
+        test.driver(),
+        test.operation(),
+        test.consistency(),
+        test.target(),
+        load,
+        test.data(),
+        test.warmup(),
+        test.measurement(),
+        test.timeout(),
+        test.limit(),
+        mix,
+        test.keys(),
+        test.ttl(),
+        new Watching(
+            watchers,
+            test.watched().orElseThrow().prevKv(),
+            null,
+            null,
             new ApiServers(servers.count(), servers.nodes(), null)),
         test.database());
   }

@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param apiServers the Kubernetes API servers that the load imitates; null for none
  */
 public record Watching(
-    int watchers, boolean prevKv, @Nullable String rewatch, @Nullable Watcher watcher, @Nullable ApiServers apiServers) {
+    int watchers,
+    boolean prevKv,
+    @Nullable String rewatch,
+    @Nullable Watcher watcher,
+    @Nullable ApiServers apiServers) {
   /** The largest number of watchers. */
   public static final int MAX_WATCHERS = 100_000;
 
@@ -29,7 +33,8 @@ public record Watching(
   }
 
   /** Without API servers. */
-  public Watching(int watchers, boolean prevKv, @Nullable String rewatch, @Nullable Watcher watcher) {
+  public Watching(
+      int watchers, boolean prevKv, @Nullable String rewatch, @Nullable Watcher watcher) {
     this(watchers, prevKv, rewatch, watcher, null);
   }
 

@@ -29,7 +29,7 @@ public final class ServerCounts {
     boolean countable =
         scenario.driver() != DriverKind.LOOPBACK
             && scenario.apiServers().isEmpty()
- && scenario.operation().singleCall()
+            && scenario.operation().singleCall()
             && scenario.kinds().stream().allMatch(kind -> kind.operation().singleCall());
     if (!countable
         || members.stream().noneMatch(ServerCounts::counts)

@@ -1,7 +1,7 @@
 package org.etcdbench.core.watch;
-import java.util.List;
 
 import java.util.Arrays;
+import java.util.List;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.WatchConnection;
@@ -26,14 +26,24 @@ final class WatcherGroup {
    * @param first number of the first of them among all
    * @param revision before all writes of the load
    */
-  WatcherGroup(Watchers all, Endpoint endpoint, int first, int count, List<WatchedKeys> sets, long revision) {
+  WatcherGroup(
+      Watchers all,
+      Endpoint endpoint,
+      int first,
+      int count,
+      List<WatchedKeys> sets,
+      long revision) {
     this.all = all;
     this.endpoint = endpoint;
     this.first = first;
-    this.subscriptions = sets.stream().map(keys -> new Subscription(keys, count, revision)).toList();
+    this.subscriptions =
+        sets.stream().map(keys -> new Subscription(keys, count, revision)).toList();
   }
 
-  /** Connects. From the second time on, each watcher resumes, and the earlier connections are ignored. */
+  /**
+   * Connects. From the second time on, each watcher resumes, and the earlier connections are
+   * ignored.
+   */
   List<WatchConnection> connect(Driver driver) {
     return subscriptions.stream().map(one -> one.connect(driver)).toList();
   }
@@ -70,28 +80,28 @@ final class WatcherGroup {
       return driver.watch(endpoint, again ? keys.since(oldest + 1) : keys, revisions.length, next);
     }
 
-  private final class Listener implements WatchListener {
-    /** By watcher: all begin behind the one that had least, so others are told some again. */
-    private final long[] known;
+    private final class Listener implements WatchListener {
+      /** By watcher: all begin behind the one that had least, so others are told some again. */
+      private final long[] known;
 
-    Listener(long[] known) {
-      this.known = known;
-    }
+      Listener(long[] known) {
+        this.known = known;
+      }
 
-    @Override
-    public void received(int watcher, long revision, byte[] mark) {
-      synchronized (WatcherGroup.this) {
-        if (listener == this && revision > known[watcher]) {
-          all.received(first + watcher, mark, revision >= revisions[watcher], events);
-          revisions[watcher] = Math.max(revision, revisions[watcher]);
+      @Override
+      public void received(int watcher, long revision, byte[] mark) {
+        synchronized (WatcherGroup.this) {
+          if (listener == this && revision > known[watcher]) {
+            all.received(first + watcher, mark, revision >= revisions[watcher], events);
+            revisions[watcher] = Math.max(revision, revisions[watcher]);
+          }
         }
       }
-    }
 
-    @Override
-    public void ended(int watchers, String why) {
-      all.lose("watchers on " + endpoint.member() + " were lost: " + why);
+      @Override
+      public void ended(int watchers, String why) {
+        all.lose("watchers on " + endpoint.member() + " were lost: " + why);
+      }
     }
   }
-}
 }

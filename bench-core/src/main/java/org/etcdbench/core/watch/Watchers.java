@@ -67,8 +67,8 @@ public final class Watchers implements AutoCloseable {
   }
 
   private static WatchedKeys under(Keys written) {
-byte[] from =
-written.prefix().isEmpty()
+    byte[] from =
+        written.prefix().isEmpty()
             ? new byte[1]
             : written.prefix().getBytes(StandardCharsets.UTF_8);
     return new WatchedKeys(from, written.end(), 0);

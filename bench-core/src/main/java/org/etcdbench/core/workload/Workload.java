@@ -1,8 +1,8 @@
 package org.etcdbench.core.workload;
-import org.etcdbench.core.scenario.Consistency;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
@@ -185,7 +185,11 @@ public final class Workload {
 
   /** A linearizable list of all its keys, in pages of this many. */
   public Request listAll(int limit) {
-    return new Request(Operation.LIST_ALL, Consistency.LINEARIZABLE, keys.key(0), NONE,
+    return new Request(
+        Operation.LIST_ALL,
+        Consistency.LINEARIZABLE,
+        keys.key(0),
+        NONE,
         new Request.Page(limit, keys.behindLast()));
   }
 

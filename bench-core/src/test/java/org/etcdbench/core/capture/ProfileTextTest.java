@@ -1,6 +1,4 @@
 package org.etcdbench.core.capture;
-import java.util.stream.IntStream;
-import org.etcdbench.core.cluster.reading.KeyChange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.etcdbench.core.cluster.reading.KeyChange;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -154,14 +154,17 @@ class ProfileTextTest {
             "registry-pods-2");
   }
 
-
   @Test
   void imitatesTheApiServersThatKeepAKeyAndLetsTheirEventsExpire() throws Exception {
     KeySet servers = Sets.of("/registry/masterleases", 2, 0, 12, 0, 130);
     KeySet events = Sets.of("/registry/events", 100);
-    IntStream.range(0, 120).forEach(i -> events.changed(new byte[20], new KeyChange(KeyChange.Kind.CREATED, 1000, true)));
+    IntStream.range(0, 120)
+        .forEach(
+            i -> events.changed(new byte[20], new KeyChange(KeyChange.Kind.CREATED, 1000, true)));
 
-    JsonNode profile = profile(text(seen("etcd-1", List.of(leases, servers, events), WRITES, calls(2.94, 0, 12.2))));
+    JsonNode profile =
+        profile(
+            text(seen("etcd-1", List.of(leases, servers, events), WRITES, calls(2.94, 0, 12.2))));
 
     assertThat(profile.at("/api-servers").asInt()).isEqualTo(2);
     assertThat(profile.findValuesAsText("operation")).containsExactly("txn", "create-leased");

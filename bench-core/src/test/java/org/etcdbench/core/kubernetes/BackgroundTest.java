@@ -1,19 +1,20 @@
 package org.etcdbench.core.kubernetes;
-import org.etcdbench.core.scenario.ApiServers;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.etcdbench.core.time.ManualTime;
-import org.etcdbench.core.driver.StorageClient;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.driver.StorageClient;
+import org.etcdbench.core.scenario.ApiServers;
+import org.etcdbench.core.time.ManualTime;
+import org.junit.jupiter.api.Test;
 
 /** Counts the requests of an API server over simulated time. */
 class BackgroundTest {
@@ -73,7 +74,8 @@ class BackgroundTest {
   void eventsShareALeaseForAMinuteOrAThousandObjects() {
     EventLeases leases = new EventLeases(time);
 
-    assertThat(Stream.generate(() -> leases.take(client).join()).limit(1001)).doesNotHaveDuplicates();
+    assertThat(Stream.generate(() -> leases.take(client).join()).limit(1001))
+        .doesNotHaveDuplicates();
     assertThat(count("grant")).isEqualTo(2);
     time.advance(Duration.ofSeconds(59));
     assertThat(leases.take(client).join().number()).isOne();

@@ -1,31 +1,31 @@
 package org.etcdbench.core.kubernetes;
-import java.util.concurrent.ConcurrentHashMap;
-import org.etcdbench.core.driver.Endpoint;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.io.InputStream;
-import java.util.List;
-import io.grpc.ManagedChannel;
-import java.util.Map;
-import io.grpc.MethodDescriptor;
-import io.grpc.netty.NettyChannelBuilder;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.TimeUnit;
-import java.net.URI;
-import java.io.UncheckedIOException;
 
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.HandlerRegistry;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.driver.Endpoint;
+import org.jspecify.annotations.Nullable;
 
 /** Forwards gRPC calls from a loopback port to a member, and keeps every request message. */
 final class RecordingProxy implements AutoCloseable {
@@ -51,7 +51,11 @@ final class RecordingProxy implements AutoCloseable {
   private final Map<String, Queue<byte[]>> requests = new ConcurrentHashMap<>();
 
   RecordingProxy(Endpoint endpoint) throws IOException {
-    member = NettyChannelBuilder.forAddress(endpoint.uri().getHost(), endpoint.uri().getPort()).usePlaintext().proxyDetector(address -> null).build();
+    member =
+        NettyChannelBuilder.forAddress(endpoint.uri().getHost(), endpoint.uri().getPort())
+            .usePlaintext()
+            .proxyDetector(address -> null)
+            .build();
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
             .permitKeepAliveTime(1, TimeUnit.SECONDS)
@@ -59,9 +63,13 @@ final class RecordingProxy implements AutoCloseable {
             .fallbackHandlerRegistry(
                 new HandlerRegistry() {
                   @Override
-                  public ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
+                  public ServerMethodDefinition<?, ?> lookupMethod(
+                      String name, @Nullable String authority) {
                     return ServerMethodDefinition.create(
-                        MethodDescriptor.newBuilder(BYTES, BYTES).setFullMethodName(name).setType(MethodDescriptor.MethodType.UNKNOWN).build(),
+                        MethodDescriptor.newBuilder(BYTES, BYTES)
+                            .setFullMethodName(name)
+                            .setType(MethodDescriptor.MethodType.UNKNOWN)
+                            .build(),
                         (call, headers) -> forward(call));
                   }
                 })
@@ -90,7 +98,10 @@ final class RecordingProxy implements AutoCloseable {
     return new ServerCall.Listener<>() {
       @Override
       public void onMessage(byte[] message) {
-        requests.computeIfAbsent(in.getMethodDescriptor().getFullMethodName(), name -> new ConcurrentLinkedQueue<>()).add(message);
+        requests
+            .computeIfAbsent(
+                in.getMethodDescriptor().getFullMethodName(), name -> new ConcurrentLinkedQueue<>())
+            .add(message);
         out.sendMessage(message);
       }
 

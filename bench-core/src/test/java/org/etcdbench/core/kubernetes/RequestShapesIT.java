@@ -1,39 +1,40 @@
 package org.etcdbench.core.kubernetes;
-import org.etcdbench.core.scenario.ApiServers;
-import org.etcdbench.core.cluster.Cluster;
-import java.util.stream.Collectors;
-import org.etcdbench.core.tier.Components;
-import org.etcdbench.core.scenario.DriverKind;
-import org.etcdbench.core.driver.DriverSettings;
-import org.etcdbench.core.driver.Drivers;
-import java.time.Duration;
-import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.cluster.EtcdForTests;
-import java.nio.file.Files;
-import java.net.InetAddress;
-import io.etcd.jetcd.api.KVGrpc;
-import java.util.List;
-import org.etcdbench.core.cluster.local.LocalClusters;
-import java.nio.file.Path;
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
-import org.etcdbench.core.driver.StorageClient;
-import java.util.stream.Stream;
-import org.etcdbench.core.tier.SystemTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
-import org.etcdbench.core.driver.Driver;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchRequest;
+import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.StorageClient;
+import org.etcdbench.core.scenario.ApiServers;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.tier.Components;
+import org.etcdbench.core.tier.SystemTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the requests that imitate an API server with those of a real one. */
 @SystemTest
@@ -64,7 +65,9 @@ class RequestShapesIT {
   private static void imitate(Endpoint member) {
     byte[] key = "/imitated/key".getBytes(StandardCharsets.UTF_8);
     try (Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Duration.ofSeconds(30)));
-        ApiServer server = new ApiServer(1, driver.storage(member), driver.connect(member), List.of(), "/imitated/", false);
+        ApiServer server =
+            new ApiServer(
+                1, driver.storage(member), driver.connect(member), List.of(), "/imitated/", false);
         StorageClient client = driver.storage(member)) {
       long lease = client.grant(EventLeases.TTL).join();
       long revision = client.create(key, key, 0).join().revision();
@@ -82,16 +85,24 @@ class RequestShapesIT {
     Path program = Components.program("kube-apiserver");
     Path key = directory.resolve("account.key");
     run(Components.program("openssl").toString(), "genrsa", "-out", key.toString(), "2048");
-    Path tokens = Files.writeString(directory.resolve("tokens.csv"), TOKEN + ",admin,admin,system:masters\n");
+    Path tokens =
+        Files.writeString(directory.resolve("tokens.csv"), TOKEN + ",admin,admin,system:masters\n");
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
     Process server =
         new ProcessBuilder(
-                program.toString(), "--etcd-servers=" + etcd.uri(), "--bind-address=127.0.0.1", "--secure-port=" + port,
-                "--advertise-address=192.0.2.1", "--service-cluster-ip-range=198.19.0.0/24", "--cert-dir=" + directory,
-                "--token-auth-file=" + tokens, "--service-account-issuer=https://api", "--service-account-key-file=" + key,
+                program.toString(),
+                "--etcd-servers=" + etcd.uri(),
+                "--bind-address=127.0.0.1",
+                "--secure-port=" + port,
+                "--advertise-address=192.0.2.1",
+                "--service-cluster-ip-range=198.19.0.0/24",
+                "--cert-dir=" + directory,
+                "--token-auth-file=" + tokens,
+                "--service-account-issuer=https://api",
+                "--service-account-key-file=" + key,
                 "--service-account-signing-key-file=" + key)
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("server.log").toFile())
@@ -102,10 +113,16 @@ class RequestShapesIT {
       // waits for the server to start
       curl(api + "/readyz", "--retry", "150", "--retry-delay", "1", "--retry-all-errors");
       curl(maps, "--json", "{\"metadata\":{\"name\":\"a\"}}");
-      curl(maps + "/a", "-X", "PUT", "--json", "{\"metadata\":{\"name\":\"a\"},\"data\":{\"b\":\"c\"}}");
+      curl(
+          maps + "/a",
+          "-X",
+          "PUT",
+          "--json",
+          "{\"metadata\":{\"name\":\"a\"},\"data\":{\"b\":\"c\"}}");
       curl(maps + "/a", "-X", "DELETE");
       String events = api + "/api/v1/namespaces/kube-system/events";
-      String event = "{\"metadata\":{\"name\":\"e\"},\"involvedObject\":{\"namespace\":\"kube-system\"},\"count\":";
+      String event =
+          "{\"metadata\":{\"name\":\"e\"},\"involvedObject\":{\"namespace\":\"kube-system\"},\"count\":";
       curl(events, "--json", event + "1}");
       curl(events + "/e", "-X", "PUT", "--json", event + "2}");
     } finally {
@@ -114,10 +131,18 @@ class RequestShapesIT {
   }
 
   private void curl(String url, String... options) throws Exception {
-    run(Stream.concat(
-            Stream.of(Components.program("curl").toString(), "-sSfk", "--noproxy", "*", "-H", "Authorization: Bearer " + TOKEN, url),
-            Stream.of(options))
-        .toArray(String[]::new));
+    run(
+        Stream.concat(
+                Stream.of(
+                    Components.program("curl").toString(),
+                    "-sSfk",
+                    "--noproxy",
+                    "*",
+                    "-H",
+                    "Authorization: Bearer " + TOKEN,
+                    url),
+                Stream.of(options))
+            .toArray(String[]::new));
   }
 
   private static void run(String... command) throws Exception {
@@ -127,7 +152,9 @@ class RequestShapesIT {
   }
 
   private static Set<String> transactions(RecordingProxy proxy) {
-    return proxy.requests(KVGrpc.getTxnMethod()).stream().map(RequestShapesIT::shape).collect(Collectors.toSet());
+    return proxy.requests(KVGrpc.getTxnMethod()).stream()
+        .map(RequestShapesIT::shape)
+        .collect(Collectors.toSet());
   }
 
   private static List<WatchCreateRequest> watches(RecordingProxy proxy) {
@@ -144,13 +171,18 @@ class RequestShapesIT {
   /** Everything but keys, values and numbers. */
   private static String shape(TxnRequest txn) {
     Compare compare = txn.getCompare(0);
-    return List.of(txn.getCompareCount(), compare.getTarget(), compare.getResult(), compare.getModRevision() > 0,
+    return List.of(
+            txn.getCompareCount(),
+            compare.getTarget(),
+            compare.getResult(),
+            compare.getModRevision() > 0,
             txn.getSuccessList().stream().map(RequestShapesIT::shape).toList(),
             txn.getFailureList().stream().map(RequestShapesIT::shape).toList())
         .toString();
   }
 
   private static String shape(RequestOp operation) {
-    return operation.getRequestCase() + (operation.getRequestPut().getLease() == 0 ? "" : " with a lease");
+    return operation.getRequestCase()
+        + (operation.getRequestPut().getLease() == 0 ? "" : " with a lease");
   }
 }

@@ -1,27 +1,28 @@
 package org.etcdbench.core.run;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.scenario.DriverKind;
-import org.etcdbench.core.driver.DriverSettings;
-import org.etcdbench.core.driver.Drivers;
-import java.time.Duration;
-import org.etcdbench.core.cluster.EtcdForTests;
-import java.util.List;
-import org.etcdbench.core.cluster.local.LocalClusters;
-import org.etcdbench.core.profile.MemberNames;
-import org.etcdbench.core.profile.Profiles;
-import org.etcdbench.core.cluster.RawEtcd;
-import org.etcdbench.core.scenario.Scenario;
-import java.nio.charset.StandardCharsets;
-import org.etcdbench.core.driver.StorageClient;
-import org.junit.jupiter.api.Test;
-import org.etcdbench.core.time.Time;
-import org.junit.jupiter.api.Timeout;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.RawEtcd;
+import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.driver.StorageClient;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Loads that imitate Kubernetes API servers, on a real member. */
 @Timeout(120)
@@ -65,15 +66,30 @@ class ApiServersIT {
     try (Driver driver = ScenarioDrivers.open(test, cluster, true, Time.SYSTEM);
         RawEtcd etcd = new RawEtcd(cluster.endpoints().get(0))) {
       MeasuredRun measured =
-          ScenarioRuns.carryOut(Time.SYSTEM, new RunListener() {}, plan.iterationLimit(), cluster, driver, test, 1, plan.observe(), 1, List.of());
+          ScenarioRuns.carryOut(
+              Time.SYSTEM,
+              new RunListener() {},
+              plan.iterationLimit(),
+              cluster,
+              driver,
+              test,
+              1,
+              plan.observe(),
+              1,
+              List.of());
 
       List<Long> ok = measured.parts().stream().map(part -> part.ok().count()).toList();
       assertThat(measured.run().ok().count()).isEqualTo(200);
-      assertThat(ok.subList(4, 6)).as("events of both watchers").containsOnly(ok.get(0) + ok.get(1));
-      assertThat(measured.run().findings()).extracting(Finding::code)
-          .contains(Finding.Code.API_SERVERS).doesNotContain(Finding.Code.PROMISE_BROKEN);
+      assertThat(ok.subList(4, 6))
+          .as("events of both watchers")
+          .containsOnly(ok.get(0) + ok.get(1));
+      assertThat(measured.run().findings())
+          .extracting(Finding::code)
+          .contains(Finding.Code.API_SERVERS)
+          .doesNotContain(Finding.Code.PROMISE_BROKEN);
       assertThat(etcd.started("Compact")).isOne();
-      // 54 unchanging resources for each server, and two sets that are watched again after the restart
+      // 54 unchanging resources for each server, and two sets that are watched again after the
+      // restart
       assertThat(etcd.started("Watch")).isEqualTo(2 * (54 + 2 * 2));
       assertThat(etcd.under("events/")).as("the leases took their events with them").hasSize(5);
     }
@@ -86,13 +102,14 @@ class ApiServersIT {
         StorageClient client = driver.storage(cluster.endpoints().get(0))) {
       long first = client.create(key, key, 0).join().revision();
 
-      assertThat(client.update(key, key, first, 0).join()).isEqualTo(new StorageClient.Written(first + 1, 0));
-      assertThat(client.update(key, key, first, 0).join()).isEqualTo(new StorageClient.Written(first + 2, 1));
+      assertThat(client.update(key, key, first, 0).join())
+          .isEqualTo(new StorageClient.Written(first + 1, 0));
+      assertThat(client.update(key, key, first, 0).join())
+          .isEqualTo(new StorageClient.Written(first + 2, 1));
       assertThat(client.create(key, key, 0).join().conflicts()).isOne();
       assertThat(client.delete(key, first).join()).isEqualTo(new StorageClient.Written(0, 1));
-      assertThat(client.create(key, key, 0).join()).isEqualTo(new StorageClient.Written(first + 4, 0));
+      assertThat(client.create(key, key, 0).join())
+          .isEqualTo(new StorageClient.Written(first + 4, 0));
     }
   }
-
-
 }

@@ -1,20 +1,21 @@
 package org.etcdbench.jmh.kubernetes;
-import java.time.Duration;
-import java.nio.file.Files;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Path;
-import javax.net.ssl.SSLContext;
 import java.nio.charset.StandardCharsets;
-import java.net.URI;
-import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import javax.net.ssl.TrustManagerFactory;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** The few calls of the Kubernetes API that the simulation needs. */
 final class ApiClient {
@@ -29,15 +30,21 @@ final class ApiClient {
   ApiClient(URI server, Path certificate, String token) {
     this.server = server;
     this.token = token;
-    this.http = HttpClient.newBuilder().sslContext(trusting(certificate)).version(HttpClient.Version.HTTP_1_1).build();
+    this.http =
+        HttpClient.newBuilder()
+            .sslContext(trusting(certificate))
+            .version(HttpClient.Version.HTTP_1_1)
+            .build();
   }
 
   private static SSLContext trusting(Path certificate) {
     try (InputStream in = Files.newInputStream(certificate)) {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null);
-      store.setCertificateEntry("server", CertificateFactory.getInstance("X.509").generateCertificate(in));
-      TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      store.setCertificateEntry(
+          "server", CertificateFactory.getInstance("X.509").generateCertificate(in));
+      TrustManagerFactory trust =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
       trust.init(store);
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, trust.getTrustManagers(), null);
@@ -61,13 +68,19 @@ final class ApiClient {
   }
 
   private int send(String method, String path, String type, String body) {
-    HttpRequest request = HttpRequest.newBuilder(server.resolve(path)).timeout(TIMEOUT)
-        .header("Authorization", "Bearer " + token).header("Content-Type", type).header("Accept", "application/vnd.kubernetes.protobuf")
-        .method(method, HttpRequest.BodyPublishers.ofString(body)).build();
+    HttpRequest request =
+        HttpRequest.newBuilder(server.resolve(path))
+            .timeout(TIMEOUT)
+            .header("Authorization", "Bearer " + token)
+            .header("Content-Type", type)
+            .header("Accept", "application/vnd.kubernetes.protobuf")
+            .method(method, HttpRequest.BodyPublishers.ofString(body))
+            .build();
     try {
       HttpResponse<byte[]> response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
       if (response.statusCode() >= FIRST_ERROR) {
-        throw new IOException(method + " " + path + ": " + new String(response.body(), StandardCharsets.UTF_8));
+        throw new IOException(
+            method + " " + path + ": " + new String(response.body(), StandardCharsets.UTF_8));
       }
       return response.body().length;
     } catch (IOException e) {

@@ -15,7 +15,13 @@ record Resource(ApiClient api, String path, String body, int paddingBytes) {
   }
 
   private String json(String name) {
-    return "{\"metadata\":{\"name\":\"" + name + "\",\"annotations\":{\"p\":\"" + "x".repeat(paddingBytes) + "\"}}," + body + "}";
+    return "{\"metadata\":{\"name\":\""
+        + name
+        + "\",\"annotations\":{\"p\":\""
+        + "x".repeat(paddingBytes)
+        + "\"}},"
+        + body
+        + "}";
   }
 
   void create(String name) {

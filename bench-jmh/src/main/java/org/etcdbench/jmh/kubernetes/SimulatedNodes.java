@@ -1,21 +1,22 @@
 package org.etcdbench.jmh.kubernetes;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import java.util.Locale;
-import java.util.Optional;
-import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.etcdbench.core.time.Time;
-import java.util.concurrent.TimeUnit;
-import java.net.URI;
-import java.time.ZoneOffset;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.IntConsumer;
 
 /**
  * Does through a real API server what the {@code kubernetes} profile assumes of a cluster's nodes,
@@ -29,7 +30,9 @@ public final class SimulatedNodes {
   private static final int CONTROLLERS = 10;
   private static final int EVENTS_PER_POD = 5;
   private static final int THREADS = 16;
-  private static final DateTimeFormatter MICRO_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final DateTimeFormatter MICRO_TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
 
   private final int count;
   private final ApiClient api;
@@ -51,14 +54,28 @@ public final class SimulatedNodes {
     nodeLeases = Resource.sized(api, LEASES + "kube-node-lease/leases", lease, 870);
     elections = Resource.sized(api, LEASES + "kube-system/leases", lease, 500);
     pods = Resource.sized(api, CORE + "pods", "\"spec\":{" + containers + "}", 10 * 1024);
-    owners = Resource.sized(api, "/apis/apps/v1/namespaces/default/replicasets",
-        "\"spec\":{\"selector\":{\"matchLabels\":{\"a\":\"b\"}},\"template\":{\"metadata\":{\"labels\":{\"a\":\"b\"}},\"spec\":{" + containers + "}}}", 3 * 1024);
-    events = Resource.sized(api, CORE + "events", "\"involvedObject\":{\"namespace\":\"default\"},\"reason\":\"Started\"", 1024);
+    owners =
+        Resource.sized(
+            api,
+            "/apis/apps/v1/namespaces/default/replicasets",
+            "\"spec\":{\"selector\":{\"matchLabels\":{\"a\":\"b\"}},\"template\":{\"metadata\":{\"labels\":{\"a\":\"b\"}},\"spec\":{"
+                + containers
+                + "}}}",
+            3 * 1024);
+    events =
+        Resource.sized(
+            api,
+            CORE + "events",
+            "\"involvedObject\":{\"namespace\":\"default\"},\"reason\":\"Started\"",
+            1024);
   }
 
   /** Arguments: the server's URL, its certificate, a token, the number of nodes, and seconds. */
   public static void main(String[] args) throws InterruptedException, ExecutionException {
-    SimulatedNodes cluster = new SimulatedNodes(new ApiClient(URI.create(args[0]), Path.of(args[1]), args[2]), Integer.parseInt(args[3]));
+    SimulatedNodes cluster =
+        new SimulatedNodes(
+            new ApiClient(URI.create(args[0]), Path.of(args[1]), args[2]),
+            Integer.parseInt(args[3]));
     try {
       cluster.populate();
       cluster.start();
@@ -81,24 +98,48 @@ public final class SimulatedNodes {
     each(PODS_PER_NODE * count, i -> pods.create("pod-" + i));
   }
 
-  private void each(int objects, IntConsumer create) throws InterruptedException, ExecutionException {
-    for (Future<?> done : IntStream.range(0, objects).mapToObj(i -> threads.submit(() -> create.accept(i))).toList()) {
+  private void each(int objects, IntConsumer create)
+      throws InterruptedException, ExecutionException {
+    for (Future<?> done :
+        IntStream.range(0, objects)
+            .mapToObj(i -> threads.submit(() -> create.accept(i)))
+            .toList()) {
       done.get();
     }
   }
 
   private void start() {
-    every(0.1 * count, i -> nodeLeases.patch("node-" + i % count, "{\"spec\":{\"renewTime\":\"" + now() + "\"}}"));
-    every(count / 300.0, i -> nodes.patch("node-" + i % count + "/status", "{\"status\":{\"nodeInfo\":{\"bootID\":\"" + now() + "\"}}}"));
-    every(CONTROLLERS / 2.0, i -> elections.patch("controller-" + i % CONTROLLERS, "{\"spec\":{\"renewTime\":\"" + now() + "\"}}"));
-    every(0.008 * count, i -> owners.patch("owner-" + i % (OWNERS_PER_NODE * count) + "/status", "{\"status\":{\"observedGeneration\":" + (i + 1) + "}}"));
+    every(
+        0.1 * count,
+        i -> nodeLeases.patch("node-" + i % count, "{\"spec\":{\"renewTime\":\"" + now() + "\"}}"));
+    every(
+        count / 300.0,
+        i ->
+            nodes.patch(
+                "node-" + i % count + "/status",
+                "{\"status\":{\"nodeInfo\":{\"bootID\":\"" + now() + "\"}}}"));
+    every(
+        CONTROLLERS / 2.0,
+        i ->
+            elections.patch(
+                "controller-" + i % CONTROLLERS, "{\"spec\":{\"renewTime\":\"" + now() + "\"}}"));
+    every(
+        0.008 * count,
+        i ->
+            owners.patch(
+                "owner-" + i % (OWNERS_PER_NODE * count) + "/status",
+                "{\"status\":{\"observedGeneration\":" + (i + 1) + "}}"));
     every(0.004 * count, i -> podLife("new-" + i));
   }
 
-  /** Scheduling, three status changes, a graceful deletion, a last status, and the final deletion. */
+  /**
+   * Scheduling, three status changes, a graceful deletion, a last status, and the final deletion.
+   */
   private void podLife(String name) {
     pods.create(name);
-    api.create(pods.path() + "/" + name + "/binding", "{\"metadata\":{\"name\":\"" + name + "\"},\"target\":{\"name\":\"node-0\"}}");
+    api.create(
+        pods.path() + "/" + name + "/binding",
+        "{\"metadata\":{\"name\":\"" + name + "\"},\"target\":{\"name\":\"node-0\"}}");
     Stream.of("pulling", "created", "ready").forEach(state -> status(name, state));
     IntStream.range(0, EVENTS_PER_POD).forEach(event -> events.create(name + "." + event));
     pods.delete(name, 30);
@@ -114,7 +155,14 @@ public final class SimulatedNodes {
   @SuppressWarnings("FutureReturnValueIgnored")
   private void every(double perSec, IntConsumer action) {
     AtomicInteger number = new AtomicInteger();
-    threads.scheduleAtFixedRate(() -> CompletableFuture.runAsync(() -> action.accept(number.getAndIncrement()), threads)
-        .whenComplete((done, error) -> Optional.ofNullable(error).ifPresent(failure::completeExceptionally)), 0, Math.round(1e9 / perSec), TimeUnit.NANOSECONDS);
+    threads.scheduleAtFixedRate(
+        () ->
+            CompletableFuture.runAsync(() -> action.accept(number.getAndIncrement()), threads)
+                .whenComplete(
+                    (done, error) ->
+                        Optional.ofNullable(error).ifPresent(failure::completeExceptionally)),
+        0,
+        Math.round(1e9 / perSec),
+        TimeUnit.NANOSECONDS);
   }
 }

@@ -76,7 +76,7 @@ public record SizeChart(String title, Unit unit, List<Line> lines) implements Ch
             frame.right(),
             values().map(Value::sizeMib).distinct().sorted().toList());
     Axes axes = new Axes(svg, frame);
-    axes.left(ys, unit, title);
+    axes.left(ys, unit, unit == Unit.MIB ? "size" : "time");
     axes.bottom(xs, mib -> ByteSizes.exact(Math.round(mib * (1 << 20))), "database size");
     for (int i = 0; i < lines.size(); i++) {
       draw(svg, lines.get(i), LineStyle.of(i), xs, ys);

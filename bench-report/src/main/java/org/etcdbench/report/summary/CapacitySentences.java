@@ -1,11 +1,8 @@
 package org.etcdbench.report.summary;
-import org.etcdbench.core.scenario.ApiServers;
+
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.scenario.Call;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
@@ -16,6 +13,9 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.scenario.ApiServers;
+import org.etcdbench.core.scenario.Call;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.digits.Amounts;
@@ -34,8 +34,9 @@ record CapacitySentences(CapacityAnswer answer) {
     if (first.asked().isPresent()) {
       return asked(first, first.asked().get());
     }
-    return nodes().orElse("") + capacity()
-+ answer
+    return nodes().orElse("")
+        + capacity()
+        + answer
             .planningPerSec()
             .map(perSec -> " Plan for up to " + Amounts.number(perSec) + "/s.")
             .orElse("");
@@ -46,10 +47,23 @@ record CapacitySentences(CapacityAnswer answer) {
     Scenario test = answer.searches().get(0).scenario();
     return test.apiServers()
         .map(ApiServers::nodes)
-        .map(nodes -> nodes / test.mixed().orElseThrow().calls().stream().mapToDouble(Call::weight).sum())
-        .flatMap(nodesPerRate -> answer.planningPerSec().or(answer::holds).map(perSec -> twoDigits(perSec * nodesPerRate)))
-        .map(nodes -> "The request rate is enough for " + (answer.estimate().isEmpty() ? "at least " : "about ") + Amounts.number(nodes)
-            + " nodes; check their data and lists with 'run -p nodes=" + nodes + "'. ");
+        .map(
+            nodes ->
+                nodes / test.mixed().orElseThrow().calls().stream().mapToDouble(Call::weight).sum())
+        .flatMap(
+            nodesPerRate ->
+                answer
+                    .planningPerSec()
+                    .or(answer::holds)
+                    .map(perSec -> twoDigits(perSec * nodesPerRate)))
+        .map(
+            nodes ->
+                "The request rate is enough for "
+                    + (answer.estimate().isEmpty() ? "at least " : "about ")
+                    + Amounts.number(nodes)
+                    + " nodes; check their data and lists with 'run -p nodes="
+                    + nodes
+                    + "'. ");
   }
 
   /** Rounded down. */

@@ -1,28 +1,28 @@
 package org.etcdbench.report.summary;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.core.scenario.ApiServers;
-import org.etcdbench.core.scenario.ByteSizes;
-import java.util.stream.Collectors;
+
 import java.util.Comparator;
-import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.digits.Decimals;
 import java.util.EnumSet;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
-import org.etcdbench.report.metric.Measured;
-import org.etcdbench.core.result.MemberStatus;
-import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.core.scenario.Operation;
 import java.util.Optional;
-import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.result.ScenarioResult;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
-import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.ApiServers;
+import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.metric.Measured;
+import org.etcdbench.report.metric.Metrics;
+
 /**
  * Whether a cluster is sufficient for a Kubernetes load in phases.
  *
@@ -40,7 +40,11 @@ record KubernetesAnswer(ScenarioResult row) {
 
   /** A run that ended for one of these reasons shows that the cluster cannot sustain the load. */
   private static final Set<Finding.Code> TOO_MUCH =
-      EnumSet.of(Finding.Code.OVERLOADED, Finding.Code.ERRORS, Finding.Code.NO_SPACE, Finding.Code.QUOTA_NEAR);
+      EnumSet.of(
+          Finding.Code.OVERLOADED,
+          Finding.Code.ERRORS,
+          Finding.Code.NO_SPACE,
+          Finding.Code.QUOTA_NEAR);
 
   private record PhaseResult(String name, Measured measured, double limitMs) {
     double p99Ms() {
@@ -50,7 +54,8 @@ record KubernetesAnswer(ScenarioResult row) {
     /** A percentile is printed only if enough requests support it. */
     String text() {
       return Double.isNaN(Metrics.LATENCY_P99.ifSupported(measured))
-          ? "the slowest request took " + Amounts.time(measured.response().maxNs() / Decimals.NS_PER_MS)
+          ? "the slowest request took "
+              + Amounts.time(measured.response().maxNs() / Decimals.NS_PER_MS)
           : "p99 is " + Amounts.time(p99Ms());
     }
   }
@@ -68,29 +73,41 @@ record KubernetesAnswer(ScenarioResult row) {
   }
 
   private static boolean applies(Scenario test) {
-    return test.operation() == Operation.MIX && test.apiServers().isPresent() && !test.phases().isEmpty();
+    return test.operation() == Operation.MIX
+        && test.apiServers().isPresent()
+        && !test.phases().isEmpty();
   }
 
   private String sentences() {
     String details =
-        Stream.of(worstPhase(), database(), memory()).flatMap(Optional::stream).collect(Collectors.joining("; "));
+        Stream.of(worstPhase(), database(), memory())
+            .flatMap(Optional::stream)
+            .collect(Collectors.joining("; "));
     return verdict()
         + (details.isEmpty() ? "" : " " + RowWords.capitalized(details) + ".")
         + String.format(
             Locale.ROOT,
             " Targets: p99 under %s in %s and %s otherwise, errors under %.0f%%, database under %.0f%% of quota.",
-            Amounts.time(ApiServers.SUSTAINED_TARGET.limit()), name(0), Amounts.time(PEAK_LIMIT_MS), ERRORS_PCT, QUOTA_PCT);
+            Amounts.time(ApiServers.SUSTAINED_TARGET.limit()),
+            name(0),
+            Amounts.time(PEAK_LIMIT_MS),
+            ERRORS_PCT,
+            QUOTA_PCT);
   }
 
   private String verdict() {
     int members = row.scenario().members();
     String who = Decimals.count(members, "member") + (members == 1 ? " is" : " are");
     String what =
-        row.scenario().apiServers().map(ApiServers::nodes)
+        row.scenario()
+            .apiServers()
+            .map(ApiServers::nodes)
             .map(nodes -> Amounts.number(nodes) + (nodes == 1 ? " node" : " nodes"))
             .orElse("this load");
     boolean trusted =
-        row.verdict().findings().stream().filter(Finding::invalidates).allMatch(finding -> TOO_MUCH.contains(finding.code()));
+        row.verdict().findings().stream()
+            .filter(Finding::invalidates)
+            .allMatch(finding -> TOO_MUCH.contains(finding.code()));
     Optional<String> miss = miss();
     if (trusted && miss.isPresent()) {
       return who + " not sufficient for " + what + ": " + miss.get() + ".";
@@ -103,7 +120,9 @@ record KubernetesAnswer(ScenarioResult row) {
   /** The most serious reason why the cluster is not sufficient. */
   private Optional<String> miss() {
     List<PhaseResult> phases = phases();
-    if (has(Finding.Code.NO_SPACE) || has(Finding.Code.QUOTA_NEAR) || quotaPct().filter(pct -> pct > QUOTA_PCT).isPresent()) {
+    if (has(Finding.Code.NO_SPACE)
+        || has(Finding.Code.QUOTA_NEAR)
+        || quotaPct().filter(pct -> pct > QUOTA_PCT).isPresent()) {
       return Optional.of("the database is too close to its quota");
     }
     if (has(Finding.Code.OVERLOADED)) {
@@ -112,10 +131,24 @@ record KubernetesAnswer(ScenarioResult row) {
     return phases.stream()
         .filter(phase -> 100 * phase.measured().errors() / phase.measured().requests() > ERRORS_PCT)
         .findFirst()
-        .map(phase -> String.format(Locale.ROOT, "%.0f%% of the requests failed in %s",
-            100 * phase.measured().errors() / phase.measured().requests(), phase.name()))
-        .or(() -> phases.stream().filter(phase -> phase.p99Ms() > phase.limitMs()).findFirst()
-            .map(phase -> "over 1% of the requests in " + phase.name() + " took longer than " + Amounts.time(phase.limitMs())))
+        .map(
+            phase ->
+                String.format(
+                    Locale.ROOT,
+                    "%.0f%% of the requests failed in %s",
+                    100 * phase.measured().errors() / phase.measured().requests(),
+                    phase.name()))
+        .or(
+            () ->
+                phases.stream()
+                    .filter(phase -> phase.p99Ms() > phase.limitMs())
+                    .findFirst()
+                    .map(
+                        phase ->
+                            "over 1% of the requests in "
+                                + phase.name()
+                                + " took longer than "
+                                + Amounts.time(phase.limitMs())))
         .or(() -> findings(Finding.Code.API_SERVER_FAILED).findFirst().map(Finding::message));
   }
 
@@ -124,14 +157,21 @@ record KubernetesAnswer(ScenarioResult row) {
   }
 
   private Stream<Finding> findings(Finding.Code code) {
-    return Stream.concat(row.verdict().findings().stream(), row.runs().stream().flatMap(run -> run.findings().stream()))
+    return Stream.concat(
+            row.verdict().findings().stream(),
+            row.runs().stream().flatMap(run -> run.findings().stream()))
         .filter(finding -> finding.code() == code);
   }
 
   /** Those in which requests ended. */
   private List<PhaseResult> phases() {
     return IntStream.range(0, row.scenario().phases().size())
-        .mapToObj(i -> new PhaseResult(name(i), Measured.ofPhase(row, i + 1), i == 0 ? ApiServers.SUSTAINED_TARGET.limit() : PEAK_LIMIT_MS))
+        .mapToObj(
+            i ->
+                new PhaseResult(
+                    name(i),
+                    Measured.ofPhase(row, i + 1),
+                    i == 0 ? ApiServers.SUSTAINED_TARGET.limit() : PEAK_LIMIT_MS))
         .filter(phase -> phase.measured().requests() > 0)
         .toList();
   }
@@ -155,13 +195,22 @@ record KubernetesAnswer(ScenarioResult row) {
   }
 
   private Optional<Double> quotaPct() {
-    return largest().flatMap(member -> Optional.ofNullable(member.quotaBytes()).map(quota -> 100.0 * member.dbSizeBytes() / quota));
+    return largest()
+        .flatMap(
+            member ->
+                Optional.ofNullable(member.quotaBytes())
+                    .map(quota -> 100.0 * member.dbSizeBytes() / quota));
   }
 
   private Optional<String> database() {
     return largest()
-        .map(member -> "the database reached " + ByteSizes.format(member.dbSizeBytes())
-            + (member.quotaBytes() == null ? " (quota unknown)" : " of a quota of " + ByteSizes.format(member.quotaBytes())));
+        .map(
+            member ->
+                "the database reached "
+                    + ByteSizes.format(member.dbSizeBytes())
+                    + (member.quotaBytes() == null
+                        ? " (quota unknown)"
+                        : " of a quota of " + ByteSizes.format(member.quotaBytes())));
   }
 
   private Optional<String> memory() {

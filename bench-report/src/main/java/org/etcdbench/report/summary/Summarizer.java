@@ -83,7 +83,11 @@ final class Summarizer {
     Headlines headlines = new Headlines(comparison, effects, differences, figures, testOf);
     String tolerance = effects.comparesSizes() ? Tolerance.change(comparison.values()) : "";
     Explanation explanation = Explanation.of(comparison);
-    String sufficient = results.size() > 1 ? "" : KubernetesAnswer.of(comparison.groups().stream().flatMap(group -> group.rows().stream()).toList());
+    String sufficient =
+        results.size() > 1
+            ? ""
+            : KubernetesAnswer.of(
+                comparison.groups().stream().flatMap(group -> group.rows().stream()).toList());
     Headline headline = headlines.headline(List.of(sufficient, uncompared(told), tolerance));
     Answer answer =
         new Answer(comparison.key(), members(), latency, told, throughputs(figures, testOf));

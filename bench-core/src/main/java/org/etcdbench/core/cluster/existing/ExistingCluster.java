@@ -1,11 +1,11 @@
 package org.etcdbench.core.cluster.existing;
-import org.etcdbench.core.cluster.Allowance;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.LateWrites;

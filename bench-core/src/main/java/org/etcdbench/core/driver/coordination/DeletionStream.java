@@ -37,8 +37,6 @@ final class DeletionStream implements StreamObserver<WatchResponse> {
     return created.thenApply(begun -> requests::onCompleted);
   }
 
-
-
   @Override
   public void onNext(WatchResponse response) {
     if (response.getCanceled()) {

@@ -1,4 +1,5 @@
 package org.etcdbench.core.driver.coordination;
+
 import com.google.protobuf.ByteString;
 
 /** Key ranges. Internal to the drivers. */

@@ -1,5 +1,4 @@
 package org.etcdbench.core.driver.coordination;
-import io.grpc.Deadline;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.CampaignRequest;
@@ -18,12 +17,10 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.lock.LockGrpc;
 import io.etcd.jetcd.api.lock.LockRequest;
 import io.etcd.jetcd.api.lock.UnlockRequest;
-import io.grpc.CallOptions;
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -51,10 +48,9 @@ public final class StubCoordinator implements Coordinator {
 
   private <Q, R, T> CompletableFuture<T> call(
       MethodDescriptor<Q, R> method, Q request, Function<R, T> read) {
-    return UnaryCalls.send(channel, method, request, Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS), read);
+    return UnaryCalls.send(
+        channel, method, request, Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS), read);
   }
-
-
 
   @Override
   public CompletableFuture<Granted> grant(long ttlSeconds) {

@@ -1,15 +1,15 @@
 package org.etcdbench.core.driver.coordination;
-import io.grpc.CallOptions;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import io.grpc.MethodDescriptor;
-import org.jspecify.annotations.Nullable;
-import io.grpc.stub.StreamObserver;
-import io.grpc.stub.ClientCalls;
 
+import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Deadline;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Unary gRPC calls as futures. Internal to the drivers. */
 public final class UnaryCalls {
@@ -17,10 +17,16 @@ public final class UnaryCalls {
 
   /** Sends a request, and converts its response. */
   public static <Q, R, T> CompletableFuture<T> send(
-      Channel channel, MethodDescriptor<Q, R> method, Q request, Deadline deadline, Function<R, T> read) {
+      Channel channel,
+      MethodDescriptor<Q, R> method,
+      Q request,
+      Deadline deadline,
+      Function<R, T> read) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     ClientCalls.asyncUnaryCall(
-        channel.newCall(method, CallOptions.DEFAULT.withDeadline(deadline)), request, new Answered<>(answer, read));
+        channel.newCall(method, CallOptions.DEFAULT.withDeadline(deadline)),
+        request,
+        new Answered<>(answer, read));
     return answer;
   }
 
