@@ -41,21 +41,6 @@ final class ProfileText {
           mix:
       """;
 
-  /** Five minutes contain one compaction and one list of all keys by each server. */
-  private static final String KUBERNETES_SETTINGS =
-      """
-      # Counted from their keys. Each sends its own watches, leases, polls and lists.
-      api-servers: %d
-      runs: 1
-      scenarios:
-        - target: all
-          conns: 10
-          arrival: poisson
-          timeout: 30s
-          measurement: { iterations: 1, time: 5m }
-          mix:
-      """;
-
   private static final String INDENT = "      ";
 
   private final StringBuilder text = new StringBuilder();
@@ -84,7 +69,7 @@ final class ProfileText {
     text.append("description: ").append(quoted(SeenText.description(seen))).append('\n');
     text.append(
         apiServers
-            .map(count -> String.format(Locale.ROOT, KUBERNETES_SETTINGS, count))
+            .map(ProfileText::kubernetesSettings)
             .orElse(SETTINGS));
     loads.stream().filter(SetLoad::writes).forEach(load -> writes(load, seen));
     seen.calls()
@@ -96,6 +81,23 @@ final class ProfileText {
       comment("", "Omitted because no writes were observed: " + idle);
     }
     return text.toString();
+  }
+
+  /** Five minutes contain one compaction and one list of all keys by each server. */
+  private static String kubernetesSettings(int apiServers) {
+ return String.format(Locale.ROOT,
+      """
+      # Counted from their keys. Each sends its own watches, leases, polls and lists.
+      api-servers: %d
+      runs: 1
+      scenarios:
+        - target: all
+          conns: 10
+          arrival: poisson
+          timeout: 30s
+          measurement: { iterations: 1, time: 5m }
+          mix:
+      """, apiServers);
   }
 
   private void writes(SetLoad load, Seen seen) {
