@@ -1,4 +1,5 @@
 package org.etcdbench.core.kubernetes;
+import java.net.InetAddress;
 
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -57,7 +58,7 @@ final class RecordingProxy implements AutoCloseable {
             .proxyDetector(address -> null)
             .build();
     server =
-        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .permitKeepAliveTime(1, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)
             .fallbackHandlerRegistry(
