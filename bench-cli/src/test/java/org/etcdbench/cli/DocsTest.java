@@ -161,14 +161,15 @@ class DocsTest {
       CliRun.runBare(dry.toArray(String[]::new)).endsWith(ExitCode.OK);
       // the driver that needs no members refuses options about their image
       boolean inContainers = args.stream().anyMatch(arg -> arg.startsWith("docker"));
-      // nor can it serve the watchers of this profile
-      boolean watched = args.stream().anyMatch(arg -> arg.contains("kubernetes"));
+      // nor can it serve API servers, or hold a database
+      boolean needsMembers =
+          args.stream().anyMatch(arg -> arg.matches("kubernetes|storage|db-size=.*"));
       // these would go on for as long as their time limit
       boolean untilGoal = args.contains("--precision") || args.contains("--max-time");
       if (!args.contains("--dry-run")
           && !untilGoal
           && !inContainers
-          && !watched
+          && !needsMembers
           && !takesTurns(args)) {
         reallyRun(args);
       }

@@ -67,10 +67,7 @@ final class ProfileText {
     head.forEach(line -> comment("", line));
     text.append("name: captured\n");
     text.append("description: ").append(quoted(SeenText.description(seen))).append('\n');
-    text.append(
-        apiServers
-            .map(ProfileText::kubernetesSettings)
-            .orElse(SETTINGS));
+    text.append(apiServers.map(ProfileText::kubernetesSettings).orElse(SETTINGS));
     loads.stream().filter(SetLoad::writes).forEach(load -> writes(load, seen));
     seen.calls()
         .filter(calls -> calls.rangesPerSec() > 0)
@@ -85,8 +82,9 @@ final class ProfileText {
 
   /** Five minutes contain one compaction and one list of all keys by each server. */
   private static String kubernetesSettings(int apiServers) {
- return String.format(Locale.ROOT,
-      """
+    return String.format(
+        Locale.ROOT,
+        """
       # Counted from their keys. Each sends its own watches, leases, polls and lists.
       api-servers: %d
       runs: 1
@@ -97,7 +95,8 @@ final class ProfileText {
           timeout: 30s
           measurement: { iterations: 1, time: 5m }
           mix:
-      """, apiServers);
+      """,
+        apiServers);
   }
 
   private void writes(SetLoad load, Seen seen) {

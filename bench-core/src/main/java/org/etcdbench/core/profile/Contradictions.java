@@ -127,6 +127,11 @@ final class Contradictions {
         own.apiServers(),
         "api-servers requires an operation that updates keys, and this scenario has none");
     if (layer.watch().apiServers().given()) {
+      if (!layer.mix().calls().given()) {
+        own.apiServers()
+            .values()
+            .forEach(one -> problems.add(one.place(), WatchLayer.NEEDS_RESOURCES));
+      }
       return;
     }
     own.housekeeping()

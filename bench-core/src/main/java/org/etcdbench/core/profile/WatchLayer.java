@@ -17,6 +17,9 @@ record WatchLayer(
     Axis<String> rewatch,
     Axis<Integer> apiServers,
     Axis<String> housekeeping) {
+  static final String NEEDS_RESOURCES =
+      "api-servers requires a mix whose calls all name their resource, such as keys: pods";
+
   static WatchLayer read(Section section) {
     return new WatchLayer(
         section.axis("watchers", (name, text) -> Watching.by(Values.count(name, text)).watchers()),
@@ -40,7 +43,7 @@ record WatchLayer(
   /** One for each scenario of a load that writes values; none if it says nothing of watchers. */
   List<Watching> each(Operation asked, @Nullable Integer nodes) {
     ApiServers servers =
-        apiServers.given()
+        apiServers.given() && asked == Operation.MIX
             ? new ApiServers(
                 apiServers.only(1), nodes, housekeeping.given() ? housekeeping.only("") : null)
             : null;
@@ -76,8 +79,7 @@ record WatchLayer(
           "api-servers requires an etcd cluster and cannot run with the loopback driver");
     }
     return scenario.kinds().stream().anyMatch(kind -> kind.keys() == null)
-        ? Optional.of(
-            "api-servers requires a mix whose calls all name their resource, such as keys: pods")
+        ? Optional.of(NEEDS_RESOURCES)
         : Optional.empty();
   }
 

@@ -82,7 +82,7 @@ record InitialData(Optional<Database> database, List<Workload> loads, List<KeySe
             written ->
                 progress.report(
                     database.isEmpty() ? written : control.statuses().get(0).dbSizeBytes(),
-(double) bytes()))) {
+                    (double) bytes()))) {
       if (database.isPresent()) {
         new Ballast(database.get(), control, writer, time).write(sets);
         return;

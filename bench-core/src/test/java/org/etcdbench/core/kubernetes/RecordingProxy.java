@@ -1,5 +1,4 @@
 package org.etcdbench.core.kubernetes;
-import java.net.InetAddress;
 
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -17,6 +16,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;

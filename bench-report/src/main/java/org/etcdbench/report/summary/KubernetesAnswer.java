@@ -67,9 +67,27 @@ record KubernetesAnswer(ScenarioResult row) {
     if (loads.size() == 1) {
       return new KubernetesAnswer(loads.get(0).result()).sentences();
     }
-    return loads.stream()
-        .map(one -> new KubernetesAnswer(one.result()).verdict())
-        .collect(Collectors.joining(" "));
+    List<KubernetesAnswer> answers =
+        loads.stream().map(one -> new KubernetesAnswer(one.result())).toList();
+    boolean byMembers =
+        answers.stream().map(KubernetesAnswer::members).distinct().count() == loads.size();
+    boolean byNodes =
+        answers.stream().map(KubernetesAnswer::nodes).distinct().count() == loads.size();
+    return loads.isEmpty()
+        ? ""
+        : IntStream.range(0, loads.size())
+            .mapToObj(
+                i ->
+                    answers.get(i).sufficient().map(yes -> yes ? "yes" : "no").orElse("unknown")
+                        + (byMembers
+                            ? " with " + answers.get(i).members()
+                            : byNodes
+                                ? " for " + answers.get(i).nodes()
+                                : " for "
+                                    + loads.get(i).value()
+                                    + " with "
+                                    + answers.get(i).members()))
+            .collect(Collectors.joining(", ", "Sufficient: ", "."));
   }
 
   private static boolean applies(Scenario test) {
@@ -95,26 +113,35 @@ record KubernetesAnswer(ScenarioResult row) {
             QUOTA_PCT);
   }
 
-  private String verdict() {
-    int members = row.scenario().members();
-    String who = Decimals.count(members, "member") + (members == 1 ? " is" : " are");
-    String what =
-        row.scenario()
-            .apiServers()
-            .map(ApiServers::nodes)
-            .map(nodes -> Amounts.number(nodes) + (nodes == 1 ? " node" : " nodes"))
-            .orElse("this load");
+  private String members() {
+    return Decimals.count(row.scenario().members(), "member");
+  }
+
+  private String nodes() {
+    return row.scenario()
+        .apiServers()
+        .map(ApiServers::nodes)
+        .map(nodes -> Amounts.number(nodes) + (nodes == 1 ? " node" : " nodes"))
+        .orElse("this load");
+  }
+
+  /** Empty if the run is incomplete, or invalid for a reason other than the cluster's limits. */
+  private Optional<Boolean> sufficient() {
     boolean trusted =
         row.verdict().findings().stream()
             .filter(Finding::invalidates)
             .allMatch(finding -> TOO_MUCH.contains(finding.code()));
-    Optional<String> miss = miss();
-    if (trusted && miss.isPresent()) {
-      return who + " not sufficient for " + what + ": " + miss.get() + ".";
-    }
-    return trusted && phases().size() == row.scenario().phases().size()
-        ? who + " sufficient for " + what + "."
-        : "This run does not show whether " + who + " sufficient for " + what + ".";
+    boolean complete = phases().size() == row.scenario().phases().size() && row.verdict().valid();
+    return Optional.of(miss().isEmpty()).filter(met -> met ? complete : trusted);
+  }
+
+  private String verdict() {
+    String who = members() + (row.scenario().members() == 1 ? " is" : " are");
+    String what = " sufficient for " + nodes();
+    return sufficient()
+        .map(
+            yes -> yes ? who + what + "." : who + " not" + what + ": " + miss().orElseThrow() + ".")
+        .orElse("This run does not show whether " + who + what + ".");
   }
 
   /** The most serious reason why the cluster is not sufficient. */
