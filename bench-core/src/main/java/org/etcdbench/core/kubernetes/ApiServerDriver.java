@@ -49,6 +49,7 @@ public final class ApiServerDriver implements Driver {
   private final List<StorageClient> clients = new ArrayList<>();
   private @Nullable CompletableFuture<Void> loaded;
   private @Nullable Background background;
+  private volatile long connectedRevision;
 
   /** For a scenario that has API servers. It closes the other driver. */
   public ApiServerDriver(Driver driver, Scenario scenario, Workload workload, Time time) {
@@ -78,7 +79,7 @@ public final class ApiServerDriver implements Driver {
         client,
         revisions,
         leases.get(clients.size() % leases.size()),
-        CompletableFuture.allOf(loaded, client.get(prefix.getBytes(StandardCharsets.UTF_8))));
+        CompletableFuture.allOf(loaded, client.get(prefix.getBytes(StandardCharsets.UTF_8)).thenAccept(now -> connectedRevision = now)));
   }
 
   @Override
@@ -111,7 +112,7 @@ public final class ApiServerDriver implements Driver {
               scenario.watchers() > 0));
     }
     background = new Background(all, servers.housekeeping() == null, mayCompact, time);
-    background.start();
+    background.start(connectedRevision);
   }
 
   /** What the servers do when the phase with this name starts. */

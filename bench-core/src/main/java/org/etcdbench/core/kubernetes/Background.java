@@ -48,8 +48,10 @@ final class Background implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  void start() {
-    thread.start();
+  /** Starts at a revision that the cluster has reached. */
+  void start(long revision) {
+    recentRevisions.add(revision);
+thread.start();
   }
 
   private void run() {
