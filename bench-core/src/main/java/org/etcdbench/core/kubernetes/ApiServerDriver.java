@@ -79,7 +79,11 @@ public final class ApiServerDriver implements Driver {
         client,
         revisions,
         leases.get(clients.size() % leases.size()),
-        CompletableFuture.allOf(loaded, client.get(prefix.getBytes(StandardCharsets.UTF_8)).thenAccept(now -> connectedRevision = now)));
+        CompletableFuture.allOf(
+            loaded,
+            client
+                .get(prefix.getBytes(StandardCharsets.UTF_8))
+                .thenAccept(now -> connectedRevision = now)));
   }
 
   @Override

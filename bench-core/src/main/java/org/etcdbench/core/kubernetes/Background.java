@@ -51,7 +51,7 @@ final class Background implements AutoCloseable {
   /** Starts at a revision that the cluster has reached. */
   void start(long revision) {
     recentRevisions.add(revision);
-thread.start();
+    thread.start();
   }
 
   private void run() {

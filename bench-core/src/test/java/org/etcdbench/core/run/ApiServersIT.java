@@ -90,7 +90,10 @@ class ApiServersIT {
       assertThat(etcd.started("Compact")).isOne();
       // 54 unchanging resources for each server, and two sets that are watched again after the
       // restart
-      assertThat(etcd.counter("grpc_server_started_total{grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\",grpc_type=\"bidi_stream\"}")).isEqualTo(2 * (54 + 2 * 2));
+      assertThat(
+              etcd.counter(
+                  "grpc_server_started_total{grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\",grpc_type=\"bidi_stream\"}"))
+          .isEqualTo(2 * (54 + 2 * 2));
       assertThat(etcd.under("events/")).as("the leases took their events with them").hasSize(5);
     }
   }
