@@ -27,7 +27,8 @@ class EveryEventIT {
   private static final String EVENTS =
       "upgrade=3.5.16@1s move-leader@+0s defragment@+0s compact@+0s snapshot@+0s pause-follower@+0s resume@+3s"
           + " kill-follower@+0s restart@+3s stop-follower@+0s restart@+0s cut-off-follower@+0s reconnect@+0s"
-          + " add-member@+0s promote@caught-up remove-m4@+0s replace-follower@+0s";
+          + " add-member@+0s promote@caught-up remove-m4@+0s replace-follower@+0s"
+          + " list@+0s paged-list@+0s";
 
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path directory;
