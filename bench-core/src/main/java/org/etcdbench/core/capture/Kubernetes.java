@@ -1,5 +1,7 @@
 package org.etcdbench.core.capture;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 import org.etcdbench.core.scenario.ApiServers;
 
@@ -8,6 +10,9 @@ final class Kubernetes {
   /** Each API server keeps one key here. */
   private static final String ENDPOINTS = "/registry/masterleases";
 
+  /** The API servers agree through this key on who compacts. */
+  private static final byte[] COMPACTION = "compact_rev_key".getBytes(StandardCharsets.UTF_8);
+
   private Kubernetes() {}
 
   /**
@@ -15,7 +20,7 @@ final class Kubernetes {
    */
   static Optional<Integer> apiServers(Seen seen) {
     return seen.sets().stream()
-        .filter(set -> isBackground(set) && set.keys() > 0 && seen.writes().isPresent())
+        .filter(set -> set.path().equals(ENDPOINTS) && set.keys() > 0 && seen.writes().isPresent())
         .filter(
             set ->
                 seen.sets().stream()
@@ -27,7 +32,9 @@ final class Kubernetes {
 
   /** Whether {@code api-servers} writes these keys by itself. */
   static boolean isBackground(KeySet set) {
-    return set.path().equals(ENDPOINTS);
+    return set.path().equals(ENDPOINTS)
+        || (set.keys() == 1
+            && set.sample().stream().anyMatch(key -> Arrays.equals(key, COMPACTION)));
   }
 
   /** Whether its keys are created on leases and left to expire, as events are. */

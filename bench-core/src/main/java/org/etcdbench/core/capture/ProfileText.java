@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Watching;
 
 /** Writes a profile with a load like what was seen, and with a comment on each figure. */
 final class ProfileText {
@@ -116,6 +117,8 @@ final class ProfileText {
   /** What the first call of a set says of its keys. */
   private String data(SetLoad load, Seen seen) {
     KeyData data = KeyData.of(load.set());
+    // the API servers watch every key, and a watched value carries its send time
+    int leastValueBytes = Kubernetes.apiServers(seen).isPresent() ? Watching.LEAST_VALUE_BYTES : 0;
     comment(INDENT, SetText.keys(load.set(), seen));
     comment(INDENT, "  " + SetText.values(load.set()));
     return ", key-size: "
@@ -123,7 +126,7 @@ final class ProfileText {
         + ", key-space: "
         + data.keySpace()
         + ", value-size: "
-        + data.valueSizeBytes();
+        + Math.max(data.valueSizeBytes(), leastValueBytes);
   }
 
   private void call(SetLoad load, Operation operation, String data) {

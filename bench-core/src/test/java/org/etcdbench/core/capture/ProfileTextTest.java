@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -169,6 +170,23 @@ class ProfileTextTest {
     assertThat(profile.at("/api-servers").asInt()).isEqualTo(2);
     assertThat(profile.findValuesAsText("operation")).containsExactly("txn", "create-leased");
     assertThat(profile.findValuesAsText("rate")).containsExactly("10", "2");
+  }
+
+  @Test
+  void leavesTheCompactionKeyToTheApiServersAndMakesTinyValuesWatchable() throws Exception {
+    KeySet servers = Sets.of("/registry/masterleases", 2, 0, 12, 0, 130);
+    KeySet tiny = Sets.of("/registry/flags", 5, 0, 60, 0, 3);
+    KeySet compaction = new KeySet("#d5fcbd");
+    byte[] key = "compact_rev_key".getBytes(StandardCharsets.UTF_8);
+    compaction.has(key);
+    compaction.changed(key, new KeyChange(KeyChange.Kind.UPDATED, 5, false));
+
+    JsonNode profile =
+        profile(
+            text(seen("etcd-1", List.of(servers, tiny, compaction), WRITES, calls(2.94, 0, 1.2))));
+
+    assertThat(profile.findValuesAsText("keys")).containsExactly("registry-flags");
+    assertThat(profile.findValuesAsText("value-size")).containsExactly("24");
   }
 
   @Test
