@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
@@ -58,6 +59,14 @@ record KubernetesAnswer(ScenarioResult row) {
               + Amounts.time(measured.response().maxNs() / Decimals.NS_PER_MS)
           : "p99 is " + Amounts.time(p99Ms());
     }
+  }
+
+  /** Whether a Kubernetes load overloaded the cluster. That is an answer, and needs no rerun. */
+  static boolean overloaded(BenchResult result) {
+    return result.scenarios().stream()
+        .filter(row -> applies(row.scenario()))
+        .flatMap(row -> row.verdict().findings().stream())
+        .anyMatch(finding -> finding.code() == Finding.Code.OVERLOADED);
   }
 
   /** The answers for these rows, as sentences; empty if none of them is such a load. */

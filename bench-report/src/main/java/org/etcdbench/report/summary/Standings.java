@@ -47,7 +47,9 @@ final class Standings {
           Badge.INVALID,
           Stream.concat(errors.sentences().stream(), Stream.of(invalid(bad, tests)))
               .collect(Collectors.joining(" ")),
-          errors.haveRemedy() ? "" : common(results, NextRun::again));
+          errors.haveRemedy() || results.stream().anyMatch(KubernetesAnswer::overloaded)
+              ? ""
+              : common(results, NextRun::again));
     }
     if (results.size() == 1 && GentleRun.skipsTargets(last)) {
       return new Standing(
