@@ -66,6 +66,7 @@
     <jte.version>3.2.4</jte.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.22.1</jackson.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <slf4j.version>2.0.17</slf4j.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -99,6 +100,11 @@
         <version>${grpc.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>

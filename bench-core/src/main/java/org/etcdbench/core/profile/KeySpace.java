@@ -8,7 +8,7 @@ import org.etcdbench.core.scenario.KeyOrder;
  * What {@code key-space} says: a number of keys, or how large they are together with their values.
  */
 sealed interface KeySpace {
-  Pattern SIZE = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?)\\s?([MG])(i?)B");
+  Pattern SIZE = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?)\\s?([MG])(i?)(?:B|(?<=i))");
 
   /** How many keys of these sizes that are. */
   long keys(int keySizeBytes, ValueSize values);

@@ -3,6 +3,7 @@ package org.etcdbench.core.profile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,13 +11,13 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Load;
+import org.etcdbench.core.scenario.Quantities;
 import org.etcdbench.core.scenario.Target;
 
 /** The forms of single values. Every method fits {@link ValueParser}. */
 final class Values {
   private static final Pattern WHOLE = Pattern.compile("-?\\d+(_\\d+)*");
   private static final Pattern DECIMAL = Pattern.compile("-?\\d+(_\\d+)*(\\.\\d+)?");
-  private static final Pattern BYTES = Pattern.compile("(-?\\d+(?:_\\d+)*)\\s?(B|KiB|MiB)?");
   private static final Pattern LOAD = Pattern.compile("\\s*([^/\\s]+)\\s*/\\s*([^/\\s]+)\\s*");
 
   private Values() {}
@@ -45,17 +46,17 @@ final class Values {
     return Double.parseDouble(text.replace("_", ""));
   }
 
-  /** Bytes, or KiB (1024) or MiB (1024²). */
+  /** Bytes, with or without a unit. */
   static int bytes(String name, String text) {
-    Matcher matcher = BYTES.matcher(text);
-    if (!matcher.matches()) {
+    if (WHOLE.matcher(text).matches()) {
+      return count(name, text);
+    }
+    OptionalLong bytes = Quantities.unambiguousBytes(text);
+    if (bytes.isEmpty()) {
       throw new IllegalArgumentException(
           name + " must be a number of bytes like 256, 64KiB or 1MiB, got: '" + text + "'");
     }
-    String unit = matcher.group(2);
-    long factor = unit == null || unit.equals("B") ? 1 : unit.equals("KiB") ? 1024 : 1024 * 1024;
-    long number = narrow(name, whole(name, matcher.group(1)));
-    return narrow(name, number * factor);
+    return narrow(name, bytes.getAsLong());
   }
 
   static Duration duration(String name, String text) {

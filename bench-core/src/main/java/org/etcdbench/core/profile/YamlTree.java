@@ -3,13 +3,11 @@ package org.etcdbench.core.profile;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,34 +16,41 @@ final class YamlTree {
   /** Far more than a profile has, and far less than a thread's stack bears. */
   private static final int MOST_LEVELS = 50;
 
-  private static final YAMLFactory FACTORY = factory();
+  /** Far more than a profile repeats; a few lines of nested aliases can stand for billions. */
+  private static final int MAX_ALIASED_VALUES = 50_000;
+
+  /** A long text counts as several values. */
+  private static final int CHARS_PER_VALUE = 50;
+
+  private static final String MERGE_KEY = "<<";
 
   private final String file;
   private final Problems problems;
-  private final YAMLParser parser;
+  private final AnchorParser parser;
+  private final Map<String, Anchored> anchors = new HashMap<>();
 
-  private YamlTree(String file, Problems problems, YAMLParser parser) {
+  /** The values so far, with aliases expanded, and those of them that aliases stand for. */
+  private long values;
+
+  private long aliasedValues;
+
+  private record Anchored(Node node, long values) {}
+
+  private YamlTree(String file, Problems problems, AnchorParser parser) {
     this.file = file;
     this.problems = problems;
     this.parser = parser;
-  }
-
-  private static YAMLFactory factory() {
-    YAMLFactory factory = new YAMLFactory();
-    factory.setStreamReadConstraints(
-        StreamReadConstraints.builder().maxNestingDepth(MOST_LEVELS).build());
-    return factory;
   }
 
   /**
    * Reads the text.
    *
    * @param problems gets what can be read in spite of being wrong: duplicate keys
-   * @throws ProfileException if the text is not one YAML document with a map at its top, or uses
-   *     aliases
+   * @throws ProfileException if the text is not one YAML document with a map at its top, or its
+   *     aliases expand too far
    */
   static MapNode parse(String file, String text, Problems problems) throws ProfileException {
-    try (YAMLParser parser = FACTORY.createParser(text)) {
+    try (AnchorParser parser = AnchorParser.of(text, MOST_LEVELS)) {
       return new YamlTree(file, problems, parser).document();
     } catch (JsonProcessingException e) {
       throw new ProfileException(YamlFault.of(file, e));
@@ -68,7 +73,10 @@ final class YamlTree {
               "a profile must be a single YAML document, but a second document starts here"));
     }
     if (root instanceof MapNode map) {
-      return map;
+      // keys that only hold anchors, as in Compose files
+      return new MapNode(
+          map.place(),
+          map.entries().stream().filter(entry -> !entry.key().startsWith("x-")).toList());
     }
     throw new ProfileException(
         new Problem(
@@ -77,19 +85,64 @@ final class YamlTree {
   }
 
   private Node node(JsonToken token) throws IOException, ProfileException {
-    if (token == JsonToken.START_OBJECT) {
-      return map();
+    if (token.isScalarValue() && parser.isCurrentAlias()) {
+      return aliased(parser.getText());
     }
-    if (token == JsonToken.START_ARRAY) {
-      return list();
+    String anchor = parser.anchor();
+    long before = values++;
+    Node node =
+        token == JsonToken.START_OBJECT
+            ? map()
+            : token == JsonToken.START_ARRAY ? list() : scalar(token);
+    if (anchor != null) {
+      anchors.put(anchor, new Anchored(node, values - before));
     }
-    if (parser.isCurrentAlias()) {
+    return node;
+  }
+
+  private ScalarNode scalar(JsonToken token) throws IOException {
+    values += parser.getTextLength() / CHARS_PER_VALUE;
+    return new ScalarNode(here(), parser.getText(), token == JsonToken.VALUE_NULL);
+  }
+
+  private Node aliased(String name) throws ProfileException {
+    Anchored anchored = anchors.get(name);
+    if (anchored == null) {
       throw new ProfileException(
           new Problem(
               here().where(),
-              "aliases are not supported; replace *" + parser.getText() + " with its value"));
+              "*" + name + " has no anchor; define &" + name + " on a value that ends before it"));
     }
-    return new ScalarNode(here(), parser.getText(), token == JsonToken.VALUE_NULL);
+    values += anchored.values();
+    aliasedValues += anchored.values();
+    if (aliasedValues > MAX_ALIASED_VALUES) {
+      throw new ProfileException(
+          new Problem(
+              here().where(),
+              "aliases expand to more than "
+                  + MAX_ALIASED_VALUES
+                  + " values; use fewer aliases inside anchored values"));
+    }
+    return anchored.node();
+  }
+
+  /** As in YAML 1.1: the map's own keys come first, then those of earlier merged maps. */
+  private MapNode merged(MapNode own) {
+    Map<String, MapNode.Entry> entries = new LinkedHashMap<>();
+    own.entries().forEach(entry -> entries.put(entry.key(), entry));
+    MapNode.Entry merge = entries.remove(MERGE_KEY);
+    if (merge == null) {
+      return own;
+    }
+    for (Node source :
+        merge.value() instanceof ListNode list ? list.items() : List.of(merge.value())) {
+      if (source instanceof MapNode map) {
+        map.entries().forEach(entry -> entries.putIfAbsent(entry.key(), entry));
+      } else {
+        problems.add(merge.place(), "<< must name a map or a list of maps, got: " + source.kind());
+      }
+    }
+    return new MapNode(own.place(), List.copyOf(entries.values()));
   }
 
   private MapNode map() throws IOException, ProfileException {
@@ -109,7 +162,7 @@ final class YamlTree {
             "duplicate key '" + key + "', first defined on line " + earlier.place().major());
       }
     }
-    return new MapNode(place, ordered);
+    return merged(new MapNode(place, ordered));
   }
 
   private ListNode list() throws IOException, ProfileException {

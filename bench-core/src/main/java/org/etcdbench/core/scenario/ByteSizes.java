@@ -1,15 +1,12 @@
 package org.etcdbench.core.scenario;
 
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
  * Numbers of bytes as text: a number and one of {@code B}, {@code KiB}, {@code MiB}, {@code GiB}.
  */
 public final class ByteSizes {
-  private static final Pattern FORM = Pattern.compile("(\\d{1,12})\\s?(B|KiB|MiB|GiB)?");
   private static final long STEP = 1024;
   private static final long KIB = STEP;
   private static final long MIB = KIB * STEP;
@@ -46,18 +43,11 @@ public final class ByteSizes {
    * @throws IllegalArgumentException if it is no number of bytes
    */
   public static long parse(String text) {
-    Matcher matcher = FORM.matcher(text.strip());
-    if (!matcher.matches()) {
+    long bytes = Quantities.unambiguousBytes(text).orElse(-1);
+    if (bytes < 0) {
       throw new IllegalArgumentException(
           "must be a number of bytes like 256, 64KiB, 512MiB or 2GiB, got: '" + text + "'");
     }
-    long number = Long.parseLong(matcher.group(1));
-    String unit = matcher.group(2) == null ? "B" : matcher.group(2);
-    return switch (unit) {
-      case "KiB" -> Math.multiplyExact(number, KIB);
-      case "MiB" -> Math.multiplyExact(number, MIB);
-      case "GiB" -> Math.multiplyExact(number, GIB);
-      default -> number;
-    };
+    return bytes;
   }
 }

@@ -1,7 +1,7 @@
 package org.etcdbench.core.scenario;
 
 import java.math.BigDecimal;
-import java.util.regex.Pattern;
+import java.util.OptionalDouble;
 
 /** How much of this machine's CPUs each managed member may use. */
 public sealed interface CpuShare {
@@ -37,9 +37,6 @@ public sealed interface CpuShare {
     /** A leader with less has under 5 ms for the work of a heartbeat every 100 ms. */
     public static final double LEAST = 0.05;
 
-    /** A number as it is written; longer ones are no CPUs. */
-    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,9}(\\.\\d{1,9})?");
-
     /** Checks the bound. */
     public Cpus {
       if (!(count >= LEAST && count < Double.POSITIVE_INFINITY)) {
@@ -68,10 +65,13 @@ public sealed interface CpuShare {
         return rule;
       }
     }
-    if (!Cpus.NUMBER.matcher(text).matches()) {
+    OptionalDouble cpus = Quantities.cpus(text);
+    if (cpus.isEmpty()) {
       throw new IllegalArgumentException(
-          "member-cpus must be equal, shared or a number of CPUs like 0.5, got: '" + text + "'");
+          "member-cpus must be equal, shared or a number of CPUs like 0.5 or 500m, got: '"
+              + text
+              + "'");
     }
-    return new Cpus(Double.parseDouble(text));
+    return new Cpus(cpus.getAsDouble());
   }
 }

@@ -2,6 +2,7 @@ package org.etcdbench.core.scenario;
 
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,9 @@ public final class Quantities {
   private static final Pattern FORM =
       Pattern.compile(
           "(-?\\d{1,18}(?:_\\d{1,18}){0,6}(?:\\.\\d{1,9})?)\\s?(?:([KMGTkmgt])([iI])?)?([Bb])?");
+  private static final Pattern UNAMBIGUOUS =
+      Pattern.compile("-?[\\d_.]+\\s?(?:B|[KMGT]iB?|[kMGT])?");
+  private static final Pattern CPUS = Pattern.compile("-?\\d{1,9}(\\.\\d{1,9}|m)?");
   private static final String PREFIXES = "KMGT";
 
   private Quantities() {}
@@ -36,5 +40,24 @@ public final class Quantities {
     } catch (ArithmeticException e) {
       return OptionalLong.empty();
     }
+  }
+
+  /**
+   * The same, but only with units that have one meaning: binary ones, and Kubernetes' {@code k},
+   * {@code M} and {@code G}. Many people mean 4,096 bytes by {@code 4KB} or {@code 4K}.
+   */
+  public static OptionalLong unambiguousBytes(String text) {
+    return UNAMBIGUOUS.matcher(text.strip()).matches() ? bytes(text) : OptionalLong.empty();
+  }
+
+  /** Reads a number of CPUs such as {@code 0.5} or {@code 500m}; empty for other text. */
+  public static OptionalDouble cpus(String text) {
+    if (!CPUS.matcher(text).matches()) {
+      return OptionalDouble.empty();
+    }
+    return OptionalDouble.of(
+        text.endsWith("m")
+            ? Double.parseDouble(text.replace("m", "")) / 1000
+            : Double.parseDouble(text));
   }
 }

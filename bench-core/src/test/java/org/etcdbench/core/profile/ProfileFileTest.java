@@ -87,7 +87,6 @@ class ProfileFileTest {
           'runs: 1~---~runs: 2'| 3:1 | a profile must be a single YAML document, but a second document starts here
           '- operation: put'   | 1:1 | the top level must be a map with keys such as scenarios, got: a list
           'put'                | 1:1 | the top level must be a map with keys such as scenarios, got: a single value
-          'a: &x 1~b: *x'      | 2:4 | aliases are not supported; replace *x with its value
           'runs: 1'            | 1:1 | scenarios is missing; add a list with at least one scenario
           'scenarios: []'      | 1:12 | scenarios must be a non-empty list of maps, got: an empty list
           'scenarios: {}'      | 1:12 | scenarios must be a non-empty list of maps, got: a map

@@ -28,7 +28,7 @@ class ByteSizesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "x", "1MB", "1.5GiB", "-1", "1 TiB"})
+  @ValueSource(strings = {"", "x", "1MB", "1.5B", "-1", "500m"})
   void refusesWhatIsNoNumberOfBytes(String text) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ByteSizes.parse(text))

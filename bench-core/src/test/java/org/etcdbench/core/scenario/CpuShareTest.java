@@ -21,7 +21,9 @@ class CpuShareTest {
   void saysWhatAShareMayBe(String text) {
     assertThatThrownBy(() -> CpuShare.parse(text))
         .hasMessage(
-            "member-cpus must be equal, shared or a number of CPUs like 0.5, got: '" + text + "'");
+            "member-cpus must be equal, shared or a number of CPUs like 0.5 or 500m, got: '"
+                + text
+                + "'");
   }
 
   @ParameterizedTest
