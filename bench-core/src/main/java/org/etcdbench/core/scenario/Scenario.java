@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param watching who is told of its writes; null if nobody is, see {@link #watchers()}
  * @param database the database that the members start with; null for an empty one, see {@link
  *     #stored()}
+ * @param variant what distinguishes an imported test beyond the other keys, such as {@code 16 puts
+ *     per transaction}; null for all others
  */
 public record Scenario(
     int members,
@@ -51,7 +53,8 @@ public record Scenario(
     @Nullable String keys,
     @Nullable Duration ttl,
     @Nullable Watching watching,
-    @Nullable Database database) {
+    @Nullable Database database,
+    @Nullable String variant) {
 
   /** Fewer clients do not keep a leader busy. */
   private static final int SATURATING_CLIENTS = 32;
@@ -106,6 +109,44 @@ public record Scenario(
     if (target.equals(Target.FOLLOWERS) && members == 1) {
       throw new IllegalArgumentException("target followers needs members >= 2, got: 1");
     }
+  }
+
+  /** Without a variant. */
+  public Scenario(
+      int members,
+      DriverKind driver,
+      Operation operation,
+      @Nullable Consistency consistency,
+      Target target,
+      Load load,
+      Data data,
+      Iterations warmup,
+      Iterations measurement,
+      Duration timeout,
+      @Nullable Integer limit,
+      @Nullable Mix mix,
+      @Nullable String keys,
+      @Nullable Duration ttl,
+      @Nullable Watching watching,
+      @Nullable Database database) {
+    this(
+        members,
+        driver,
+        operation,
+        consistency,
+        target,
+        load,
+        data,
+        warmup,
+        measurement,
+        timeout,
+        limit,
+        mix,
+        keys,
+        ttl,
+        watching,
+        database,
+        null);
   }
 
   /** On an empty database. */
@@ -411,6 +452,9 @@ public record Scenario(
     watched().map(Watching::watcher).ifPresent(one -> id.append('-').append(one.label()));
     apiServers().ifPresent(servers -> id.append("-a").append(servers.count()));
     stored().ifPresent(state -> id.append('-').append(state.id()));
+    if (variant != null) {
+      id.append("-y").append(Integer.toHexString(variant.hashCode()));
+    }
     id.append('-').append(driver.label());
     return id.toString();
   }

@@ -56,7 +56,9 @@ public enum ScenarioKey {
   /** Free space in the database, in percent. */
   DB_FREE,
   /** Bytes of a stored value. */
-  DB_VALUE_SIZE;
+  DB_VALUE_SIZE,
+  /** What distinguishes an imported test beyond the other keys. */
+  VARIANT;
 
   /** Whether it came with a later release, so that what was stored before does not name it. */
   public boolean later() {
@@ -119,6 +121,7 @@ public enum ScenarioKey {
       case DB_SIZE -> scenario.stored().map(db -> ByteSizes.exact(db.sizeBytes()));
       case DB_HISTORY -> scenario.stored().map(db -> Integer.toString(db.history()));
       case DB_FREE -> scenario.stored().map(db -> Integer.toString(db.freePct()));
+      case VARIANT -> Optional.ofNullable(scenario.variant());
       case DB_VALUE_SIZE -> scenario.stored().map(db -> Integer.toString(db.valueSizeBytes()));
     };
   }

@@ -107,7 +107,8 @@ class ScenarioTest {
             "db_size=",
             "db_history=",
             "db_free=",
-            "db_value_size=");
+            "db_value_size=",
+            "variant=");
     assertThat(ScenarioKey.CONSISTENCY.of(Scenarios.put(1, 1))).isEmpty();
   }
 

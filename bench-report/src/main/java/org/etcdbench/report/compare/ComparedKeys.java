@@ -65,7 +65,8 @@ final class ComparedKeys {
           DB_SIZE,
           DB_HISTORY,
           DB_FREE,
-          DB_VALUE_SIZE ->
+          DB_VALUE_SIZE,
+          VARIANT ->
           alone;
     };
   }

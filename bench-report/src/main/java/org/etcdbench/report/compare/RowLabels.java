@@ -45,7 +45,8 @@ public final class RowLabels {
           ScenarioKey.DB_SIZE,
           ScenarioKey.DB_HISTORY,
           ScenarioKey.DB_FREE,
-          ScenarioKey.DB_VALUE_SIZE);
+          ScenarioKey.DB_VALUE_SIZE,
+          ScenarioKey.VARIANT);
 
   private final Set<ScenarioKey> named;
 

@@ -44,12 +44,14 @@ public final class RowWords {
   private final Set<ScenarioKey> named;
   private final boolean namesLoad;
   private final boolean namesArrival;
+  private final boolean hasWholeMix;
 
   private RowWords(List<ScenarioResult> rows, Set<ScenarioKey> leftOut) {
     this.namesLoad =
         Stream.of(ScenarioKey.CLIENTS, ScenarioKey.CONNS, ScenarioKey.RATE)
             .noneMatch(leftOut::contains);
     this.namesArrival = !leftOut.contains(ScenarioKey.ARRIVAL);
+    this.hasWholeMix = rows.stream().anyMatch(row -> row.scenario().operation() == Operation.MIX);
     // the kinds of a mix differ in more than a name can tell
     List<ScenarioResult> wholes =
         rows.stream().filter(row -> !row.scenario().partOfAnother()).toList();
@@ -61,6 +63,7 @@ public final class RowWords {
     if (namesLoad ? connsTellApart(loads) : conns(loads) > 1) {
       named.add(ScenarioKey.CONNS);
     }
+    named.add(ScenarioKey.VARIANT);
     named.removeAll(leftOut);
   }
 
@@ -187,9 +190,12 @@ public final class RowWords {
     if (names(ScenarioKey.DRIVER, row)) {
       parts.add("driver " + scenario.driver().label());
     }
-    if (names(ScenarioKey.MIX, row)) {
+    if (names(ScenarioKey.MIX, row) || (scenario.partOfMix() && !isPart(row))) {
       // its shares show in the rows of its kinds
       scenario.mixed().map(Mix::name).ifPresent(parts::add);
+    }
+    if (named.contains(ScenarioKey.VARIANT)) {
+      row.key(ScenarioKey.VARIANT).ifPresent(parts::add);
     }
     return String.join(", ", parts);
   }
@@ -202,6 +208,12 @@ public final class RowWords {
       case DB_VALUE_SIZE -> "stored values of " + value + " bytes";
       default -> value + " database";
     };
+  }
+
+  /** Whether it belongs below another row; other tools report the parts of a mix but no total. */
+  public boolean isPart(ScenarioResult row) {
+    return row.scenario().partOfMix()
+        && (hasWholeMix || row.importedRow().isEmpty() || row.scenario().operation().watches());
   }
 
   private boolean names(ScenarioKey key, ScenarioResult row) {

@@ -65,7 +65,8 @@ final class CsvFormat implements ReportFormat {
           key("db_size", ScenarioKey.DB_SIZE),
           key("db_history", ScenarioKey.DB_HISTORY),
           key("db_free", ScenarioKey.DB_FREE),
-          key("db_value_size", ScenarioKey.DB_VALUE_SIZE));
+          key("db_value_size", ScenarioKey.DB_VALUE_SIZE),
+          key("variant", ScenarioKey.VARIANT));
 
   private static final ObjectWriter WRITER =
       CsvMapper.builder()
@@ -122,8 +123,10 @@ final class CsvFormat implements ReportFormat {
   }
 
   private static String maxInFlight(Line line) {
-    boolean known = line.row().importedRow().isEmpty();
-    return known && line.row().scenario().load() instanceof OpenLoad open
+    boolean imported = line.row().importedRow().isPresent();
+    // an import that does not know the limit has the highest one
+    return line.row().scenario().load() instanceof OpenLoad open
+            && !(imported && open.maxInFlight() == OpenLoad.MAX_IN_FLIGHT)
         ? Integer.toString(open.maxInFlight())
         : "";
   }

@@ -22,7 +22,7 @@ final class Words {
       case CLIENTS -> value + " clients";
       case DRIVER -> value;
       case LIMIT -> value + " keys";
-      case KEY_SET -> value;
+      case KEY_SET, VARIANT -> value;
       case WATCHERS -> value + (value.equals("1") ? " watcher" : " watchers");
       case WATCHER -> value + " watcher";
       case DB_SIZE, DB_HISTORY, DB_FREE, DB_VALUE_SIZE -> RowWords.database(key, value);

@@ -4,11 +4,9 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.core.scenario.ScenarioKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,19 +41,23 @@ final class BenchmarkText {
           "\\s*(Total|Slowest|Fastest|Average|Stddev|Requests/sec):.*|\\s*[\\d.]+% in.*"
               + "|\\s*(Response time|Latency distr).*");
 
+  private static final Set<String> PARTS_OF_REQUESTS =
+      Set.of("", "Read", "Write", "Put", "Get during watch");
+
   private final String file;
   private final Notes notes;
   private final List<RowDraft> rows = new ArrayList<>();
-  private @Nullable BenchmarkCall call;
-  private boolean callIsUsed;
+  private final BenchmarkCommands commands;
+  private final List<BenchmarkOutput.Part> parts = new ArrayList<>();
   private @Nullable String consistency;
-  private @Nullable String part;
+  private String part = "";
   private @Nullable Summary open;
   private int openedAt;
 
   private BenchmarkText(String file, Notes notes) {
     this.file = file;
     this.notes = notes;
+    this.commands = new BenchmarkCommands(file, notes);
   }
 
   /** Whether it can have a summary, without a look at each line. */
@@ -89,6 +91,7 @@ final class BenchmarkText {
       }
     }
     text.close();
+    text.endOutput();
     if (text.rows.isEmpty()) {
       throw new ImportException(file, "contains no summary from etcd's benchmark tool");
     }
@@ -121,7 +124,7 @@ final class BenchmarkText {
                 + line
                 + "'");
       }
-      takeOther(line);
+      takeOther(line, number);
     }
   }
 
@@ -172,7 +175,7 @@ final class BenchmarkText {
     return true;
   }
 
-  private void takeOther(String line) throws ImportException {
+  private void takeOther(String line, int number) throws ImportException {
     Matcher heading = HEADING.matcher(line);
     if (heading.matches() && open != null) {
       open.heading(heading.group(1));
@@ -184,24 +187,13 @@ final class BenchmarkText {
     Matcher reads = READS.matcher(line.strip());
     Matcher named = PART.matcher(line);
     close();
-    if (called.isPresent()) {
-      call = called.get();
-      callIsUsed = false;
-      consistency = null;
-      part = null;
-    } else if (reads.matches()) {
-      consistency = reads.group(1);
-      part = null;
-      forgetCallOfWrites();
+    if (called.isPresent() || reads.matches()) {
+      endOutput();
+      consistency = reads.matches() ? reads.group(1) : null;
+      part = "";
+      called.ifPresent(call -> commands.add(call, number));
     } else if (named.matches()) {
       part = named.group("mixed") == null ? named.group("other").strip() : named.group("mixed");
-    }
-  }
-
-  /** Only a range says so: the call before it, of which nothing was kept, was another. */
-  private void forgetCallOfWrites() {
-    if (call != null && !call.subcommand().equals("range")) {
-      call = null;
     }
   }
 
@@ -211,18 +203,32 @@ final class BenchmarkText {
       return;
     }
     open = null;
+    RowDraft row = row(summary);
+    if (!part.equals("Write")) {
+      endOutput();
+    }
+    parts.add(new BenchmarkOutput.Part(part, summary, row));
+    rows.add(row);
+    // the writes of txn-mixed follow its reads
+    if (!part.equals("Read")) {
+      endOutput();
+    }
+    part = "";
+  }
+
+  private RowDraft row(Summary summary) throws ImportException {
     Optional<String> missing = summary.missing();
     if (missing.isPresent()) {
       throw new ImportException(
           place(openedAt), "the output is truncated: this summary has no " + missing.get());
     }
-    RowDraft row = new RowDraft(place(openedAt));
-    if (callIsUsed && part == null) {
-      // another call made this output, and nobody kept it
-      call = null;
+    if (!PARTS_OF_REQUESTS.contains(part)) {
+      throw new ImportException(
+          place(openedAt),
+          "'" + part + " summary' does not measure requests; only put and range can be imported");
     }
+    RowDraft row = new RowDraft(place(openedAt));
     try {
-      tellScenario(row.scenario());
       summary.tell(row.figures());
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new ImportException(place(openedAt), String.valueOf(e.getMessage()));
@@ -230,73 +236,16 @@ final class BenchmarkText {
     if (!summary.counted()) {
       notes.warn(
           place(openedAt)
-              + ": this summary has no histogram, so the numbers of total and failed requests are"
-              + " unknown");
+              + ": this summary has no histogram, so the numbers of total and failed requests are unknown");
     }
-    rows.add(row);
-    callIsUsed = true;
-    consistency = null;
-    part = null;
+    return row;
   }
 
-  private void tellScenario(ScenarioDraft scenario) throws ImportException {
-    boolean mixed = "Read".equals(part) || "Write".equals(part);
-    BenchmarkCall known = call;
-    if (known != null) {
-      known.tell(scenario);
-      if (known.throttled()) {
-        notes.warn(
-            place(openedAt)
-                + ": --rate makes clients wait between requests, so the number of requests in"
-                + " flight is unknown");
-      }
+  private void endOutput() throws ImportException {
+    if (!parts.isEmpty()) {
+      commands.pair(new BenchmarkOutput(consistency, parts));
+      parts.clear();
+      consistency = null;
     }
-    if (mixed) {
-      scenario.forget(ScenarioKey.CLIENTS);
-      notes.warn(
-          place(openedAt)
-              + ": txn-mixed uses the same clients for reads and writes, so the number of clients"
-              + " per operation is unknown");
-    }
-    operation(mixed).ifPresent(operation -> scenario.put(ScenarioKey.OPERATION, operation.label()));
-    String read =
-        consistency != null || known == null ? consistency : known.consistency().orElse(null);
-    boolean range = operation(mixed).filter(o -> o == Operation.RANGE).isPresent();
-    if (range && "Get during watch".equals(part)) {
-      scenario.put(ScenarioKey.CONSISTENCY, Consistency.SERIALIZABLE.label());
-    } else if (range && read != null) {
-      scenario.put(ScenarioKey.CONSISTENCY, read);
-    }
-  }
-
-  private Optional<Operation> operation(boolean mixed) throws ImportException {
-    if (mixed) {
-      return Optional.of("Read".equals(part) ? Operation.RANGE : Operation.PUT);
-    }
-    if (part != null) {
-      return switch (part) {
-        case "Put" -> Optional.of(Operation.PUT);
-        case "Get during watch" -> Optional.of(Operation.RANGE);
-        default ->
-            throw new ImportException(
-                place(openedAt),
-                "'"
-                    + part
-                    + " summary' does not measure requests; only put and range can be imported");
-      };
-    }
-    if (call != null) {
-      return switch (call.subcommand()) {
-        case "put", "txn-put" -> Optional.of(Operation.PUT);
-        case "range" -> Optional.of(Operation.RANGE);
-        default ->
-            throw new ImportException(
-                place(openedAt),
-                "benchmark "
-                    + call.subcommand()
-                    + " cannot be imported; only put and range are supported");
-      };
-    }
-    return consistency == null ? Optional.empty() : Optional.of(Operation.RANGE);
   }
 }

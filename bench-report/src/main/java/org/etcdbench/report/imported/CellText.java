@@ -19,6 +19,11 @@ final class CellText {
               + " [^>]*)?>|<br\\s*/?>|&nbsp;|~~.+?~~|\\[\\^[^\\]]+\\]"
               + "|\\(?\\s*(?:±|\\+/-)\\s*[\\d.,]+\\s*%?\\s*\\)?");
 
+  /** The change against an earlier figure, as in {@code 410 (+8%)} or {@code 3.1 ms [-6%]}. */
+  private static final Pattern CHANGE =
+      Pattern.compile(
+          "(?<=\\S)\\s?[(\\[]\\s?(?:[+\\-\u2013\u2191\u2193\u25b2\u25bc]\\s?[\\d.,]{1,20}\\s?[%x\u00d7]?|[\\d.,]{1,20}\\s?[%x\u00d7])\\s?[)\\]]$");
+
   private static final Pattern RAISED = Pattern.compile("<sup>\\s*([^<]*?)\\s*</sup>");
   private static final Pattern LINK = Pattern.compile("!?\\[([^\\]]*)\\]\\([^)]*\\)");
   private static final Pattern STRESSED = Pattern.compile("(\\*\\*|`|\\*)(?=\\S)(.+?)(?<=\\S)\\1");
@@ -47,6 +52,11 @@ final class CellText {
   static Optional<String> of(String cell) {
     String text = plain(cell);
     return EMPTY.contains(text.toLowerCase(Locale.ROOT)) ? Optional.empty() : Optional.of(text);
+  }
+
+  /** A figure without the change that follows it. */
+  static String withoutChange(String text) {
+    return CHANGE.matcher(text).replaceFirst("").strip();
   }
 
   private static String plain(String cell) {

@@ -19,7 +19,7 @@ final class DistinctRows {
    *
    * @throws ImportException naming both, if two have
    */
-  static void check(List<ScenarioResult> rows) throws ImportException {
+  static void check(List<ScenarioResult> rows, String unreadColumns) throws ImportException {
     Map<List<Optional<String>>, ScenarioResult> seen = new HashMap<>();
     for (ScenarioResult row : rows) {
       ScenarioResult first = seen.putIfAbsent(row.keys(), row);
@@ -33,6 +33,7 @@ final class DistinctRows {
                 + (sameVersion(row, first)
                     ? ". Specify a parameter that distinguishes the two rows, or import them"
                         + " separately"
+                        + unreadColumns
                     : ". The rows differ only in etcd version, and a result cannot contain the"
                         + " same test twice. Import each version from a separate file, then"
                         + " compare the results"));

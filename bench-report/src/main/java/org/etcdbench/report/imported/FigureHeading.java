@@ -29,7 +29,7 @@ final class FigureHeading {
             + "(?:s|secs?|seconds?|秒)"),
     THROUGHPUT("(?<kilo>k)?(?:qps|tps|rps|ops|iops)|throughput|吞吐[量率]?|每秒(?:请求|操作|查询|事务|写入|读取)?数?"),
     PERCENTILE(
-        "p\\s?(?<digits>\\d{2}\\.\\d+|\\d{2,5})|(?<pct>\\d{2,3}(?:\\.\\d+)?)\\s?(?:%|th|st|nd|rd|分位[数值]?)"),
+        "t?p\\s?(?<digits>\\d{2}\\.\\d+|\\d{2,5})|(?<pct>\\d{2,3}(?:\\.\\d+)?)\\s?(?:%ile|%|th|st|nd|rd|percentile|pctl?|百?分位[数值]?)"),
     MEDIAN("median|中位数?|中值"),
     MEAN("averages?|avg\\.?|mean|平均值?|均值"),
     LEAST("min(?:imum)?\\.?|least|fastest|lowest|最小值?|最低|最快"),
@@ -47,7 +47,7 @@ final class FigureHeading {
         "ns|nanoseconds?|us|\u03bcs|usecs?|microseconds?|ms|msecs?|millis|milliseconds?|s|secs?|seconds?"
             + "|纳秒|微秒|毫秒|秒"),
     FILLER(
-        "per|requests?|reqs?|operations?|each|of|the|in|for|a|etcd|client|cluster|percentiles?|quantiles?|单位|每个?|请求|操作|的|个|次|值");
+        "per|requests?|reqs?|operations?|each|of|the|in|for|a|etcd|client|cluster|percentiles?|%ile|pctl?|at|quantiles?|单位|每个?|请求|操作|的|个|次|值");
 
     /** Latin words end where no letter follows; Chinese ones have no blanks between them. */
     private static final String EDGE = "(?:(?<![a-z0-9])|(?![a-z0-9]))";
@@ -171,6 +171,12 @@ final class FigureHeading {
           : Optional.empty();
     }
     boolean statistic = words.stream().anyMatch(STATISTICS::contains);
+    // the average of a percentile over several runs
+    if (kinds.size() == 2
+        && (words.contains(Word.PERCENTILE) || words.contains(Word.MEDIAN))
+        && kinds.get(0).equals(LatencyKind.MEAN)) {
+      kinds.remove(0);
+    }
     if (kinds.size() > 1
         || zeros > 0
         || words.contains(Word.TOTAL)

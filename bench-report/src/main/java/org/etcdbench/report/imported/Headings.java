@@ -19,6 +19,9 @@ final class Headings {
           "^(?:the )?(?:total )?(?:(?:number|no\\.?|nr\\.?|num|count|amount) (?:of )?)?"
               + "(?:concurrent |parallel |total |etcd |grpc )*|(?: count| number| num| ?总数| ?数量| ?个数| ?数目)$");
 
+  /** Far more than any known heading; longer text could exhaust the stack of a pattern. */
+  private static final int MAX_CHARS = 200;
+
   private static final Map<String, Column> NAMES = new HashMap<>();
 
   static {
@@ -62,6 +65,7 @@ final class Headings {
     key(ScenarioKey.DB_HISTORY, "db history");
     key(ScenarioKey.DB_FREE, "db free");
     key(ScenarioKey.DB_VALUE_SIZE, "db value size");
+    key(ScenarioKey.VARIANT, "variant");
     put(Column.Plain.REQUESTS, "requests", "number of keys", "keys", "key count", "operations");
     put(Column.Plain.REQUESTS, "request count", "request number", "number of operations");
     put(Column.Plain.REQUESTS, "请求数", "请求总数", "总请求数", "请求", "请求量", "key 数量", "key数量");
@@ -87,6 +91,9 @@ final class Headings {
 
   /** What a heading means; {@link Column.Plain#UNREAD} if it is not known. */
   static Column of(String heading) {
+    if (heading.length() > MAX_CHARS) {
+      return Column.Plain.UNREAD;
+    }
     String text = CellText.heading(heading);
     Column exact = NAMES.get(plain(text));
     if (exact != null) {

@@ -13,7 +13,11 @@ public enum ImportFormat {
   /** A Markdown file with tables. */
   MARKDOWN("a Markdown table"),
   /** A table of comma, semicolon or tab separated values. */
-  CSV("a CSV table");
+  CSV("a CSV table"),
+  /** The summary table of dbtester. */
+  DBTESTER("dbtester"),
+  /** The text that {@code etcdctl check perf} prints. */
+  CHECK_PERF("etcdctl check perf");
 
   private final String origin;
 
@@ -23,7 +27,7 @@ public enum ImportFormat {
 
   /** The name used on the command line. */
   public String label() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** What such a file comes from, for people. */

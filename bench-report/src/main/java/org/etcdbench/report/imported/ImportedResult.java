@@ -21,7 +21,7 @@ public final class ImportedResult {
    * @throws ImportException naming both, if a row of one is also one of another
    */
   public static void requireDistinctRows(List<ImportedFile> files) throws ImportException {
-    DistinctRows.check(files.stream().flatMap(file -> file.rows().stream()).toList());
+    DistinctRows.check(files.stream().flatMap(file -> file.rows().stream()).toList(), "");
   }
 
   /**

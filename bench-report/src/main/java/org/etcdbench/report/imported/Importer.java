@@ -21,6 +21,9 @@ public final class Importer {
   /** A profile makes half as many tests at most. */
   private static final int MOST_LINES = 20_000;
 
+  /** Some patterns take time with the square of a line's length. */
+  private static final int MAX_LINE_CHARS = 4000;
+
   private final GivenKeys given;
   private final @Nullable ImportFormat forced;
 
@@ -57,8 +60,9 @@ public final class Importer {
               + MOST_LINES
               + "; each row must describe one test, not one request");
     }
-    List<String> lines = LogPrefix.removed(all);
     Notes notes = new Notes();
+    boolean json = text.stripLeading().startsWith("{");
+    List<String> lines = LogPrefix.removed(withoutLongLines(name, all, json ? new Notes() : notes));
     ImportFormat format = forced == null ? Recognition.of(name, text, lines) : forced;
     List<ScenarioResult> rows = new ArrayList<>();
     for (RowDraft draft : drafts(format, name, text, lines, notes)) {
@@ -67,9 +71,37 @@ public final class Importer {
     if (rows.isEmpty()) {
       throw new ImportException(name, "the file has no data rows");
     }
-    DistinctRows.check(rows);
+    DistinctRows.check(rows, notes.unread());
     checkVersion(notes);
     return new ImportedFile(name, content, format, rows, notes.etcdVersions(), notes.warnings());
+  }
+
+  /** Such lines are embedded images and the like. JSON is parsed from the whole text instead. */
+  private static List<String> withoutLongLines(String name, List<String> all, Notes notes)
+      throws ImportException {
+    List<String> lines = new ArrayList<>(all);
+    for (int i = 0; i < lines.size(); i++) {
+      if (lines.get(i).length() > MAX_LINE_CHARS) {
+        // a progress bar redraws its line after each carriage return
+        String line = lines.get(i).stripTrailing();
+        String shown = line.substring(line.lastIndexOf('\r') + 1);
+        String place = name + ", line " + (i + 1);
+        if (shown.length() <= MAX_LINE_CHARS) {
+          lines.set(i, shown);
+        } else if (shown.stripLeading().startsWith("|")) {
+          throw new ImportException(
+              place,
+              "a row may have at most "
+                  + MAX_LINE_CHARS
+                  + " characters; remove columns that are not needed");
+        } else {
+          notes.warn(
+              place + ": skipped, because it has more than " + MAX_LINE_CHARS + " characters");
+          lines.set(i, "");
+        }
+      }
+    }
+    return lines;
   }
 
   private void checkVersion(Notes notes) {
@@ -95,6 +127,8 @@ public final class Importer {
       case BENCHMARK -> BenchmarkText.rows(name, lines, notes);
       case PERFDASH -> perfdash(name, text, notes);
       case MARKDOWN -> tables(name, MarkdownTables.of(name, lines, notes), notes);
+      case DBTESTER -> DbtesterText.rows(name, lines, notes);
+      case CHECK_PERF -> CheckPerfText.rows(name, lines, notes);
       case CSV -> tables(name, CsvTables.of(name, lines), notes);
     };
   }

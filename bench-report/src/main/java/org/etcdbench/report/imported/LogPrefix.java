@@ -13,12 +13,14 @@ import java.util.regex.Pattern;
  */
 final class LogPrefix {
   private static final Pattern BEGIN =
-      Pattern.compile("(?<prefix>.*?\\S.*?)(?:Summary|Error distribution|Put summary):\\s*");
+      Pattern.compile(
+          "(?<prefix>\\s{0,100}+\\S.{0,300}?)(?:Summary|Error distribution|Put summary):\\s*");
   private static final String NEXT = "\\s*(?:Total:\\s.*secs\\..*|\\[\\d+\\]\\s.*)";
 
   /** A table's rule, and how any other of its lines begins. */
   private static final Pattern RULE =
-      Pattern.compile("(?<prefix>.*?[^\\s|+:-].*?\\s)(?:\\|\\s*:?-{2,}|\\+-{2,}).*");
+      Pattern.compile(
+          "(?<prefix>[\\s|+:-]{0,100}+[^\\s|+:-].{0,300}?\\s)(?:\\|\\s*:?-{2,}|\\+-{2,}).*");
 
   private static final String ROW = "\\s*[|+].*";
 

@@ -12,9 +12,15 @@ final class MarkdownTables {
   private static final String DASHES = "\\s*:?[-=]+:?\\s*";
   private static final Pattern RULE =
       Pattern.compile(
-          "\\s*[|+]?" + DASHES + "(?:[|+]" + DASHES + ")+[|+]?\\s*|\\s*[|+]" + DASHES + "[|+]\\s*");
+          "\\s*[|+]?"
+              + DASHES
+              + "(?:[|+]"
+              + DASHES
+              + ")++[|+]?\\s*|\\s*[|+]"
+              + DASHES
+              + "[|+]\\s*");
   private static final Pattern BAR = Pattern.compile("(?<!\\\\)\\|");
-  private static final Pattern QUOTE = Pattern.compile("^\\s*(?:>\\s*)+|^\\s+(?=[|+])");
+  private static final Pattern QUOTE = Pattern.compile("^\\s*(?:>\\s*)++|^\\s+(?=[|+])");
   private static final Pattern LINE_OF_BOX = Pattern.compile("[\u2500\u2501\u2550]");
   private static final Pattern BAR_OF_BOX = Pattern.compile("[\u2502\u2503\u2551]");
   private static final Pattern CROSS_OF_BOX =

@@ -37,9 +37,9 @@ final class PerfdashJson {
   private static final Map<String, Operation> OPERATIONS =
       Map.of(
           "PUT", Operation.PUT,
-          "TXN-PUT", Operation.PUT,
+          "TXN-PUT", Operation.TXN,
           "RANGE", Operation.RANGE,
-          "TXN-MIXED-READ", Operation.RANGE,
+          "TXN-MIXED-READ", Operation.LIST,
           "TXN-MIXED-WRITE", Operation.PUT);
 
   private PerfdashJson() {}
@@ -51,7 +51,8 @@ final class PerfdashJson {
     } catch (JsonProcessingException e) {
       String what = e instanceof JsonParseException ? "invalid JSON: " : "";
       throw new ImportException(
-          file + ", line " + e.getLocation().getLineNr(), what + e.getOriginalMessage());
+          e.getLocation() == null ? file : file + ", line " + e.getLocation().getLineNr(),
+          what + e.getOriginalMessage());
     }
   }
 
@@ -84,12 +85,20 @@ final class PerfdashJson {
   private static RowDraft row(String place, JsonNode item, Notes notes) throws ImportException {
     RowDraft row = new RowDraft(place);
     JsonNode label = item.path("labels").path("Operation");
-    Operation operation = OPERATIONS.get(label.asText().strip().toUpperCase(Locale.ROOT));
+    String name = label.asText().strip().toUpperCase(Locale.ROOT);
+    Operation operation = OPERATIONS.get(name);
     if (operation == null) {
       throw new ImportException(
           place + ".labels.Operation", "must be \"PUT\" or \"RANGE\", got: " + text(label));
     }
     row.scenario().put(ScenarioKey.OPERATION, operation.label());
+    if (operation == Operation.RANGE) {
+      row.scenario().presumeRange();
+    } else if (operation == Operation.TXN) {
+      row.scenario().addVariant("txn-put");
+    } else if (name.startsWith("TXN-MIXED")) {
+      row.scenario().put(ScenarioKey.MIX, "txn-mixed");
+    }
     JsonNode unitNode = item.path("unit");
     double unit =
         Cells.timeUnit(unitNode.asText())

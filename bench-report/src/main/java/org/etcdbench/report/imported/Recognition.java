@@ -1,13 +1,14 @@
 package org.etcdbench.report.imported;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** Tells what a file is by its content. */
 final class Recognition {
   /** Comments may stand before it, where somebody wrote it by hand. */
-  private static final Pattern JSON = Pattern.compile("\\s*(?://.*\\s+)*[\\[{]");
+  private static final Pattern JSON = Pattern.compile("\\s*(?://.*\\s+)*+[\\[{]");
 
   private static final Pattern MARKUP = Pattern.compile("\\s*<[?!a-zA-Z]");
 
@@ -19,19 +20,32 @@ final class Recognition {
    * @throws ImportException if it is none of those, or could be two
    */
   static ImportFormat of(String name, String text, List<String> lines) throws ImportException {
-    boolean benchmark = BenchmarkText.in(lines);
-    boolean markdown = MarkdownTables.in(lines);
-    if (benchmark && markdown) {
+    List<ImportFormat> found = new ArrayList<>();
+    if (BenchmarkText.in(lines)) {
+      found.add(ImportFormat.BENCHMARK);
+    }
+    if (CheckPerfText.in(text)) {
+      found.add(ImportFormat.CHECK_PERF);
+    }
+    if (DbtesterText.in(text)) {
+      found.add(ImportFormat.DBTESTER);
+    } else if (MarkdownTables.in(lines)) {
+      found.add(ImportFormat.MARKDOWN);
+    }
+    if (found.size() > 1) {
       throw new ImportException(
           name,
-          "contains both Markdown tables and output from etcd's benchmark tool; select one with"
-              + " --from benchmark or --from markdown");
+          "contains both "
+              + words(found.get(1))
+              + " and "
+              + words(found.get(0))
+              + "; select one with --from "
+              + found.get(0).label()
+              + " or --from "
+              + found.get(1).label());
     }
-    if (benchmark) {
-      return ImportFormat.BENCHMARK;
-    }
-    if (markdown) {
-      return ImportFormat.MARKDOWN;
+    if (!found.isEmpty()) {
+      return found.get(0);
     }
     if (JSON.matcher(text).lookingAt()) {
       return jsonOrCsv(name, text, lines);
@@ -51,6 +65,14 @@ final class Recognition {
             + "; if the file is in a supported format ("
             + ImportFormat.labels()
             + "), specify it with --from");
+  }
+
+  private static String words(ImportFormat format) {
+    return switch (format) {
+      case MARKDOWN -> "Markdown tables";
+      case BENCHMARK -> "output from etcd's benchmark tool";
+      default -> "output from " + format.origin();
+    };
   }
 
   private static ImportFormat json(String name, JsonNode root) throws ImportException {

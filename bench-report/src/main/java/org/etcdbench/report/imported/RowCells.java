@@ -26,7 +26,7 @@ final class RowCells {
 
   /** Takes a cell for what it tells of how numbers are written here. */
   void learn(String cell, Column column) {
-    kind(column).ifPresent(kind -> cells.learn(cell.strip(), kind));
+    kind(column).ifPresent(kind -> cells.learn(CellText.withoutChange(cell.strip()), kind));
   }
 
   private static Optional<Kind> kind(Column column) {
@@ -58,7 +58,8 @@ final class RowCells {
             KEY_SET,
             MIX,
             WATCHER,
-            DB_SIZE ->
+            DB_SIZE,
+            VARIANT ->
             Optional.empty();
       };
     }
@@ -82,9 +83,9 @@ final class RowCells {
     if (column instanceof Column.Key key) {
       take(text, key.key(), draft.scenario());
     } else if (column instanceof Column.Latency latency) {
-      takeLatency(cells.latency(text), latency, draft.figures(), place);
+      takeLatency(cells.latency(CellText.withoutChange(text)), latency, draft.figures(), place);
     } else if (column instanceof Column.Qps qps) {
-      draft.figures().okPerSec(cells.perSec(text, qps.zeros()));
+      draft.figures().okPerSec(cells.perSec(CellText.withoutChange(text), qps.zeros()));
     } else if (column instanceof Column.Plain plain) {
       takePlain(text, plain, draft);
     }
@@ -102,7 +103,7 @@ final class RowCells {
       case CONSISTENCY -> Words.consistency(text, scenario);
       case KEY_SIZE, VALUE_SIZE, DB_VALUE_SIZE -> scenario.put(key, cells.bytes(text));
       case RATE -> scenario.put(key, cells.decimal(text));
-      case ARRIVAL, DRIVER, KEY_SET, MIX, WATCHER, DB_SIZE -> scenario.put(key, text);
+      case ARRIVAL, DRIVER, KEY_SET, MIX, WATCHER, DB_SIZE, VARIANT -> scenario.put(key, text);
       case MEMBERS -> scenario.put(key, Long.toString(cells.whole(text, Kind.MEMBERS)));
       case CONNS, CLIENTS, KEY_SPACE, LIMIT, TTL, WATCHERS, DB_HISTORY, DB_FREE ->
           scenario.put(key, Long.toString(cells.whole(text, Kind.COUNT)));

@@ -30,6 +30,7 @@ final class RowDraft {
   private final List<Finding> findings = new ArrayList<>();
   private final Map<ScenarioKey, Blank> blanks = new EnumMap<>(ScenarioKey.class);
   private @Nullable String etcdVersion;
+  private String mismatch = "";
 
   /** A blank cell below one that says something: it may have been merged with it. */
   private record Blank(String place, String above) {}
@@ -71,6 +72,12 @@ final class RowDraft {
     blanks.put(key, new Blank(place, above));
   }
 
+  /** The command before it cannot have produced it, so its settings are unknown. */
+  void mismatch(String why, Notes notes) {
+    mismatch = "; " + why;
+    notes.warn(source + ": " + why);
+  }
+
   void add(Finding finding) {
     findings.add(finding);
   }
@@ -89,6 +96,10 @@ final class RowDraft {
     }
     require(ScenarioKey.OPERATION, "the operation", "operation=put (or range)", notes);
     require(ScenarioKey.MEMBERS, "the number of members", "members=3", notes);
+    if (scenario.presumesRange()) {
+      notes.warn(
+          "reads without their command line are taken to be of one key; for other reads, set -p operation=list, keys or count");
+    }
     if (etcdVersion == null && !given.etcdVersion().isEmpty()) {
       etcdVersion = given.etcdVersion();
     }
@@ -132,7 +143,12 @@ final class RowDraft {
     }
     throw new ImportException(
         source,
-        "does not specify " + what + "; set it for all rows with -p " + example + notes.unread());
+        "does not specify "
+            + what
+            + "; set it for all rows with -p "
+            + example
+            + notes.unread()
+            + mismatch);
   }
 
   private ScenarioResult row(Scenario known, ImportedFigures all) {

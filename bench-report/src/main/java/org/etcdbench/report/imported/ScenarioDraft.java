@@ -39,8 +39,13 @@ final class ScenarioDraft {
   private static final IterationLength ANY_LENGTH = new IterationLength.Time(Duration.ofSeconds(1));
   private static final int ANY_MEMBERS = 3;
   private static final int ANY_KEY_SIZE = 8;
+  private static final int MAX_VARIANT_CHARS = 120;
 
   private final Map<ScenarioKey, String> known = new EnumMap<>(ScenarioKey.class);
+
+  private KeyOrder keyOrder = KeyOrder.SEQUENTIAL;
+  private int maxInFlight = OpenLoad.MAX_IN_FLIGHT;
+  private boolean presumedRange;
 
   /**
    * Sets a key.
@@ -49,6 +54,33 @@ final class ScenarioDraft {
    */
   void put(ScenarioKey key, String value) {
     known.put(key, checked(key, value));
+  }
+
+  /** Adds to what distinguishes the row beyond the other keys. */
+  void addVariant(String text) {
+    put(
+        ScenarioKey.VARIANT,
+        get(ScenarioKey.VARIANT).map(before -> before + ", ").orElse("") + text);
+  }
+
+  void keyOrder(KeyOrder order) {
+    keyOrder = order;
+  }
+
+  /** The clients of a load with a rate, which bound its requests in flight. */
+  void maxInFlight(int clients) {
+    maxInFlight = Math.min(clients, OpenLoad.MAX_IN_FLIGHT);
+  }
+
+  /** The source shows a read, but not of how many keys; the user may name any kind of read. */
+  void presumeRange() {
+    put(ScenarioKey.OPERATION, Operation.RANGE.label());
+    presumedRange = true;
+  }
+
+  /** Whether nobody has said what kind of read it is. */
+  boolean presumesRange() {
+    return presumedRange;
   }
 
   void forget(ScenarioKey key) {
@@ -64,6 +96,13 @@ final class ScenarioDraft {
     boolean ofRange = key == ScenarioKey.CONSISTENCY;
     if (ofRange && !reads(known.get(ScenarioKey.OPERATION))) {
       return true;
+    }
+    if (key == ScenarioKey.OPERATION && presumedRange && reads(value)) {
+      presumedRange = false;
+      known.remove(key);
+    }
+    if (key == ScenarioKey.CLIENTS && maxInFlight != OpenLoad.MAX_IN_FLIGHT) {
+      return value.equals(Integer.toString(maxInFlight));
     }
     return known.computeIfAbsent(key, k -> value).equals(value);
   }
@@ -90,7 +129,7 @@ final class ScenarioDraft {
             number(ScenarioKey.KEY_SIZE, ANY_KEY_SIZE),
             number(ScenarioKey.VALUE_SIZE, 0),
             whole(ScenarioKey.KEY_SPACE, 1),
-            KeyOrder.SEQUENTIAL,
+            keyOrder,
             0),
         new Iterations(0, ANY_LENGTH),
         new Iterations(1, ANY_LENGTH),
@@ -102,7 +141,18 @@ final class ScenarioDraft {
         known.get(ScenarioKey.KEY_SET),
         ttl(operation),
         watching(),
-        database());
+        database(),
+        variant());
+  }
+
+  private @Nullable String variant() {
+    String text = known.get(ScenarioKey.VARIANT);
+    if (text != null
+        && (text.length() > MAX_VARIANT_CHARS || text.chars().anyMatch(Character::isISOControl))) {
+      throw new IllegalArgumentException(
+          "a label must be one line of at most " + MAX_VARIANT_CHARS + " characters");
+    }
+    return text;
   }
 
   private @Nullable Database database() {
@@ -143,6 +193,12 @@ final class ScenarioDraft {
     return new Mix(List.of(new Call(Operation.PUT, null, null, any, null, 1, null)), name);
   }
 
+  /** Whether its operation reads if this one reads, or writes if this one writes. */
+  boolean hasOperationLike(Operation other) {
+    Operation own = constant(ScenarioKey.OPERATION, Operation.values(), other);
+    return own != Operation.MIX && (other.writes() ? own.writes() : own.hasConsistency());
+  }
+
   private static boolean reads(@Nullable String operation) {
     return Stream.of(Operation.values())
         .anyMatch(one -> one.hasConsistency() && one.label().equals(operation));
@@ -161,7 +217,12 @@ final class ScenarioDraft {
         conns,
         new Rate.Constant(decimal(rate.get())),
         constant(ScenarioKey.ARRIVAL, Arrival.values(), Arrival.CONSTANT),
-        OpenLoad.MAX_IN_FLIGHT);
+        maxInFlight);
+  }
+
+  /** The known keys, to tell rows apart. */
+  Map<ScenarioKey, String> known() {
+    return Map.copyOf(known);
   }
 
   /** Keys that such a scenario has, and of which nothing is known. */
@@ -185,7 +246,8 @@ final class ScenarioDraft {
       alone.known.put(ScenarioKey.OPERATION, Operation.RANGE.label());
     } else if (key == ScenarioKey.LIMIT) {
       alone.known.put(ScenarioKey.OPERATION, Operation.LIST.label());
-    } else if (key == ScenarioKey.ARRIVAL) {
+    } else if (key == ScenarioKey.ARRIVAL
+        || (key == ScenarioKey.OPERATION && value.equals(Operation.EXPIRY.label()))) {
       alone.known.put(ScenarioKey.RATE, "1");
     } else if (Set.of(ScenarioKey.DB_HISTORY, ScenarioKey.DB_FREE, ScenarioKey.DB_VALUE_SIZE)
         .contains(key)) {

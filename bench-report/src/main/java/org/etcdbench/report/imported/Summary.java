@@ -111,6 +111,29 @@ final class Summary {
         : Optional.empty();
   }
 
+  /** The fewest requests that it can be of; exact if it has a histogram. */
+  long leastRequests() {
+    return histogram ? counted + errors : errors + (long) Math.floor(estimatedRequests(-1));
+  }
+
+  /** The most requests that it can be of. */
+  long mostRequests() {
+    return histogram ? counted + errors : errors + (long) Math.ceil(estimatedRequests(1));
+  }
+
+  /** Time times throughput, with the time rounded the other way, and 1% for figures cut by hand. */
+  private double estimatedRequests(int sign) {
+    BigDecimal total = seconds.get("Total");
+    if (total == null || perSec == null) {
+      return 0;
+    }
+    double requests =
+        (total.doubleValue() + sign * total.ulp().doubleValue())
+            * perSec.doubleValue()
+            * (1 + sign / PERCENT);
+    return Math.max(0, Math.min(Integer.MAX_VALUE, requests));
+  }
+
   void tell(FiguresDraft figures) {
     if (perSec != null) {
       figures.okPerSec(Quantity.of(perSec, 1));

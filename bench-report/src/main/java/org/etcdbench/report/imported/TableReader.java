@@ -75,7 +75,7 @@ final class TableReader {
         cells.learn(row.cells().get(i), columns.get(i));
       }
     }
-    List<RowDraft> rows = new ArrayList<>();
+    List<LabelColumns.Labeled> labeled = new ArrayList<>();
     @Nullable RowDraft above = null;
     for (int i = 0; i < whole.size(); i++) {
       TextTable.Row row = whole.get(i);
@@ -83,11 +83,13 @@ final class TableReader {
         RowDraft draft = row(row, subject);
         markBlanks(table.rows().get(i), draft, above);
         if (subjects.size() < 2 || draft.figures().any()) {
-          rows.add(draft);
+          labeled.add(new LabelColumns.Labeled(row, draft));
         }
         above = draft;
       }
     }
+    noteUnread(LabelColumns.take(columns, table.headings(), labeled));
+    List<RowDraft> rows = labeled.stream().map(LabelColumns.Labeled::draft).toList();
     title.ifPresent(said -> takeTitle(said, rows));
     return rows;
   }
@@ -114,19 +116,23 @@ final class TableReader {
 
   private void checkHeadings() throws ImportException {
     Set<Object> seen = new LinkedHashSet<>();
-    List<String> unread = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
-      String heading = table.headings().get(i);
-      if (columns.get(i) == Column.Plain.UNREAD) {
-        if (!heading.isBlank()) {
-          unread.add("'" + heading + "'");
-        } else if (says(i)) {
-          unread.add("column " + (i + 1) + " (no header)");
-        }
-      } else if (!seen.add(meaning(columns.get(i)))) {
+      if (columns.get(i) != Column.Plain.UNREAD && !seen.add(meaning(columns.get(i)))) {
         throw new ImportException(
             place(table.headingLine(), i),
             "another column has the same meaning; remove one of them");
+      }
+    }
+  }
+
+  private void noteUnread(List<Integer> labels) {
+    List<String> unread = new ArrayList<>();
+    for (int i = 0; i < columns.size(); i++) {
+      String heading = table.headings().get(i);
+      if (columns.get(i) == Column.Plain.UNREAD
+          && !labels.contains(i)
+          && (!heading.isBlank() || says(i))) {
+        unread.add(heading.isBlank() ? "column " + (i + 1) + " (no header)" : "'" + heading + "'");
       }
     }
     if (!unread.isEmpty()) {
@@ -211,6 +217,7 @@ final class TableReader {
   private void tellSubject(Subject subject, RowDraft draft) throws ImportException {
     if (subject.operation() != null
         && !draft.scenario().fill(ScenarioKey.OPERATION, subject.operation().label())
+        && !draft.scenario().hasOperationLike(subject.operation())
         && draft.figures().any()) {
       throw new ImportException(
           draft.source(),

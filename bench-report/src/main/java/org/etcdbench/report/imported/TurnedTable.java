@@ -17,13 +17,13 @@ final class TurnedTable {
   /** The same with a row for each column; empty if its headings stand above. */
   static Optional<TextTable> of(TextTable table) {
     int columns = table.headings().size();
+    if (columns < 2 || table.rows().stream().anyMatch(row -> row.cells().size() != columns)) {
+      return Optional.empty();
+    }
     List<String> headings = new ArrayList<>();
     headings.add(corner(table));
     table.rows().forEach(row -> headings.add(row.cells().get(0)));
-    if (columns < 2
-        || Headings.in(table.headings())
-        || !Headings.in(headings)
-        || table.rows().stream().anyMatch(row -> row.cells().size() != columns)) {
+    if (Headings.in(table.headings()) || !Headings.in(headings)) {
       return Optional.empty();
     }
     List<TextTable.Row> rows = new ArrayList<>();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -25,11 +26,16 @@ final class Words {
   private static final String NODES = " ?(?:的)?(?:节点|成员|服务器|实例|副本)?";
 
   private static final List<Word<Operation>> OPERATIONS =
-      List.of(
-          new Word<>(Operation.PUT, "(?:txn )?puts?|writes?|writing|w|写入?(?:操作|请求)?"),
-          new Word<>(Operation.RANGE, "ranges?|reads?|reading|gets?|r|读取?(?:操作|请求)?"),
-          new Word<>(Operation.TXN, "txns?|transactions?"),
-          new Word<>(Operation.LIST, "lists?|listing"));
+      Stream.concat(
+              Stream.of(
+                  new Word<>(Operation.PUT, "(?:txn )?puts?|writes?|writing|w|写入?(?:操作|请求)?"),
+                  new Word<>(Operation.RANGE, "ranges?|reads?|reading|gets?|r|读取?(?:操作|请求)?"),
+                  new Word<>(Operation.TXN, "txns?|transactions?"),
+                  new Word<>(Operation.LIST, "lists?|listing")),
+              // the names in etcd-bench's own files and tables
+              Stream.of(Operation.values())
+                  .map(one -> new Word<>(one, lower(one.label()) + "|" + lower(one.noun()))))
+          .toList();
   private static final List<Word<Consistency>> CONSISTENCIES =
       List.of(
           new Word<>(
@@ -100,7 +106,9 @@ final class Words {
 
   private static IllegalArgumentException notOperation(String text) {
     return new IllegalArgumentException(
-        "must be put (write, 写), range (read, 读), txn or list, got: '" + text + "'");
+        "must be put (write, 写), range (read, 读), txn, list or another operation of a profile, got: '"
+            + text
+            + "'");
   }
 
   /**
@@ -110,6 +118,12 @@ final class Words {
     String lower = lower(text);
     if (meaning(OPERATIONS, lower).isPresent() || meaning(CONSISTENCIES, lower).isPresent()) {
       return List.of(lower);
+    }
+    String[] first = lower.split(" ", 2);
+    if (first.length == 2
+        && meaning(CONSISTENCIES, first[0]).isPresent()
+        && meaning(OPERATIONS, first[1]).isPresent()) {
+      return List.of(first);
     }
     return Pattern.compile("[\\s()\\[\\]/,:]+")
         .splitAsStream(lower)

@@ -151,7 +151,7 @@ final class Summarizer {
         words.loadAlone(first),
         words.details(first),
         KeyFigures.timed(first.scenario()),
-        first.scenario().partOfMix(),
+        words.isPart(first),
         RowWords.times(first.scenario()),
         group.rows().stream().map(row -> figures(row, group.rows().get(0))).toList(),
         effects.marks(group));

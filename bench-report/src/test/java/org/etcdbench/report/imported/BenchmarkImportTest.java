@@ -118,12 +118,11 @@ class BenchmarkImportTest {
 
     assertThat(file.rows())
         .extracting(row -> row.scenario().operation().label())
-        .containsExactly("range", "put");
+        .containsExactly("list", "put");
     assertThat(file.rows())
         .extracting(row -> row.key(ScenarioKey.CONSISTENCY).orElse(""))
         .containsExactly("linearizable", "");
-    assertThat(file.rows().get(1).clients()).isEmpty();
-    assertThat(file.warnings()).hasSize(2).allMatch(text -> text.contains("uses the same clients"));
+    assertThat(file.rows()).allMatch(row -> row.scenario().partOfMix());
   }
 
   @Test
@@ -182,11 +181,12 @@ class BenchmarkImportTest {
 
   @Test
   void doesNotTakeThrottledClientsForBusyOnes() throws Exception {
-    String throttled = Fixtures.text("put-1-1.txt").replace("--total=2000", "--rate=100");
+    String throttled =
+        Fixtures.text("put-1-1.txt").replace("--total=2000", "--total=2000 --rate=900");
     ImportedFile file = Fixtures.read("put.txt", throttled, "members=1");
 
     assertThat(file.rows().get(0).clients()).isEmpty();
-    assertThat(file.warnings()).singleElement().asString().contains("--rate makes clients wait");
+    assertThat(file.rows().get(0).key(ScenarioKey.RATE)).contains("900");
   }
 
   @Test
@@ -222,12 +222,12 @@ class BenchmarkImportTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "PS C:\\etcd> .\\benchmark.exe --conns=10 --clients=100 put",
-        "[root@etcd-1 ~]# benchmark --conns=10 --clients=100 put",
-        "$ docker run --rm my/tools --conns 10 --clients 100 put --total 9",
-        "$ kubectl exec -it b -- /usr/local/bin/bm --conns=10 --clients=100 put | tee out.txt",
-        "$ benchmark —conns=10 —clients=100 put",
-        "$ benchmark --conns=10 \\\n> --clients=100 \\\n> put",
+        "PS C:\\etcd> .\\benchmark.exe --conns=10 --clients=100 put --total=2000",
+        "[root@etcd-1 ~]# benchmark --conns=10 --clients=100 put --total=2000",
+        "$ docker run --rm my/tools --conns 10 --clients 100 put --total 2000",
+        "$ kubectl exec -it b -- /usr/local/bin/bm --conns=10 --clients=100 put --total=2000 | tee out.txt",
+        "$ benchmark —conns=10 —clients=100 put —total=2000",
+        "$ benchmark --conns=10 \\\n> --clients=100 \\\n> put --total=2000",
       })
   void findsTheCommandAsShellsAndEditorsShowIt(String command) throws Exception {
     String text = Fixtures.text("put-1-1.txt");
@@ -262,7 +262,8 @@ class BenchmarkImportTest {
   @Test
   void refusesCommandsThatWeHaveNoWordFor() {
     assertThatThrownBy(() -> Fixtures.fixture("stm.txt", "members=1"))
-        .hasMessageEndingWith("benchmark stm cannot be imported; only put and range are supported");
+        .hasMessageEndingWith(
+            "benchmark stm cannot be imported; the supported subcommands are put, range, txn-put and txn-mixed");
   }
 
   @Test

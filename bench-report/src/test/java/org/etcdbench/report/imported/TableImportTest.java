@@ -246,7 +246,7 @@ class TableImportTest {
         "3|put|0|5|5 ! line 3, column 'Clients': clients must be 1..100000, got: 0",
         "12|put|1|5|5 ! line 3, column 'Members': members must be 1..9, got: 12",
         "3.5|put|1|5|5 ! line 3, column 'Members': must be a whole number, got: '3.5'",
-        "3|delete|1|5|5 ! line 3, column 'Operation': must be put (write, 写), range (read, 读), txn or list",
+        "3|erase|1|5|5 ! line 3, column 'Operation': must be put (write, 写), range (read, 读), txn, list or",
         "3|put|1|5|many ! line 3, column 'QPS': must be a number, like 31.9, got: 'many'",
         "3|put|1|5 ! t.md, line 3: must have 5 cells to match the header row, got: 4",
         "-|put|1|5|5 ! t.md, line 3: does not specify the number of members; set it for"

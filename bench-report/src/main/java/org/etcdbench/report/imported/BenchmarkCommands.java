@@ -1,0 +1,77 @@
+package org.etcdbench.report.imported;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** Pairs each output of etcd's {@code benchmark} with the command that printed it. */
+final class BenchmarkCommands {
+  /** Commands further before an output are not considered. */
+  private static final int MAX_PENDING = 100;
+
+  private record Command(BenchmarkCall call, int line) {}
+
+  private final String file;
+  private final Notes notes;
+
+  /** The commands since the last output, the latest first. */
+  private final Deque<Command> pending = new ArrayDeque<>();
+
+  /** Whether the last output had several commands before it that could have printed it. */
+  private boolean ambiguous;
+
+  BenchmarkCommands(String file, Notes notes) {
+    this.file = file;
+    this.notes = notes;
+  }
+
+  void add(BenchmarkCall call, int line) {
+    ambiguous = false;
+    pending.addFirst(new Command(call, line));
+    if (pending.size() > MAX_PENDING) {
+      pending.removeLast();
+    }
+  }
+
+  /** Gives the output the settings of the nearest command that does not contradict it. */
+  void pair(BenchmarkOutput output) throws ImportException {
+    RowDraft first = output.parts().get(0).row();
+    if (ambiguous) {
+      throw new ImportException(
+          first.source(),
+          "several commands are followed by several summaries; put each command directly before its output");
+    }
+    List<Command> fitting =
+        pending.stream().filter(one -> output.contradiction(one.call()).isEmpty()).toList();
+    if (fitting.isEmpty()) {
+      output.tellWithoutCommand();
+      Command nearest = pending.peekFirst();
+      if (nearest != null) {
+        first.mismatch(
+            "the settings of the command on line "
+                + nearest.line()
+                + " are not used, because "
+                + output.contradiction(nearest.call()).orElseThrow(),
+            notes);
+      }
+    } else {
+      tell(output, fitting.get(0));
+    }
+    ambiguous = fitting.stream().map(Command::call).distinct().count() > 1;
+    pending.clear();
+  }
+
+  private void tell(BenchmarkOutput output, Command command) throws ImportException {
+    String place = file + ", line " + command.line();
+    Optional<String> refusal = BenchmarkFlags.refusal(command.call());
+    if (refusal.isPresent()) {
+      throw new ImportException(place, refusal.get());
+    }
+    try {
+      output.tell(command.call());
+    } catch (IllegalArgumentException e) {
+      throw new ImportException(place, String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package org.etcdbench.report.imported;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Every flag of the importable subcommands of etcd's {@code benchmark}, from {@code
+ * tools/benchmark/cmd} of 3.0 to 3.7. {@link BenchmarkSettings} takes those that change the load.
+ */
+final class BenchmarkFlags {
+  /** Those of all subcommands: the load, the output, and how the clients connect. */
+  private static final Set<String> GLOBAL =
+      Set.of(
+          "conns",
+          "clients",
+          "target-leader",
+          "precise",
+          "sample",
+          "report-perfdash",
+          "cpuprofile",
+          "memprofile",
+          "endpoints",
+          "cert",
+          "key",
+          "cacert",
+          "insecure-skip-tls-verify",
+          "user",
+          "dial-timeout",
+          "auto-sync-interval");
+
+  private static final Map<String, Set<String>> OWN =
+      Map.of(
+          "put",
+              Set.of(
+                  "total",
+                  "rate",
+                  "key-size",
+                  "val-size",
+                  "key-space-size",
+                  "sequential-keys",
+                  "prefix",
+                  "compact-interval",
+                  "compact-index-delta",
+                  "check-hashkv"),
+          "range",
+              Set.of(
+                  "total",
+                  "rate",
+                  "consistency",
+                  "limit",
+                  "count-only",
+                  "keys-only",
+                  "stream",
+                  "paginate",
+                  "prefix"),
+          "txn-put", Set.of("total", "rate", "key-size", "val-size", "key-space-size", "txn-ops"),
+          "txn-mixed",
+              Set.of(
+                  "total",
+                  "rate",
+                  "key-size",
+                  "val-size",
+                  "key-space-size",
+                  "consistency",
+                  "limit",
+                  "end-key",
+                  "rw-ratio"),
+          "watch-get", Set.of("watchers", "streams", "events"),
+          "watch-latency",
+              Set.of(
+                  "total",
+                  "put-total",
+                  "put-rate",
+                  "key-size",
+                  "val-size",
+                  "streams",
+                  "watchers-per-stream",
+                  "prevkv"));
+
+  /** These measure no single request, or no server. */
+  private static final Set<String> UNSUPPORTED = Set.of("stm", "mvcc", "watch", "lease-keepalive");
+
+  private static final Set<String> WITHOUT_VALUE =
+      Set.of(
+          "target-leader",
+          "precise",
+          "sample",
+          "sequential-keys",
+          "check-hashkv",
+          "insecure-skip-tls-verify",
+          "report-perfdash",
+          "count-only",
+          "keys-only",
+          "stream",
+          "paginate",
+          "prevkv",
+          "txn");
+
+  private BenchmarkFlags() {}
+
+  static boolean isSubcommand(String word) {
+    return OWN.containsKey(word) || UNSUPPORTED.contains(word);
+  }
+
+  /** Whether the flag takes the next word. {@code --prefix} is a switch only for {@code range}. */
+  static boolean takesValue(String flag, boolean range) {
+    return !WITHOUT_VALUE.contains(flag) && !(range && flag.equals("prefix"));
+  }
+
+  /** Why the command cannot be imported; empty if it can. */
+  static Optional<String> refusal(BenchmarkCall call) {
+    Set<String> own = OWN.get(call.subcommand());
+    if (own == null) {
+      return Optional.of(
+          "benchmark "
+              + call.subcommand()
+              + " cannot be imported; the supported subcommands are put, range, txn-put and txn-mixed");
+    }
+    return call.flags().keySet().stream()
+        .filter(flag -> !GLOBAL.contains(flag) && !own.contains(flag))
+        .sorted()
+        .findFirst()
+        .map(
+            flag ->
+                "--"
+                    + flag
+                    + " is not a flag of benchmark "
+                    + call.subcommand()
+                    + " in etcd 3.0 to 3.7, so its effect on the load is unknown; remove it from the command, and describe it with -p variant=TEXT");
+  }
+}

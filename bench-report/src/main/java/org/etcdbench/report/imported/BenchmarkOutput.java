@@ -1,0 +1,127 @@
+package org.etcdbench.report.imported;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one command of etcd's {@code benchmark} printed.
+ *
+ * @param consistency of its "bench with" line; null without one
+ * @param parts one summary, or those of the reads and the writes of {@code txn-mixed}
+ */
+record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
+  private static final int DEFAULT_TOTAL = 10_000;
+
+  /** The limiter lets one request through at once, and the times are rounded. */
+  private static final double RATE_TOLERANCE = 1.1;
+
+  BenchmarkOutput {
+    parts = List.copyOf(parts);
+  }
+
+  /** A summary, with the name of its heading: {@code Read}, {@code Write}, {@code Put}, or none. */
+  record Part(String name, Summary summary, RowDraft row) {
+    boolean mixed() {
+      return name.equals("Read") || name.equals("Write");
+    }
+  }
+
+  /** Why this command cannot have printed it; empty if it can. */
+  Optional<String> contradiction(BenchmarkCall call) {
+    Part first = parts.get(0);
+    String subcommand = call.subcommand();
+    boolean reads = subcommand.equals("range") || subcommand.equals("txn-mixed");
+    boolean fits =
+        switch (subcommand) {
+          case "txn-mixed" -> first.mixed();
+          case "watch-get" -> first.name().equals("Get during watch");
+          case "watch-latency" -> first.name().equals("Put");
+          default -> first.name().isEmpty();
+        };
+    if (!fits || (consistency != null && !reads)) {
+      return Optional.of("benchmark " + subcommand + " prints different output");
+    }
+    if (consistency != null && !call.consistency().orElse(consistency).equals(consistency)) {
+      return Optional.of(
+          "its reads are "
+              + call.consistency().orElseThrow()
+              + ", but the output says "
+              + consistency);
+    }
+    if (subcommand.equals("range") && call.arguments().size() > 2) {
+      return Optional.of(
+          "range takes a key and an end key, but it has " + call.arguments().size() + " arguments");
+    }
+    return subcommand.startsWith("watch") ? Optional.empty() : contradictingFigures(call);
+  }
+
+  private Optional<String> contradictingFigures(BenchmarkCall call) {
+    long least = parts.stream().mapToLong(part -> part.summary().leastRequests()).sum();
+    long most = parts.stream().mapToLong(part -> part.summary().mostRequests()).sum();
+    boolean whole = !parts.get(0).mixed() || parts.size() == 2;
+    OptionalInt total = call.number("total", DEFAULT_TOTAL);
+    if (total.isPresent() && (total.getAsInt() < least || (whole && total.getAsInt() > most))) {
+      return Optional.of(
+          (call.flags().containsKey("total") ? "it has" : "it has the default")
+              + " --total="
+              + total.getAsInt()
+              + ", but the output has "
+              + (least == most ? "" : "about ")
+              + (least + most) / 2
+              + " requests");
+    }
+    int rate = call.number("rate", 0).orElse(0);
+    double perSec =
+        parts.stream().mapToDouble(part -> part.row().figures().perSec().orElse(0.0)).sum();
+    return rate > 0 && perSec * (least - 1) / Math.max(1, least) > RATE_TOLERANCE * rate
+        ? Optional.of(
+            "it has --rate="
+                + rate
+                + ", but the output has "
+                + Math.round(perSec)
+                + " requests per second")
+        : Optional.empty();
+  }
+
+  /** Tells its rows what the command did. */
+  void tell(BenchmarkCall call) {
+    for (Part part : parts) {
+      BenchmarkSettings.tell(call, part.name().equals("Read"), part.row().scenario());
+      tellConsistency(part);
+    }
+  }
+
+  /** Tells its rows what the output alone shows. */
+  void tellWithoutCommand() {
+    for (Part part : parts) {
+      ScenarioDraft scenario = part.row().scenario();
+      if (part.mixed()) {
+        scenario.put(
+            ScenarioKey.OPERATION,
+            (part.name().equals("Read") ? Operation.LIST : Operation.PUT).label());
+        scenario.put(ScenarioKey.MIX, "txn-mixed");
+      } else if (part.name().equals("Put")) {
+        scenario.put(ScenarioKey.OPERATION, Operation.PUT.label());
+        scenario.addVariant("watch-latency");
+      } else if (!part.name().isEmpty()) {
+        scenario.put(ScenarioKey.OPERATION, Operation.RANGE.label());
+        scenario.put(ScenarioKey.CONSISTENCY, Consistency.SERIALIZABLE.label());
+        scenario.addVariant("watch-get");
+      } else if (consistency != null) {
+        scenario.presumeRange();
+      }
+      tellConsistency(part);
+    }
+  }
+
+  private void tellConsistency(Part part) {
+    if (consistency != null) {
+      part.row().scenario().fill(ScenarioKey.CONSISTENCY, consistency);
+    }
+  }
+}

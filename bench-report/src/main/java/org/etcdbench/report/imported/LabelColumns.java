@@ -1,0 +1,74 @@
+package org.etcdbench.report.imported;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the unrecognized columns that tell rows apart which have the same keys. */
+final class LabelColumns {
+  private LabelColumns() {}
+
+  /** A row of a table, and what was made of it. */
+  record Labeled(TextTable.Row row, RowDraft draft) {}
+
+  /**
+   * Makes those columns the rows' variants, and returns them; none if they are not needed or do not
+   * suffice.
+   */
+  static List<Integer> take(List<Column> columns, List<String> headings, List<Labeled> rows)
+      throws ImportException {
+    if (distinct(rows, List.of())) {
+      return List.of();
+    }
+    List<Integer> candidates =
+        IntStream.range(0, columns.size()).filter(i -> isLabel(columns, rows, i)).boxed().toList();
+    List<Integer> chosen =
+        Stream.concat(candidates.stream().map(List::of), Stream.of(candidates))
+            .filter(some -> distinct(rows, some))
+            .findFirst()
+            .orElse(List.of());
+    for (Labeled one : rows) {
+      for (int column : chosen) {
+        label(one, column, headings.get(column));
+      }
+    }
+    return chosen;
+  }
+
+  private static void label(Labeled one, int column, String heading) throws ImportException {
+    String cell = text(one, column);
+    try {
+      if (!cell.isEmpty()) {
+        one.draft()
+            .scenario()
+            .addVariant(Numeral.of(cell).isPresent() ? (heading + " " + cell).strip() : cell);
+      }
+    } catch (IllegalArgumentException e) {
+      throw new ImportException(
+          one.draft().source() + ", column '" + heading + "'", String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Numbers behind the figures are further figures, such as CPU use. */
+  private static boolean isLabel(List<Column> columns, List<Labeled> rows, int column) {
+    return columns.get(column) == Column.Plain.UNREAD
+        && (columns.subList(0, column).stream().noneMatch(Column.Figure.class::isInstance)
+            || rows.stream().allMatch(one -> Numeral.of(text(one, column)).isEmpty()));
+  }
+
+  private static boolean distinct(List<Labeled> rows, List<Integer> labels) {
+    return rows.stream()
+            .map(
+                one ->
+                    List.of(
+                        one.draft().scenario().known(),
+                        labels.stream().map(column -> text(one, column)).toList()))
+            .distinct()
+            .count()
+        == rows.size();
+  }
+
+  private static String text(Labeled one, int column) {
+    return one.row().cells().get(column).replaceAll("[*`]", "").strip();
+  }
+}
