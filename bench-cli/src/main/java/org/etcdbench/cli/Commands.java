@@ -24,6 +24,7 @@ import org.etcdbench.cli.members.UpCommand;
 import org.etcdbench.cli.results.CompareCommand;
 import org.etcdbench.cli.results.GateCommand;
 import org.etcdbench.cli.results.ImportCommand;
+import org.etcdbench.cli.results.LogsCommand;
 import org.etcdbench.cli.results.PredictCommand;
 import org.etcdbench.cli.results.ReportCommand;
 import org.etcdbench.cli.results.TrendCommand;
@@ -53,6 +54,7 @@ final class Commands {
         new Entry(GateCommand.class, () -> new GateCommand()),
         new Entry(TrendCommand.class, () -> new TrendCommand()),
         new Entry(ImportCommand.class, () -> new ImportCommand(with)),
+        new Entry(LogsCommand.class, () -> new LogsCommand(with)),
         new Entry(
             ClusterCommand.class, () -> above(new ClusterCommand(), ofClusters(with), needed)),
         new Entry(PreflightCommand.class, () -> new PreflightCommand(with)),

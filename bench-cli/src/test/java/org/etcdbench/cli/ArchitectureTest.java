@@ -71,6 +71,7 @@ class ArchitectureTest {
                     resideInAnyPackage(
                             REPORT,
                             "org.etcdbench.core.result",
+                            "org.etcdbench.core.result.log",
                             "org.etcdbench.core.result.member",
                             "org.etcdbench.core.text",
                             "org.etcdbench.core.scenario")
@@ -162,7 +163,6 @@ class ArchitectureTest {
         "org.etcdbench.core.result..",
         "org.etcdbench.core.cluster.local",
         "org.etcdbench.core.cluster.ssh",
-        "org.etcdbench.core.observe.logs",
         "org.etcdbench.report.format",
         "org.etcdbench.report.format.jmh",
         "org.etcdbench.report.html",

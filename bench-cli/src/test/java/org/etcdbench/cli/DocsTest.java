@@ -219,7 +219,7 @@ class DocsTest {
     if (word.equals("results") || word.equals("results/nightly")) {
       return String.valueOf(result.getParent());
     }
-    if (word.equals("nightly.csv") || word.equals("trend.html")) {
+    if (Set.of("nightly.csv", "trend.html", "timeline.html", "slow.yaml").contains(word)) {
       return directory.resolve(word).toString();
     }
     if (word.equals("results/<newer>")) {

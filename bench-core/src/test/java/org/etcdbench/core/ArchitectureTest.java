@@ -99,6 +99,7 @@ class ArchitectureTest {
         knows("result", "result.member..", "scenario.."),
         knows("result.store..", "result", "result.member..", "scenario..", "text.."),
         knows("result.member.."),
+        knows("result.log.."),
         knows("cause..", "result", "result.member..", "scenario.."),
         knows("record..", "result", "scenario.."),
         knows(
@@ -116,8 +117,7 @@ class ArchitectureTest {
             "time.."),
         knows("observe.metrics..", "access..", "cluster", "driver..", "result", "time.."),
         knows("observe.probe..", "cluster", "driver..", "scenario..", "time..", "workload.."),
-        // etcd logs JSON, so this one may know Jackson, and so little else
-        knows("observe.logs..", "result"),
+        knows("observe.logs..", "result", "result.log.."),
         knows(
             "preflight..",
             "access..",
@@ -397,6 +397,7 @@ class ArchitectureTest {
             ".workers",
             ".workload",
             ".result",
+            ".result.log",
             ".result.member",
             ".result.store",
             ".record",

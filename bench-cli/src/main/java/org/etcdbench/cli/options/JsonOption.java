@@ -19,7 +19,7 @@ public final class JsonOption {
   private boolean json;
 
   /** What the option takes. */
-  enum Format {
+  public enum Format {
     TEXT,
     JSON;
 

@@ -31,9 +31,11 @@ final class EventTally {
     this.kind = kind;
   }
 
-  void add(LogLine line) {
+  /** Returns whether the line begins a new event. */
+  boolean add(LogLine line) {
     Sample sample = line.sample();
-    if (!isOfTheRound(line)) {
+    boolean begins = !isOfTheRound(line);
+    if (begins) {
       peersOfRound.clear();
       count++;
       if (first.size() < kind.mostSamples()) {
@@ -47,6 +49,7 @@ final class EventTally {
     if (longest == null || tookNs(sample) > tookNs(longest)) {
       longest = sample;
     }
+    return begins;
   }
 
   private boolean isOfTheRound(LogLine line) {

@@ -1,33 +1,44 @@
 package org.etcdbench.core.observe.logs;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A duration as Go writes it: {@code 1m2.5s}, {@code 152.3ms}, {@code 40µs}. */
 final class GoDuration {
-  private static final Pattern WHOLE = Pattern.compile("-?([0-9.]+(h|m|s|ms|µs|us|ns))+|0");
-  private static final Pattern PART = Pattern.compile("([0-9.]+)(ms|µs|us|ns|h|m|s)");
+  /** A year; anything longer is damage, and could overflow a sum. */
+  private static final double MAX_NS = 365 * 86_400e9;
 
   private GoDuration() {}
 
   /** Its length in nanoseconds; empty if the text is none. */
   static Optional<Long> parseNs(String text) {
-    // Go has the micro sign; others have the Greek letter
-    String plain = text.replace('\u03bc', '\u00b5');
-    if (!WHOLE.matcher(plain).matches()) {
-      return Optional.empty();
-    }
+    boolean negative = text.startsWith("-");
+    int at = negative ? 1 : 0;
     double ns = 0;
-    Matcher part = PART.matcher(plain);
-    while (part.find()) {
-      try {
-        ns += Double.parseDouble(part.group(1)) * unitNs(part.group(2));
-      } catch (NumberFormatException e) {
-        return Optional.empty();
+    do {
+      int unit = at;
+      while (unit < text.length() && inNumber(text.charAt(unit))) {
+        unit++;
       }
+      int end = unit;
+      while (end < text.length() && !inNumber(text.charAt(end))) {
+        end++;
+      }
+      ns += number(text, at, unit) * (text.equals("0") ? 0 : unitNs(text.substring(unit, end)));
+      at = end;
+    } while (at < text.length());
+    return ns <= MAX_NS ? Optional.of(Math.round(negative ? -ns : ns)) : Optional.empty();
+  }
+
+  private static boolean inNumber(char c) {
+    return c == '.' || (c >= '0' && c <= '9');
+  }
+
+  private static double number(String text, int from, int to) {
+    try {
+      return Double.parseDouble(text.substring(from, to));
+    } catch (NumberFormatException e) {
+      return Double.NaN;
     }
-    return Optional.of(Math.round(plain.startsWith("-") ? -ns : ns));
   }
 
   private static double unitNs(String unit) {
@@ -37,7 +48,9 @@ final class GoDuration {
       case "s" -> 1e9;
       case "ms" -> 1e6;
       case "ns" -> 1;
-      default -> 1e3;
+      // Go has the micro sign; others have the Greek letter
+      case "us", "\u00b5s", "\u03bcs" -> 1e3;
+      default -> Double.NaN;
     };
   }
 }

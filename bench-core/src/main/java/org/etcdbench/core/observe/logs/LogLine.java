@@ -1,19 +1,9 @@
 package org.etcdbench.core.observe.logs;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.etcdbench.core.result.LogEvents.Kind;
 import org.etcdbench.core.result.LogEvents.Sample;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param to the peer that it is about; null if it is about none
  */
 record LogLine(Kind kind, Sample sample, @Nullable String to) {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int LONGEST_REQUEST = 200;
-
-  /** Zones are {@code Z}, or {@code +0100} without a colon. */
-  private static final DateTimeFormatter TIME =
-      new DateTimeFormatterBuilder()
-          .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
-          .appendOffset("+HHMM", "Z")
-          .toFormatter(Locale.ROOT);
 
   /**
    * Which of its requests this one was, and whose, means nothing to a reader. Blanks and brackets
@@ -43,9 +25,6 @@ record LogLine(Kind kind, Sample sample, @Nullable String to) {
    */
   private static final Pattern HEADER =
       Pattern.compile("^header:\\s*[<{]ID:\\s*\\d+[^<>{}]*[>}]\\s*");
-
-  private static final Pattern RESPONSE_COUNT = Pattern.compile("response_count:(\\d+)");
-  private static final Pattern RESPONSE_SIZE = Pattern.compile("size:(\\d+)");
 
   private record Phrase(String text, Kind kind) {}
 
@@ -62,91 +41,76 @@ record LogLine(Kind kind, Sample sample, @Nullable String to) {
           new Phrase("timed out waiting for read index response", Kind.SLOW_READ_INDEX),
           new Phrase("finished scheduled compaction", Kind.COMPACTION));
 
-  /** Reads a line; empty if it says something else. */
+  /** Reads a line of a managed member; empty if it says something else. */
   static Optional<LogLine> parse(String line) {
     // most lines say something else, and need not be taken apart
-    if (PHRASES.stream().noneMatch(phrase -> line.contains(phrase.text()))) {
+    if (!line.startsWith("{") || kindOf(line).isEmpty()) {
       return Optional.empty();
     }
-    try {
-      JsonNode json = JSON.readTree(line);
-      String message = json.path("msg").asText();
-      Optional<Instant> at = time(json.path("ts").asText());
-      return PHRASES.stream()
-          .filter(phrase -> message.contains(phrase.text()))
-          .findFirst()
-          .flatMap(phrase -> at.map(when -> of(phrase.kind(), json, when)));
-    } catch (JsonProcessingException e) {
-      return Optional.empty();
+    return LogEntry.of(JsonFields.at(line, 0))
+        .filter(entry -> !entry.cut())
+        .flatMap(
+            entry -> Optional.ofNullable(entry.stamp()).flatMap(stamp -> of(entry, stamp.at())));
+  }
+
+  /** The event of an entry; empty if it says something else. */
+  static Optional<LogLine> of(LogEntry entry, Instant at) {
+    return kindOf(entry.message())
+        .map(kind -> new LogLine(kind, sample(entry, at), entry.fields().get("to")));
+  }
+
+  /** The kind of event that a message reports. */
+  static Optional<Kind> kindOf(String message) {
+    for (Phrase phrase : PHRASES) {
+      if (message.contains(phrase.text())) {
+        return Optional.of(phrase.kind());
+      }
     }
+    return Optional.empty();
   }
 
-  private static LogLine of(Kind kind, JsonNode json, Instant at) {
-    JsonNode to = json.path("to");
-    return new LogLine(kind, sample(json, at), to.isTextual() ? to.asText() : null);
-  }
-
-  /** When a line was written. */
-  static Optional<Instant> time(String text) {
-    try {
-      return Optional.of(OffsetDateTime.parse(text, TIME).toInstant());
-    } catch (DateTimeException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static Sample sample(JsonNode json, Instant at) {
-    Long expectedNs = first(json, "expected-duration", "retry-timeout");
-    String response = json.path("response").asText();
+  private static Sample sample(LogEntry entry, Instant at) {
     return new Sample(
         at,
-        json.path("msg").asText(),
-        tookNs(json, expectedNs),
-        expectedNs,
-        request(json),
-        either(json, "response count", RESPONSE_COUNT, response),
-        either(json, "response size", RESPONSE_SIZE, response));
+        entry.message(),
+        tookNs(entry),
+        entry.durationNs("expected-duration", "retry-timeout"),
+        request(entry),
+        responseCount(entry),
+        responseBytes(entry));
   }
 
-  private static @Nullable Long tookNs(JsonNode json, @Nullable Long expectedNs) {
-    // what it was late beyond what was expected
-    Long exceededNs = first(json, "exceeded-duration");
-    if (exceededNs != null && expectedNs != null) {
-      return exceededNs + expectedNs;
+  /** How long the event of an entry took. */
+  static @Nullable Long tookNs(LogEntry entry) {
+    Long exceededNs = entry.durationNs("exceeded-duration");
+    if (exceededNs == null) {
+      return entry.durationNs("took", "time spent", "timeout");
     }
-    return first(json, "took", "time spent", "timeout");
+    // a heartbeat is late after two intervals; text logs give only the interval
+    Long expectedNs = entry.durationNs("expected-duration");
+    Long intervalNs = entry.durationNs("heartbeat-interval");
+    return exceededNs + (expectedNs != null ? expectedNs : intervalNs != null ? 2 * intervalNs : 0);
   }
 
-  private static @Nullable Long first(JsonNode json, String... fields) {
-    return Stream.of(fields)
-        .flatMap(field -> GoDuration.parseNs(json.path(field).asText()).stream())
-        .findFirst()
-        .orElse(null);
+  static @Nullable Long responseCount(LogEntry entry) {
+    Long count = entry.number("response count", "");
+    return count != null ? count : entry.number("response", "response_count:");
+  }
+
+  static @Nullable Long responseBytes(LogEntry entry) {
+    Long bytes = entry.number("response size", "");
+    return bytes != null ? bytes : entry.number("response", "size:");
   }
 
   /** What was asked for, after what kind of request it is where that stands apart. */
-  private static @Nullable String request(JsonNode json) {
-    JsonNode request = json.has("request") ? json.get("request") : json.path("request content");
-    if (!request.isTextual()) {
+  private static @Nullable String request(LogEntry entry) {
+    String request = entry.fields().getOrDefault("request", entry.fields().get("request content"));
+    if (request == null) {
       return null;
     }
-    String method = json.path("response type").asText();
-    String kind = json.path("prefix").asText() + method.substring(method.lastIndexOf('/') + 1);
-    String content = HEADER.matcher(request.asText()).replaceFirst("").strip();
-    String text = (kind.strip() + " " + content).strip();
+    String method = entry.text("response type");
+    String kind = entry.text("prefix") + method.substring(method.lastIndexOf('/') + 1);
+    String text = (kind.strip() + " " + HEADER.matcher(request).replaceFirst("").strip()).strip();
     return text.length() <= LONGEST_REQUEST ? text : text.substring(0, LONGEST_REQUEST) + "…";
-  }
-
-  private static @Nullable Long either(JsonNode json, String field, Pattern within, String text) {
-    JsonNode number = json.path(field);
-    if (number.isIntegralNumber()) {
-      return number.longValue();
-    }
-    Matcher found = within.matcher(text);
-    try {
-      return found.find() ? Long.valueOf(found.group(1)) : null;
-    } catch (NumberFormatException e) {
-      return null;
-    }
   }
 }

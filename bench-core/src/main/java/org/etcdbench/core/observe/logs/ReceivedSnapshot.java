@@ -1,8 +1,5 @@
 package org.etcdbench.core.observe.logs;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param took from its first byte on
  */
 public record ReceivedSnapshot(Instant at, Duration took, long bytes) {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final String BEGINS = "receiving database snapshot";
   private static final String ENDS = "received and saved database snapshot";
 
@@ -46,29 +42,21 @@ public record ReceivedSnapshot(Instant at, Duration took, long bytes) {
   }
 
   private static Optional<ReceivedSnapshot> read(String line, @Nullable Instant began) {
+    long bytes =
+        entry(line).map(entry -> entry.number("incoming-snapshot-size-bytes", "")).orElse(0L);
     return at(line)
-        .flatMap(
+        .filter(at -> bytes > 0)
+        .map(
             at ->
-                json(line)
-                    .map(json -> json.path("incoming-snapshot-size-bytes").asLong())
-                    .filter(bytes -> bytes > 0)
-                    .map(
-                        bytes ->
-                            new ReceivedSnapshot(
-                                at,
-                                began == null ? Duration.ZERO : Duration.between(began, at),
-                                bytes)));
+                new ReceivedSnapshot(
+                    at, began == null ? Duration.ZERO : Duration.between(began, at), bytes));
   }
 
   private static Optional<Instant> at(String line) {
-    return json(line).flatMap(json -> LogLine.time(json.path("ts").asText()));
+    return entry(line).map(LogEntry::stamp).map(Stamp::at);
   }
 
-  private static Optional<JsonNode> json(String line) {
-    try {
-      return Optional.of(JSON.readTree(line));
-    } catch (JsonProcessingException e) {
-      return Optional.empty();
-    }
+  private static Optional<LogEntry> entry(String line) {
+    return LogEntry.of(JsonFields.at(line, 0));
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the log entries that managed members wrote during a measurement, after the measurement
- * ends. etcd logs in JSON, so this package may use Jackson.
+ * Reads etcd's logs: the entries that managed members wrote during a measurement, and the logs that
+ * users bring.
  *
  * <p>Must not depend on the load, its driver or how the events affect a result.
  *

@@ -1,0 +1,212 @@
+package org.etcdbench.cli.results;
+
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.options.Heading;
+import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.core.observe.logs.LogAnalyzer;
+import org.etcdbench.core.observe.logs.LogException;
+import org.etcdbench.core.result.log.LogAnalysis;
+import org.etcdbench.report.format.LogHtml;
+import org.etcdbench.report.format.LogJson;
+import org.etcdbench.report.format.LogProfile;
+import org.etcdbench.report.format.LogText;
+import org.etcdbench.report.summary.ResultCommand;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Analyzes the logs of an etcd cluster. */
+@Command(
+    name = "logs",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Find out from etcd's logs why it was slow.",
+    footer = {
+      "",
+      "Examples:",
+      "  journalctl -u etcd --since today | etcd-bench logs",
+      "  etcd-bench logs m1.log m2.log m3.log.gz --html timeline.html",
+      "",
+      "Exit codes: 0 the logs were analyzed, whatever they show; 1 a file could not be written; 2 usage error, or an input without etcd lines."
+    })
+public final class LogsCommand implements Callable<Integer> {
+  private static final String HTML = "--html";
+  private static final String PROFILE = "--profile";
+  private static final Path STDIN = Path.of("-");
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "FILE",
+      description =
+          "Logs of one cluster, plain or gzip-compressed: JSON or text, as written by etcd, journalctl, kubectl logs, a container runtime, Docker or k3s. Default, or -: standard input.")
+  private List<Path> files = new ArrayList<>();
+
+  @Mixin private JsonOption json;
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = {"-w", "--write-out"},
+      paramLabel = "FORMAT",
+      description = "Same as -o, as in etcdctl.")
+  private JsonOption.Format writeOut = JsonOption.Format.TEXT;
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(names = "--full", description = "Print every cause with its advice, and all tables.")
+  private boolean full;
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = HTML,
+      paramLabel = "FILE",
+      description = "Also write a page with a timeline to this file.")
+  private @Nullable Path html;
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = PROFILE,
+      paramLabel = "FILE",
+      description =
+          "Also write a profile that reproduces the shapes of the slowest requests on a test cluster. It contains no key names.")
+  private @Nullable Path profile;
+
+  public LogsCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    List<Path> inputs = files.isEmpty() ? List.of(STDIN) : files;
+    check(inputs);
+    LogAnalyzer analyzer = new LogAnalyzer(surroundings.time().now());
+    inputs.forEach(file -> read(file, name(file, inputs), analyzer));
+    LogAnalysis logs = analyzer.finish();
+    PrintWriter out = spec.commandLine().getOut();
+    if (json.asked() || writeOut == JsonOption.Format.JSON) {
+      LogJson.write(logs, out);
+    } else {
+      LogText.write(logs, full, surroundings.screen().width(), out);
+    }
+    out.flush();
+    return writeFiles(logs);
+  }
+
+  /** Checks everything first, because reading may take minutes. */
+  private void check(List<Path> inputs) throws IOException {
+    SideFiles.checkFile(HTML, html);
+    SideFiles.checkFile(PROFILE, profile);
+    Set<Path> seen = new HashSet<>();
+    for (Path file : inputs) {
+      if (!file.equals(STDIN) && (Files.isDirectory(file) || !Files.exists(file))) {
+        throw new UsageException(
+            file
+                + (Files.isDirectory(file)
+                    ? ": is a directory; pass the log files in it, as in " + file.resolve("*.log")
+                    : ": No such file or directory"));
+      }
+      if (!seen.add(identity(file))) {
+        throw new UsageException(file + ": is given twice, so its events would count twice");
+      }
+    }
+    for (Path output : Stream.of(html, profile).filter(Objects::nonNull).toList()) {
+      if (!seen.add(identity(output))) {
+        throw new UsageException(
+            output + ": would overwrite an input or another output; choose another name");
+      }
+    }
+  }
+
+  private static Path identity(Path file) throws IOException {
+    return Files.isRegularFile(file) ? file.toRealPath() : file.toAbsolutePath().normalize();
+  }
+
+  /** The file's name, or its path if another input has the same name. */
+  private static String name(Path file, List<Path> inputs) {
+    if (file.equals(STDIN)) {
+      return "stdin";
+    }
+    boolean unique =
+        inputs.stream()
+                .filter(other -> Objects.equals(other.getFileName(), file.getFileName()))
+                .count()
+            == 1;
+    return String.valueOf(unique ? file.getFileName() : file);
+  }
+
+  private void read(Path file, String name, LogAnalyzer analyzer) {
+    try {
+      if (file.equals(STDIN)) {
+        if (System.console() != null) {
+          say("Paste the log lines, then press Ctrl-D. To read files, name them.");
+        }
+        analyzer.read(name, System.in);
+        return;
+      }
+      // Files.newInputStream seeks, which fails on the pipe of a process substitution
+      try (InputStream in = new FileInputStream(file.toFile())) {
+        analyzer.read(name, in);
+      }
+    } catch (LogException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      throw new UsageException(file + ": cannot be read: " + e.getMessage());
+    }
+  }
+
+  private int writeFiles(LogAnalysis logs) {
+    SideFiles side = new SideFiles(spec.commandLine().getErr());
+    if (html != null) {
+      side.replace(HTML, html, out -> LogHtml.write(logs, out));
+    }
+    if (profile == null) {
+      return side.code(ExitCode.OK);
+    }
+    Optional<String> text = LogProfile.of(logs);
+    if (text.isEmpty()) {
+      spec.commandLine()
+          .getErr()
+          .println(
+              PROFILE
+                  + ": not written, because the logs have no slow read or write of a known size");
+      return ExitCode.FAILED;
+    }
+    side.replace(PROFILE, profile, out -> out.append(text.get()));
+    if (side.code(ExitCode.OK) == ExitCode.OK) {
+      say(
+          "Reproduce on a test cluster: "
+              + surroundings.screen().program()
+              + " run "
+              + ResultCommand.quoted(profile.toString()));
+    }
+    return side.code(ExitCode.OK);
+  }
+
+  private void say(String line) {
+    spec.commandLine().getErr().println("# " + line);
+    spec.commandLine().getErr().flush();
+  }
+}

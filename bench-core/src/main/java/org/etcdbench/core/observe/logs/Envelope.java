@@ -1,0 +1,144 @@
+package org.etcdbench.core.observe.logs;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A line without what journalctl, syslog, kubectl, a container runtime or Docker put around it.
+ *
+ * @param member the pod, host or container that the wrapper names; empty if it names none
+ * @param program the writer that the journal names; empty for other wrappers
+ * @param stream tells stdout from stderr, where the wrapper splits long lines
+ * @param partial whether the line continues in the next one of its stream
+ */
+record Envelope(
+    String payload,
+    String member,
+    String program,
+    @Nullable Stamp stamp,
+    String stream,
+    boolean partial) {
+  private static final Pattern POD =
+      Pattern.compile("\\[pod/([^/\\]\\s]{1,253})/[^\\]\\s]{1,253}\\] ");
+  private static final Pattern COMPOSE = Pattern.compile("([\\w.-]{2,100}) {1,100}\\| ");
+  private static final Pattern CRI = Pattern.compile("(stdout|stderr) ([PF])(?: |$)");
+
+  /** Any time format, then the host, and the program with its process ID. */
+  private static final Pattern JOURNAL =
+      Pattern.compile(
+          "(?:[^\\s{\"|]{1,40}+ {1,8}+){0,5}?([\\w.-]{1,253}+) ([\\w./@-]{1,60}+)\\[\\d{1,9}\\]: ");
+
+  private static final Pattern SYSLOG =
+      Pattern.compile(
+          "(?:[A-Z][a-z]{2} [ \\d]?\\d [\\d:]{8} )?([\\w.-]{1,253}+) (etcd|k3s|rke2): ");
+  private static final Pattern WITHOUT_YEAR =
+      Pattern.compile("(\\S{1,12}) +(\\d\\d?) (\\d\\d:\\d\\d:\\d\\d[.\\d]{0,10}) ");
+  private static final List<String> MONTHS =
+      List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
+
+  /** Docker splits at 16 KiB, which is at least this many characters. */
+  private static final int DOCKER_PART_CHARS = 4096;
+
+  /**
+   * Removes the prefixes of a line.
+   *
+   * @param latest a day on or after that of the line, for times without a year
+   */
+  static Envelope of(String line, LocalDate latest) {
+    if (line.startsWith("{")) {
+      return new Envelope(line, "", "", null, "", false);
+    }
+    Matcher named = (line.startsWith("[") ? POD : COMPOSE).matcher(line);
+    boolean hasName = named.lookingAt();
+    String member = hasName ? named.group(1) : "";
+    int at = hasName ? named.end() : 0;
+    // etcd's own times have a space instead of the T, or a tab behind them
+    Stamp stamp =
+        line.startsWith("T", at + "2025-02-04".length())
+            ? Stamp.at(line, at).filter(found -> line.startsWith(" ", found.end())).orElse(null)
+            : null;
+    int after = stamp == null ? at : stamp.end() + 1;
+    Matcher cri = CRI.matcher(line).region(after, line.length());
+    if (stamp != null && cri.lookingAt()) {
+      return new Envelope(
+          line.substring(cri.end()), member, "", stamp, cri.group(1), cri.group(2).equals("P"));
+    }
+    Matcher journal = JOURNAL.matcher(line).region(after, line.length());
+    if (journal.lookingAt()
+        || journal.usePattern(SYSLOG).region(after, line.length()).lookingAt()) {
+      Stamp time =
+          stamp != null ? stamp : journalTime(line.substring(after, journal.start(1)), latest);
+      return new Envelope(
+          line.substring(journal.end()), journal.group(1), journal.group(2), time, "", false);
+    }
+    return new Envelope(line.substring(after), member, "", stamp, "", false);
+  }
+
+  /** The line inside Docker's json-file format or {@code journalctl -o json}; empty for others. */
+  static Optional<Envelope> inside(Map<String, String> json) {
+    String log = json.get("log");
+    if (log != null) {
+      return Optional.of(
+          new Envelope(
+              log.endsWith("\n") ? log.stripTrailing() : log,
+              "",
+              "",
+              Stamp.at(json.getOrDefault("time", ""), 0).orElse(null),
+              "docker " + json.getOrDefault("stream", ""),
+              !log.endsWith("\n") && log.length() >= DOCKER_PART_CHARS));
+    }
+    return Optional.ofNullable(json.get("MESSAGE"))
+        .map(
+            message ->
+                new Envelope(
+                    message,
+                    json.getOrDefault("_HOSTNAME", ""),
+                    json.getOrDefault("SYSLOG_IDENTIFIER", ""),
+                    Stamp.ofEpoch(json.getOrDefault("__REALTIME_TIMESTAMP", ""), 1_000_000)
+                        .orElse(null),
+                    "",
+                    false));
+  }
+
+  /** The formats short, short-precise, short-full and short-unix of journalctl. */
+  private static @Nullable Stamp journalTime(String text, LocalDate latest) {
+    Matcher found = WITHOUT_YEAR.matcher(text);
+    if (!found.matches()) {
+      return Stamp.at(text, text.indexOf(' ') + 1)
+          .or(() -> Stamp.ofEpoch(text.strip(), 1))
+          .orElse(null);
+    }
+    // Chinese and Japanese locales write the month as a number
+    Long numbered = LogEntry.numberAt(found.group(1), 0);
+    int month =
+        numbered != null
+            ? numbered.intValue()
+            : MONTHS.indexOf(found.group(1).toLowerCase(Locale.ROOT)) + 1;
+    int day = Integer.parseInt(found.group(2));
+    boolean lastYear =
+        month > latest.getMonthValue()
+            || (month == latest.getMonthValue() && day > latest.getDayOfMonth());
+    int year = latest.getYear() - (lastYear ? 1 : 0);
+    return Stamp.at(
+            year
+                + (month < 10 ? "-0" : "-")
+                + month
+                + (day < 10 ? "-0" : "-")
+                + day
+                + " "
+                + found.group(3),
+            0)
+        .orElse(null);
+  }
+
+  /** The same wrapper around other text. */
+  Envelope around(String text) {
+    return new Envelope(text, member, program, stamp, stream, false);
+  }
+}

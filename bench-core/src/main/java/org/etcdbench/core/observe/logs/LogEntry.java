@@ -1,0 +1,70 @@
+package org.etcdbench.core.observe.logs;
+
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One entry of etcd's log. Entries of a text log have the message and the fields of their JSON
+ * form, so that nothing else needs to know both.
+ *
+ * @param stamp null if the line has no time
+ * @param cut whether the line ends early
+ */
+record LogEntry(@Nullable Stamp stamp, Map<String, String> fields, boolean cut) {
+  private static final int MAX_DIGITS = 12;
+
+  /** An entry in zap's JSON; empty for any other object. */
+  static Optional<LogEntry> of(JsonFields json) {
+    Map<String, String> fields = json.fields();
+    if (!fields.containsKey("msg")) {
+      return Optional.empty();
+    }
+    String time = fields.getOrDefault("ts", "");
+    Stamp stamp = Stamp.at(time, 0).or(() -> Stamp.ofEpoch(time, 1)).orElse(null);
+    return Optional.of(new LogEntry(stamp, fields, !json.complete()));
+  }
+
+  String message() {
+    return text("msg");
+  }
+
+  /** The field; empty if there is none. */
+  String text(String field) {
+    return fields.getOrDefault(field, "");
+  }
+
+  /** The first of these fields that is a duration, in nanoseconds. */
+  @Nullable Long durationNs(String... names) {
+    for (String name : names) {
+      String text = fields.get(name);
+      // zap's default encoder writes seconds without a unit
+      Optional<Long> ns =
+          text == null
+              ? Optional.empty()
+              : GoDuration.parseNs(text).or(() -> GoDuration.parseNs(text + "s"));
+      if (ns.isPresent() && ns.get() >= 0) {
+        return ns.get();
+      }
+    }
+    return null;
+  }
+
+  /** The number that follows the label in a field; with an empty label, the field as a number. */
+  @Nullable Long number(String field, String label) {
+    String text = text(field);
+    int found = text.indexOf(label);
+    return found < 0 ? null : numberAt(text, found + label.length());
+  }
+
+  /** The digits at this index; null if there are none, or more than any count or size has. */
+  static @Nullable Long numberAt(String text, int from) {
+    int end = from;
+    while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
+      end++;
+    }
+    return end == from || end - from > MAX_DIGITS
+        ? null
+        : Long.valueOf(Long.parseLong(text, from, end, 10));
+  }
+}

@@ -1,0 +1,230 @@
+package org.etcdbench.core.observe.logs;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.ZipException;
+import org.etcdbench.core.result.LogEvents;
+import org.etcdbench.core.result.log.LogSource;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the etcd entries of one input, and counts the lines that are something else. */
+final class LogReader {
+  private static final Pattern COLOR = Pattern.compile("\u001b\\[[0-9;]{0,20}[A-Za-z]");
+  private static final Pattern JOURNAL_NOTE =
+      Pattern.compile("-- (?:Logs begin|Journal begins|Boot|Reboot|No entries).*");
+  private static final Pattern CAPNSLOG =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6} [CEWNID] \\| ");
+  private static final String JOURNAL_END = "end at ";
+
+  /** Directories of callers that only the etcd server has; many programs log with zap. */
+  private static final Set<String> SERVER_PACKAGES =
+      Set.of(
+          "etcdserver",
+          "etcdmain",
+          "embed",
+          "mvcc",
+          "wal",
+          "rafthttp",
+          "v3rpc",
+          "traceutil",
+          "etcdhttp",
+          "v3compactor");
+
+  /** Enough for the two streams of each member. */
+  private static final int MAX_PARTIAL_LINES = 18;
+
+  /** How far into a line an unknown prefix may reach. */
+  private static final int MAX_PREFIX_CHARS = 400;
+
+  /** Gets the entries. */
+  interface Receiver {
+    /**
+     * An entry of the member with this name, whose time is that of its wrapper if that is better.
+     */
+    void entry(String member, LogEntry entry) throws LogException;
+  }
+
+  private final String source;
+  private final Receiver receiver;
+  private final Map<List<String>, Begun> begun = new LinkedHashMap<>();
+  private LocalDate latest;
+  private boolean sawEtcd;
+  private long number;
+  private long lines;
+  private long unknown;
+  private long cut;
+  private @Nullable Long firstUnknown;
+
+  /** The parts of a line that a container runtime split. */
+  private record Begun(Envelope first, StringBuilder text) {}
+
+  /** A reader that takes times without a year to be in the year before this day. */
+  LogReader(String source, LocalDate latest, Receiver receiver) {
+    this.source = source;
+    this.latest = latest;
+    this.receiver = receiver;
+  }
+
+  LogSource read(InputStream in) throws IOException, LogException {
+    String failure = null;
+    try {
+      BoundedLines text = new BoundedLines(LogStream.open(source, in));
+      for (String line = text.next(); line != null; line = text.next()) {
+        number++;
+        take(cleaned(line));
+      }
+    } catch (EOFException | ZipException e) {
+      failure = "the gzip data is truncated or damaged after line " + number;
+    }
+    for (Begun rest : begun.values()) {
+      open(rest.first().around(rest.text().toString()), false);
+    }
+    if (!sawEtcd) {
+      throw new LogException(source, failure != null ? failure : withoutEtcd());
+    }
+    return new LogSource(source, lines, unknown, firstUnknown, cut, failure);
+  }
+
+  private String withoutEtcd() {
+    return lines == 0
+        ? "is empty; check the command that collected the log, and include its stderr (2>&1)"
+        : "contains no etcd log lines ("
+            + lines
+            + " read); pass the log of an etcd member, with one entry per line";
+  }
+
+  /** Without colors, indentation, byte order marks, and what editors make of quotes and spaces. */
+  private static String cleaned(String line) {
+    String plain = line.indexOf('\u001b') < 0 ? line : COLOR.matcher(line).replaceAll("");
+    if (plain.contains("{\u201c")) {
+      plain = plain.replace('\u201c', '"').replace('\u201d', '"');
+    }
+    plain = plain.replace('\u00a0', ' ');
+    int from = 0;
+    while (from < plain.length()
+        && (plain.charAt(from) <= ' '
+            || plain.charAt(from) == '\ufeff'
+            || plain.charAt(from) == '>')) {
+      from++;
+    }
+    return plain.substring(from);
+  }
+
+  private void take(String line) throws LogException {
+    if (line.isEmpty()) {
+      return;
+    }
+    if (line.startsWith("--") && JOURNAL_NOTE.matcher(line).matches()) {
+      int end = line.indexOf(JOURNAL_END);
+      if (end >= 0) {
+        Stamp.at(line, line.indexOf(' ', end + JOURNAL_END.length()) + 1)
+            .ifPresent(stamp -> latest = LocalDate.ofInstant(stamp.at(), ZoneOffset.UTC));
+      }
+      return;
+    }
+    lines++;
+    join(Envelope.of(line, latest), true);
+  }
+
+  private void join(Envelope part, boolean outermost) throws LogException {
+    if (!part.partial() && begun.isEmpty()) {
+      open(part, outermost);
+      return;
+    }
+    List<String> stream = List.of(part.member(), part.stream());
+    Begun whole =
+        Objects.requireNonNullElseGet(
+            begun.remove(stream), () -> new Begun(part, new StringBuilder()));
+    int room = BoundedLines.MAX_CHARS - whole.text().length();
+    whole.text().append(part.payload(), 0, Math.min(room, part.payload().length()));
+    if (part.partial() && begun.size() < MAX_PARTIAL_LINES) {
+      begun.put(stream, whole);
+    } else {
+      open(whole.first().around(whole.text().toString()), outermost);
+    }
+  }
+
+  private void open(Envelope envelope, boolean outermost) throws LogException {
+    String payload = envelope.payload();
+    Optional<LogEntry> entry;
+    if (payload.startsWith("{")) {
+      JsonFields json = JsonFields.at(payload, 0);
+      entry = LogEntry.of(json);
+      Optional<Envelope> inner =
+          entry.isEmpty() && outermost ? Envelope.inside(json.fields()) : Optional.empty();
+      if (inner.isPresent()) {
+        join(inner.get(), false);
+        return;
+      }
+    } else {
+      entry =
+          TextEntries.at(payload, 0, namesEtcd(envelope)).or(() -> behindUnknownPrefix(payload));
+    }
+    if (entry.isPresent() && fromEtcd(entry.get(), envelope)) {
+      deliver(entry.get(), envelope);
+    } else {
+      unknown++;
+      firstUnknown = Objects.requireNonNullElse(firstUnknown, number);
+    }
+  }
+
+  private static boolean namesEtcd(Envelope envelope) {
+    return envelope.program().equals("etcd") || envelope.program().endsWith("/etcd");
+  }
+
+  /** Tools such as grep and stern add prefixes of their own. */
+  private static Optional<LogEntry> behindUnknownPrefix(String line) {
+    int json = line.indexOf("{\"level\":");
+    if (json >= 0 && json <= MAX_PREFIX_CHARS) {
+      return LogEntry.of(JsonFields.at(line, json));
+    }
+    Matcher text = CAPNSLOG.matcher(line).region(0, Math.min(line.length(), MAX_PREFIX_CHARS));
+    return line.contains(" | ") && text.find()
+        ? TextEntries.at(line, text.start(), false)
+        : Optional.empty();
+  }
+
+  private boolean fromEtcd(LogEntry entry, Envelope envelope) {
+    String caller = entry.text("caller");
+    String logger = entry.text("logger");
+    if (!entry.fields().containsKey("ts")
+        && caller.isEmpty()
+        && !envelope.payload().startsWith("{")) {
+      // only etcd's text formats get here
+      return true;
+    }
+    if (logger.equals("etcd-client") || caller.contains("retry_interceptor.go")) {
+      return false;
+    }
+    return (sawEtcd && caller.contains(".go:"))
+        || namesEtcd(envelope)
+        || logger.equals("raft")
+        || caller.startsWith("flags/flag.go:")
+        || SERVER_PACKAGES.contains(caller.substring(0, Math.max(0, caller.indexOf('/'))))
+        || LogLine.kindOf(entry.message())
+            .filter(kind -> kind != LogEvents.Kind.LEADER_LOST)
+            .isPresent();
+  }
+
+  private void deliver(LogEntry entry, Envelope envelope) throws LogException {
+    sawEtcd = true;
+    cut += entry.cut() ? 1 : 0;
+    Stamp own = entry.stamp();
+    Stamp outer = envelope.stamp();
+    boolean better = outer != null && (own == null || (!own.zoned() && outer.zoned()));
+    receiver.entry(
+        envelope.member().isEmpty() ? source : envelope.member(),
+        better ? new LogEntry(outer, entry.fields(), entry.cut()) : entry);
+  }
+}

@@ -1,0 +1,83 @@
+package org.etcdbench.core.observe.logs;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.etcdbench.core.result.log.LoggedRequest;
+import org.jspecify.annotations.Nullable;
+
+/** Turns text from a log into the short, printable names of an analysis. */
+final class LogTexts {
+  static final int MAX_CHARS = 200;
+
+  /** The roots of Kubernetes and OpenShift. */
+  private static final List<String> KUBERNETES =
+      List.of("/registry/", "/kubernetes.io/", "/openshift.io/");
+
+  private static final Pattern NUMBER = Pattern.compile("\\b[0-9a-f]{12,16}\\b|\\d[\\d.]*");
+
+  private LogTexts() {}
+
+  /** At most {@link #MAX_CHARS}, with {@code ?} for characters that control a terminal. */
+  static String printable(String text) {
+    char[] chars = text.substring(0, Math.min(text.length(), MAX_CHARS)).toCharArray();
+    for (int i = 0; i < chars.length; i++) {
+      int type = Character.getType(chars[i]);
+      if (type == Character.CONTROL
+          || type == Character.FORMAT
+          || type == Character.SURROGATE
+          || type == Character.LINE_SEPARATOR
+          || type == Character.PARAGRAPH_SEPARATOR) {
+        chars[i] = '?';
+      }
+    }
+    return new String(chars);
+  }
+
+  /** A message with {@code N} for its numbers and member IDs, so that repetitions are equal. */
+  static String generalized(String message) {
+    return NUMBER.matcher(printable(message)).replaceAll("N");
+  }
+
+  /** The resource of a Kubernetes key; the first two directories of any other key. */
+  static String prefix(LoggedRequest request) {
+    String key = request.key();
+    if (request.type() == LoggedRequest.Type.OTHER) {
+      return key.isEmpty() ? "(unknown request)" : "(" + key + ")";
+    }
+    int first = key.indexOf('/', 1);
+    if (first < 0) {
+      return withoutDirectory(request);
+    }
+    int second = key.indexOf('/', first + 1);
+    if (!KUBERNETES.contains(key.substring(0, first + 1))) {
+      return key.substring(0, (second < 0 ? first : second) + 1);
+    }
+    if (second < 0) {
+      return key;
+    }
+    // custom resources are below their API group, and services have two directories
+    String resource = key.substring(first + 1, second);
+    int third =
+        resource.contains(".") || resource.equals("services") ? key.indexOf('/', second + 1) : -1;
+    return key.substring(0, Math.max(second, third) + 1);
+  }
+
+  /** Keys such as {@code user:17} or {@code job-42} share their leading word. */
+  private static String withoutDirectory(LoggedRequest request) {
+    String key = request.key();
+    if (request.type().scans() && (key.equals("\\000") || key.equals("\\x00"))) {
+      return "(all keys)";
+    }
+    int end = key.startsWith("/") ? 1 : 0;
+    while (end < key.length() && (Character.isLetter(key.charAt(end)) || key.charAt(end) == '_')) {
+      end++;
+    }
+    return end == 0 ? "(no prefix)" : key.substring(0, end);
+  }
+
+  /** An address without its port. */
+  static @Nullable String client(String remote) {
+    int port = remote.lastIndexOf(':');
+    return port <= 0 ? null : printable(remote.substring(0, port));
+  }
+}

@@ -1,0 +1,328 @@
+package org.etcdbench.core.observe.logs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.etcdbench.core.result.LogEvents;
+import org.etcdbench.core.result.log.LogCause;
+import org.etcdbench.core.result.log.LogCause.Kind;
+import org.etcdbench.core.result.log.LogCount;
+import org.etcdbench.core.result.log.LoggedMember;
+import org.etcdbench.core.result.log.LoggedRequest;
+import org.etcdbench.core.result.log.SlowRequest;
+import org.etcdbench.core.result.log.SlowRequest.Cost;
+
+/**
+ * Counts one member's events, and attributes each delay to what else happened on that member at the
+ * time. A cause is logged when it ends, so delays wait in a window until their causes are known.
+ */
+final class MemberTally {
+  /** Long enough for the compaction or defragmentation of a large database. */
+  private static final long WINDOW_NS = Duration.ofMinutes(5).toNanos();
+
+  /** Lines without a time are spaced so that they coincide with nothing. */
+  private static final long UNTIMED_STEP_NS = Duration.ofMinutes(1).toNanos();
+
+  /** A member that stops loses its leader too, so a short time without one means nothing. */
+  private static final long LEADERLESS_NS = Duration.ofSeconds(10).toNanos();
+
+  private static final long TRACE_NS = Duration.ofSeconds(1).toNanos();
+  private static final int MAX_DELAYS = 5000;
+
+  /** What all members add to. */
+  record Shared(Terms terms, RequestTotals requests, TimelineTally timeline) {}
+
+  private record Delay(long fromNs, long toNs) {}
+
+  private final String name;
+  private final Shared shared;
+  private final Map<LogCount, Long> counts = new EnumMap<>(LogCount.class);
+  private final Map<Kind, CauseTally> causes = new EnumMap<>(Kind.class);
+  private final OpenRequests requests = new OpenRequests();
+
+  /** Requests whose trace may yet show that they only waited, and so delayed no others. */
+  private final Deque<OpenRequest> recent = new ArrayDeque<>();
+
+  private final Deque<Delay> heartbeats = new ArrayDeque<>();
+
+  /** Requests that nothing on this member explains; another member's log may still. */
+  private final List<Delay> unexplained = new ArrayList<>();
+
+  private final EventTally heartbeatRounds = new EventTally(LogEvents.Kind.LATE_HEARTBEAT);
+  private final LeaderLines leader = new LeaderLines();
+  private long nowNs;
+  private boolean timed;
+  private long lastTerm;
+
+  MemberTally(String name, Shared shared) {
+    this.name = name;
+    this.shared = shared;
+  }
+
+  /**
+   * Takes an entry.
+   *
+   * @param maxOpen how many requests may wait in the window
+   * @return whether any count covers it
+   */
+  boolean take(LogEntry entry, int maxOpen) {
+    Stamp stamp = entry.stamp();
+    timed = stamp != null;
+    if (stamp == null) {
+      nowNs += UNTIMED_STEP_NS;
+    } else {
+      nowNs = TimeUnit.SECONDS.toNanos(stamp.at().getEpochSecond()) + stamp.at().getNano();
+      shared.timeline().cover(nowNs);
+    }
+    settle(maxOpen, MAX_DELAYS);
+    Optional<LogEvents.Kind> kind = LogLine.kindOf(entry.message());
+    boolean quota = isQuota(entry);
+    if (quota) {
+      event(LogCount.QUOTA_ERRORS, Kind.QUOTA, 0);
+    }
+    if (kind.isPresent()) {
+      take(kind.get(), entry);
+      return true;
+    }
+    return quota || takeOther(entry);
+  }
+
+  /** Makes room in the window for the requests of another member. */
+  void limit(int maxOpen) {
+    settle(maxOpen, MAX_DELAYS);
+  }
+
+  private static boolean isQuota(LogEntry entry) {
+    String message = entry.message();
+    String error = entry.text("error");
+    boolean alarm =
+        (message.contains("NOSPACE") || entry.text("alarm").contains("NOSPACE"))
+            && !message.contains("disarmed")
+            && !message.contains("excluded");
+    return alarm
+        || message.contains("exceeded backend quota")
+        || message.endsWith("etcdserver: no space")
+        || error.equals("etcdserver: no space")
+        || error.contains("database space exceeded");
+  }
+
+  private void take(LogEvents.Kind kind, LogEntry entry) {
+    switch (kind) {
+      case SLOW_APPLY -> {
+        count(LogCount.SLOW_APPLIES, 0);
+        recent.add(requests.applied(entry, nowNs));
+      }
+      case SLOW_REQUEST -> requests.stats(entry, nowNs).ifPresent(recent::add);
+      case SLOW_FDATASYNC -> stall(LogCount.SLOW_SYNCS, Kind.SLOW_DISK, tookNs(entry));
+      case LATE_HEARTBEAT -> heartbeat(entry);
+      case LEADER_LOST -> leader.take(entry.message(), nowNs).ifPresent(this::elected);
+      case OVERLOADED_NETWORK -> event(LogCount.PEER_ERRORS, Kind.PEERS, 0);
+      case SLOW_READ_INDEX -> count(LogCount.SLOW_READ_INDEXES, 0);
+      case COMPACTION -> event(LogCount.COMPACTIONS, Kind.COMPACTION, tookNs(entry));
+    }
+  }
+
+  private boolean takeOther(LogEntry entry) {
+    String message = entry.message();
+    if (message.startsWith("trace[")) {
+      requests.traced(entry, nowNs);
+    } else if (message.equals("finished defragmenting directory")
+        || message.equals("defragmented")
+        || message.equals("finished defragmenting the storage backend")) {
+      event(LogCount.DEFRAGMENTATIONS, Kind.DEFRAGMENTATION, tookNs(entry));
+    } else if (message.startsWith("prober detected unhealthy status")
+        || message.startsWith("health check for peer")) {
+      event(LogCount.PEER_ERRORS, Kind.PEERS, 0);
+    } else {
+      leader.take(message, nowNs).ifPresent(this::elected);
+      // text logs write this after each late heartbeat
+      return message.equals("server is likely overloaded");
+    }
+    return true;
+  }
+
+  private static long tookNs(LogEntry entry) {
+    return Objects.requireNonNullElse(LogLine.tookNs(entry), 0L);
+  }
+
+  private CauseTally cause(Kind kind) {
+    return causes.computeIfAbsent(kind, CauseTally::new);
+  }
+
+  private void count(LogCount kind, long tookNs) {
+    counts.merge(kind, 1L, Long::sum);
+    if (timed) {
+      shared.timeline().count(kind, nowNs, tookNs);
+    }
+  }
+
+  /** An event that is a cause only for the delays that coincide with it. */
+  private void event(LogCount count, Kind kind, long tookNs) {
+    count(count, tookNs);
+    cause(kind).event(tookNs);
+    if (tookNs > 0) {
+      cause(kind).active(nowNs - tookNs, nowNs);
+    }
+  }
+
+  /** An event that is a delay in itself. */
+  private void stall(LogCount count, Kind kind, long tookNs) {
+    event(count, kind, tookNs);
+    cause(kind).held(nowNs - tookNs, nowNs);
+  }
+
+  private void heartbeat(LogEntry entry) {
+    if (heartbeatRounds.add(LogLine.of(entry, Instant.EPOCH.plusNanos(nowNs)).orElseThrow())) {
+      count(LogCount.LATE_HEARTBEATS, 0);
+      heartbeats.add(new Delay(nowNs - tookNs(entry), nowNs));
+      cause(Kind.LATE_HEARTBEATS).active(nowNs - tookNs(entry), nowNs);
+    }
+  }
+
+  private void elected(LeaderLines.Election election) {
+    if (election.term() != lastTerm) {
+      counts.merge(LogCount.LEADER_CHANGES, 1L, Long::sum);
+      lastTerm = election.term();
+    }
+    if (shared.terms().add(election.term(), election.reason()) && timed) {
+      shared.timeline().count(LogCount.LEADER_CHANGES, nowNs, 0);
+    }
+    if (election.reason() == Terms.Reason.LOSS) {
+      leaderless(election.fromNs(), election.toNs());
+    }
+  }
+
+  private void leaderless(long fromNs, long toNs) {
+    CauseTally elections = cause(Kind.ELECTIONS);
+    elections.event(toNs - fromNs);
+    elections.active(fromNs, toNs);
+    elections.held(fromNs, toNs);
+  }
+
+  private void mark(OpenRequest request) {
+    if (request.cost() == Cost.EXPENSIVE) {
+      cause(ownCause(request)).active(request.fromNs(), request.toNs());
+    }
+  }
+
+  private static Kind ownCause(OpenRequest request) {
+    LoggedRequest.Type type = request.request().type();
+    return type.scans() || type == LoggedRequest.Type.GET ? Kind.LARGE_LISTS : Kind.LARGE_WRITES;
+  }
+
+  /** Attributes the delays that have left the window, or exceed these numbers. */
+  private void settle(int maxOpen, int maxHeartbeats) {
+    while (!recent.isEmpty()
+        && (recent.size() > maxOpen / 2 || Math.abs(nowNs - recent.getFirst().toNs()) > TRACE_NS)) {
+      mark(recent.removeFirst());
+    }
+    while (!heartbeats.isEmpty()
+        && (heartbeats.size() > maxHeartbeats || left(heartbeats.getFirst().toNs()))) {
+      settle(heartbeats.removeFirst());
+    }
+    Predicate<OpenRequest> due = one -> requests.size() > maxOpen || left(one.toNs());
+    for (var one = requests.poll(due); one.isPresent(); one = requests.poll(due)) {
+      settle(one.get());
+    }
+  }
+
+  private boolean left(long atNs) {
+    return Math.abs(nowNs - atNs) > WINDOW_NS;
+  }
+
+  /** The first cause before {@code last} that covers half of this time; or else {@code last}. */
+  private Kind explanation(long fromNs, long toNs, Kind last) {
+    for (Map.Entry<Kind, CauseTally> cause : causes.entrySet()) {
+      if (cause.getKey().compareTo(last) < 0 && cause.getValue().explains(fromNs, toNs)) {
+        return cause.getKey();
+      }
+    }
+    return last;
+  }
+
+  private void settle(Delay heartbeat) {
+    Kind kind = explanation(heartbeat.fromNs(), heartbeat.toNs(), Kind.LATE_HEARTBEATS);
+    cause(kind).held(heartbeat.fromNs(), heartbeat.toNs());
+    if (kind == Kind.LATE_HEARTBEATS) {
+      cause(kind).event(heartbeat.toNs() - heartbeat.fromNs());
+    } else {
+      cause(kind).heartbeatWaited();
+    }
+  }
+
+  private void settle(OpenRequest request) {
+    Cost cost = request.cost();
+    Delay delay = new Delay(request.fromNs(), request.toNs());
+    // a large request during a stall is its victim like any other
+    Kind last = cost == Cost.EXPENSIVE ? Kind.LARGE_LISTS : Kind.UNEXPLAINED;
+    Kind kind = explanation(delay.fromNs(), delay.toNs(), last);
+    if (cost == Cost.EXPENSIVE && kind == last) {
+      cause(ownCause(request)).event(delay.toNs() - delay.fromNs());
+      cause(ownCause(request)).held(delay.fromNs(), delay.toNs());
+    } else if (kind == Kind.UNEXPLAINED && unexplained.size() < MAX_DELAYS) {
+      unexplained.add(delay);
+    } else {
+      cost = kind == Kind.UNEXPLAINED ? cost : Cost.WAITING;
+      waited(kind, delay);
+    }
+    SlowRequest closed = request.close(name, cost);
+    shared.requests().add(closed);
+    if (closed.at() != null) {
+      shared.timeline().request(closed, request.toNs());
+    }
+  }
+
+  private void waited(Kind kind, Delay delay) {
+    cause(kind).requestWaited();
+    cause(kind).held(delay.fromNs(), delay.toNs());
+  }
+
+  /** After all logs: a follower's requests also wait while its leader sends heartbeats late. */
+  void blameLeaders(Collection<MemberTally> members) {
+    for (Delay delay : unexplained) {
+      MemberTally stalled =
+          members.stream()
+              .filter(one -> one.cause(Kind.LATE_HEARTBEATS).explains(delay.fromNs(), delay.toNs()))
+              .findFirst()
+              .orElse(null);
+      if (stalled == null) {
+        waited(Kind.UNEXPLAINED, delay);
+      } else {
+        stalled.waited(
+            stalled.explanation(delay.fromNs(), delay.toNs(), Kind.LATE_HEARTBEATS), delay);
+      }
+    }
+  }
+
+  /** Attributes the remaining delays, after the last entry. */
+  LoggedMember finish() {
+    leader
+        .leaderlessSinceNs()
+        .filter(sinceNs -> nowNs - sinceNs >= LEADERLESS_NS)
+        .ifPresent(sinceNs -> leaderless(sinceNs, nowNs));
+    settle(0, 0);
+    return new LoggedMember(name, counts);
+  }
+
+  List<LogCause> causes() {
+    return causes.values().stream().map(one -> one.cause(name)).toList();
+  }
+
+  /** Whether its log ends while it has had no leader for some time. */
+  boolean endsLeaderless() {
+    return leader
+        .leaderlessSinceNs()
+        .filter(sinceNs -> nowNs - sinceNs >= LEADERLESS_NS)
+        .isPresent();
+  }
+}

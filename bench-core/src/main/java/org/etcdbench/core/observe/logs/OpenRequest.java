@@ -1,0 +1,164 @@
+package org.etcdbench.core.observe.logs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.etcdbench.core.result.log.LoggedRequest;
+import org.etcdbench.core.result.log.LoggedRequest.Type;
+import org.etcdbench.core.result.log.SlowRequest;
+import org.etcdbench.core.result.log.SlowRequest.Cost;
+import org.jspecify.annotations.Nullable;
+
+/** A slow request whose other lines may still follow. */
+final class OpenRequest {
+  /** A member needs about 10 ms to read and encode this much, and holds it in memory twice. */
+  private static final long LARGE_BYTES = 1 << 20;
+
+  private static final long MANY_KEYS = 1000;
+
+  /** Walking the index without reading values takes as long for about ten times the keys. */
+  private static final long MANY_INDEXED_KEYS = 10_000;
+
+  /** Near etcd's default limit of 128 operations in a transaction. */
+  private static final int MANY_WRITES = 100;
+
+  private final LoggedRequest request;
+  private final boolean timed;
+  private long toNs;
+  private @Nullable Long tookNs;
+  private @Nullable Long returnedKeys;
+  private @Nullable Long keysInRange;
+  private @Nullable Long responseBytes;
+  private @Nullable String client;
+  private @Nullable String error;
+  private boolean applied;
+  private boolean stats;
+  private Trace trace = Trace.NONE;
+
+  /** Where a trace says that a read spent most of its time. */
+  enum Trace {
+    NONE,
+    WAITING,
+    INDEX,
+    ELSEWHERE
+  }
+
+  /** A request that ended at this time, which is the log's own only if it is {@code timed}. */
+  OpenRequest(LoggedRequest request, long toNs, boolean timed) {
+    this.request = request;
+    this.toNs = toNs;
+    this.timed = timed;
+  }
+
+  /** Takes its "apply request took too long" line. */
+  void applied(LogEntry entry, @Nullable Long ns) {
+    applied = true;
+    tookNs = tookNs == null ? ns : tookNs;
+    returnedKeys = LogLine.responseCount(entry);
+    responseBytes = responseBytes == null ? LogLine.responseBytes(entry) : responseBytes;
+    error = entry.text("error").isEmpty() ? null : LogTexts.printable(entry.text("error"));
+  }
+
+  /** Takes its "request stats" line, whose time includes the wait for consensus. */
+  void stats(LogEntry entry, @Nullable Long ns, long atNs) {
+    stats = true;
+    if (ns != null) {
+      tookNs = ns;
+      toNs = atNs;
+    }
+    client = LogTexts.client(entry.text("remote"));
+    Long bytes = LogLine.responseBytes(entry);
+    // a failed request has no response, which is logged as zeros
+    if (bytes != null && bytes > 0) {
+      responseBytes = bytes;
+      keysInRange = LogLine.responseCount(entry);
+    }
+  }
+
+  void traced(Trace where) {
+    trace = where;
+  }
+
+  boolean hasApply() {
+    return applied;
+  }
+
+  boolean hasStats() {
+    return stats;
+  }
+
+  boolean hasTrace() {
+    return trace != Trace.NONE;
+  }
+
+  LoggedRequest request() {
+    return request;
+  }
+
+  long fromNs() {
+    return toNs - Objects.requireNonNullElse(tookNs, 0L);
+  }
+
+  long toNs() {
+    return toNs;
+  }
+
+  /** Its cost by its own lines alone. */
+  Cost cost() {
+    if (trace == Trace.WAITING) {
+      return Cost.WAITING;
+    }
+    long scannedKeys = request.type() == Type.DELETE_RANGE ? MANY_KEYS : MANY_INDEXED_KEYS;
+    if (orZero(responseBytes) + request.valueBytes() >= LARGE_BYTES
+        || orZero(keys()) >= (request.type() == Type.COUNT ? MANY_INDEXED_KEYS : MANY_KEYS)
+        || orZero(keysInRange) >= scannedKeys
+        || request.writes() >= MANY_WRITES
+        || (trace == Trace.INDEX && scansUnreturnedKeys() && keysInRange == null)) {
+      return Cost.EXPENSIVE;
+    }
+    boolean unknown =
+        switch (request.type()) {
+          case LIST, KEYS, COUNT ->
+              responseBytes == null || (scansUnreturnedKeys() && keysInRange == null);
+          case DELETE_RANGE -> keysInRange == null;
+          case OTHER -> !request.key().equals("lease grant");
+          case GET, PUT, TXN, DELETE -> false;
+        };
+    return unknown ? Cost.UNCLEAR : Cost.WAITING;
+  }
+
+  /** Every range reports how many keys it matches, so a page walks the index of all later pages. */
+  private boolean scansUnreturnedKeys() {
+    return request.type() == Type.COUNT || (request.type().scans() && request.paged());
+  }
+
+  /** "request stats" counts the keys in the range, which a page does not all return. */
+  private @Nullable Long keys() {
+    return switch (request.type()) {
+      case COUNT, DELETE_RANGE -> keysInRange;
+      case GET, LIST, KEYS -> returnedKeys != null || request.paged() ? returnedKeys : keysInRange;
+      case PUT, TXN -> Long.valueOf(request.writes());
+      case DELETE, OTHER -> null;
+    };
+  }
+
+  private static long orZero(@Nullable Long value) {
+    return value == null ? 0 : value;
+  }
+
+  SlowRequest close(String member, Cost cost) {
+    return new SlowRequest(
+        member,
+        request,
+        LogTexts.prefix(request),
+        cost,
+        timed ? Instant.EPOCH.plusNanos(toNs) : null,
+        tookNs == null ? null : Duration.ofNanos(tookNs),
+        keys(),
+        responseBytes == null && request.valueBytes() == 0
+            ? null
+            : Long.valueOf(orZero(responseBytes) + request.valueBytes()),
+        client,
+        error);
+  }
+}

@@ -1,0 +1,49 @@
+package org.etcdbench.core.observe.logs;
+
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** The union of periods of time, in nanoseconds since 1970. It remembers a bounded number. */
+final class Periods {
+  private static final int MAX_PERIODS = 1000;
+
+  /** Ends by starts; no two overlap. */
+  private final NavigableMap<Long, Long> ends = new TreeMap<>();
+
+  private long totalNs;
+
+  void add(long fromNs, long toNs) {
+    long start = fromNs;
+    long end = toNs;
+    for (var before = ends.floorEntry(end);
+        before != null && before.getValue() >= start;
+        before = ends.floorEntry(end)) {
+      start = Math.min(start, before.getKey());
+      end = Math.max(end, before.getValue());
+      totalNs -= before.getValue() - before.getKey();
+      ends.remove(before.getKey());
+    }
+    ends.put(start, end);
+    totalNs += end - start;
+    if (ends.size() > MAX_PERIODS) {
+      // a log may run backwards, as with journalctl --reverse
+      boolean forwards = start - ends.firstKey() > ends.lastKey() - start;
+      ends.remove(forwards ? ends.firstKey() : ends.lastKey());
+    }
+  }
+
+  /** How much of this period they cover. */
+  long coveredNs(long fromNs, long toNs) {
+    long coveredNs = 0;
+    for (var one = ends.floorEntry(toNs);
+        one != null && one.getValue() > fromNs;
+        one = ends.lowerEntry(one.getKey())) {
+      coveredNs += Math.min(toNs, one.getValue()) - Math.max(fromNs, one.getKey());
+    }
+    return coveredNs;
+  }
+
+  long totalNs() {
+    return totalNs;
+  }
+}

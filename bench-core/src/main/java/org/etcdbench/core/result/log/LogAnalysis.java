@@ -1,0 +1,62 @@
+package org.etcdbench.core.result.log;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the logs of one cluster show. Texts from the logs are free of control characters.
+ *
+ * @param leaderChanges distinct terms, however many members logged them
+ * @param lostLeaders those of them that did not follow a start or a leadership transfer
+ * @param causes the most likely first
+ * @param timeline null if no line has a time
+ * @param otherWarnings the most frequent warnings and errors that no count covers; errors first
+ * @param assumedUtc whether some times had no zone, and were read as UTC
+ */
+public record LogAnalysis(
+    List<LogSource> sources,
+    List<LoggedMember> members,
+    long leaderChanges,
+    long lostLeaders,
+    List<LogCause> causes,
+    SlowRequests requests,
+    @Nullable LogTimeline timeline,
+    List<Warning> otherWarnings,
+    boolean assumedUtc) {
+  /** Copies the lists. */
+  public LogAnalysis {
+    sources = List.copyOf(sources);
+    members = List.copyOf(members);
+    causes = List.copyOf(causes);
+    otherWarnings = List.copyOf(otherWarnings);
+  }
+
+  /**
+   * A message, with {@code N} in place of its numbers.
+   *
+   * @param error whether its level is above that of a warning
+   */
+  public record Warning(String message, boolean error, long count) {}
+
+  /** How many events of this kind the cluster had. */
+  public long count(LogCount kind) {
+    return kind == LogCount.LEADER_CHANGES
+        ? leaderChanges
+        : members.stream().mapToLong(member -> member.count(kind)).sum();
+  }
+
+  /** Lines of all inputs that are not blank. */
+  public long lines() {
+    return sources.stream().mapToLong(LogSource::lines).sum();
+  }
+
+  /** Lines of all inputs that were not understood. */
+  public long unknownLines() {
+    return sources.stream().mapToLong(LogSource::unknownLines).sum();
+  }
+
+  /** Lines of all inputs that end early. */
+  public long cutLines() {
+    return sources.stream().mapToLong(LogSource::cutLines).sum();
+  }
+}

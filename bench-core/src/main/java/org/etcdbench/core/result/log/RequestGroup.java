@@ -1,0 +1,22 @@
+package org.etcdbench.core.result.log;
+
+import java.time.Duration;
+
+/**
+ * The slow requests of one key prefix, client or cost.
+ *
+ * @param time the sum of their times; concurrent requests each count in full
+ * @param bytes the sum of their responses and written values
+ */
+public record RequestGroup(String name, long requests, long expensive, Duration time, long bytes) {
+
+  /** Both together, under this one's name. */
+  public RequestGroup plus(RequestGroup other) {
+    return new RequestGroup(
+        name,
+        requests + other.requests,
+        expensive + other.expensive,
+        time.plus(other.time),
+        bytes + other.bytes);
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * What an analysis of etcd's logs found: values only.
+ *
+ * <p>Must not depend on how logs are read or how the findings are worded.
+ *
+ * <p>Internal; scripts use the JSON of the {@code logs} command.
+ */
+@NullMarked
+package org.etcdbench.core.result.log;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,137 @@
+package org.etcdbench.report.format;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.log.LogAnalysis;
+import org.etcdbench.core.result.log.LogCause;
+import org.etcdbench.core.result.log.LogCount;
+import org.etcdbench.core.result.log.LogSource;
+import org.etcdbench.core.result.log.LogTimeline;
+import org.etcdbench.core.result.log.RequestGroup;
+import org.etcdbench.core.result.log.SlowRequest;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.summary.LogAnswer;
+import org.etcdbench.report.text.JsonText;
+
+/** An analysis of logs as JSON. The fields are listed in {@code docs/guides/logs.md}. */
+public final class LogJson {
+  private LogJson() {}
+
+  /**
+   * Writes it.
+   *
+   * @throws IOException if {@code out} does
+   */
+  public static void write(LogAnalysis logs, Appendable out) throws IOException {
+    LogAnswer answer = LogAnswer.of(logs);
+    ObjectNode root = JsonNodeFactory.instance.objectNode();
+    root.put("headline", answer.headline());
+    root.put("likelyCause", logs.causes().isEmpty() ? null : logs.causes().get(0).kind().label());
+    counts(root, logs::count);
+    root.put("lostLeaders", logs.lostLeaders());
+    root.put("slowRequests", logs.requests().count());
+    for (SlowRequest.Cost cost : SlowRequest.Cost.values()) {
+      root.put(cost.label() + "Requests", logs.requests().count(cost));
+    }
+    root.put("lines", logs.lines())
+        .put("linesNotUnderstood", logs.unknownLines())
+        .put("linesCutShort", logs.cutLines());
+    LogTimeline timeline = logs.timeline();
+    root.put("from", timeline == null ? null : timeline.first().toString());
+    root.put("to", timeline == null ? null : timeline.last().toString());
+    root.put("assumedUtc", logs.assumedUtc());
+    array(root, "causes", answer.diagnoses(), LogJson::cause);
+    array(root, "prefixes", logs.requests().prefixes(), LogJson::group);
+    array(root, "clients", logs.requests().clients(), LogJson::group);
+    array(root, "worstRequests", logs.requests().worst(), LogJson::request);
+    array(
+        root,
+        "members",
+        logs.members(),
+        (node, member) -> counts(node.put("name", member.name()), member::count));
+    array(
+        root,
+        "otherWarnings",
+        logs.otherWarnings(),
+        (node, one) ->
+            node.put("message", one.message()).put("error", one.error()).put("count", one.count()));
+    array(root, "inputs", logs.sources(), LogJson::source);
+    root.put(
+        "intervalSeconds", timeline == null ? null : Long.valueOf(timeline.step().toSeconds()));
+    array(root, "timeline", timeline == null ? List.of() : timeline.intervals(), LogJson::interval);
+    JsonText.write(root, out);
+  }
+
+  private static <T> void array(
+      ObjectNode root, String name, List<T> items, BiConsumer<ObjectNode, T> fill) {
+    ArrayNode array = root.putArray(name);
+    items.forEach(item -> fill.accept(array.addObject(), item));
+  }
+
+  private static void counts(ObjectNode node, ToLongFunction<LogCount> count) {
+    Stream.of(LogCount.values()).forEach(kind -> node.put(kind.field(), count.applyAsLong(kind)));
+  }
+
+  private static double ms(Duration time) {
+    return time.getSeconds() * 1e3 + time.getNano() / Decimals.NS_PER_MS;
+  }
+
+  private static void cause(ObjectNode node, LogAnswer.Diagnosis diagnosis) {
+    LogCause cause = diagnosis.cause();
+    node.put("cause", cause.kind().label())
+        .put("member", cause.member())
+        .put("affectedMs", ms(cause.held()))
+        .put("events", cause.events())
+        .put("longestMs", ms(cause.longest()))
+        .put("waitingRequests", cause.waitingRequests())
+        .put("lateHeartbeats", cause.lateHeartbeats())
+        .put("evidence", diagnosis.evidence())
+        .put("advice", diagnosis.advice());
+  }
+
+  private static void group(ObjectNode node, RequestGroup group) {
+    node.put("name", group.name())
+        .put("requests", group.requests())
+        .put("expensive", group.expensive())
+        .put("totalMs", ms(group.time()))
+        .put("bytes", group.bytes());
+  }
+
+  private static void request(ObjectNode node, SlowRequest slow) {
+    node.put("member", slow.member())
+        .put("at", slow.at() == null ? null : slow.at().toString())
+        .put("type", slow.request().type().label())
+        .put("prefix", slow.prefix())
+        .put("paged", slow.request().paged())
+        .put("cost", slow.cost().label())
+        .put("tookMs", slow.took() == null ? null : Double.valueOf(ms(slow.took())))
+        .put("keys", slow.keys())
+        .put("bytes", slow.bytes())
+        .put("client", slow.client())
+        .put("error", slow.error());
+  }
+
+  private static void source(ObjectNode node, LogSource source) {
+    node.put("name", source.name())
+        .put("lines", source.lines())
+        .put("linesNotUnderstood", source.unknownLines())
+        .put("firstNotUnderstood", source.firstUnknownLine())
+        .put("linesCutShort", source.cutLines())
+        .put("failure", source.failure());
+  }
+
+  private static void interval(ObjectNode node, LogTimeline.Interval interval) {
+    counts(node.put("from", interval.from().toString()), interval::count);
+    node.put("longestExpensiveMs", ms(interval.longestExpensive()))
+        .put("longestOtherMs", ms(interval.longestOther()))
+        .put("longestSyncMs", ms(interval.longestSync()))
+        .put("bytes", interval.bytes());
+  }
+}

@@ -1,0 +1,164 @@
+package org.etcdbench.report.summary;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.log.LogAnalysis;
+import org.etcdbench.core.result.log.LogCause;
+import org.etcdbench.core.result.log.LogCount;
+import org.etcdbench.core.result.log.LogTimeline;
+import org.etcdbench.core.result.log.SlowRequest.Cost;
+import org.etcdbench.core.result.log.SlowRequests;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.digits.Decimals;
+
+/**
+ * The diagnosis of an analysis of logs, in the words that all formats share.
+ *
+ * @param headline the likely cause, or that there is none
+ * @param diagnoses the most likely first
+ * @param counts the events that occurred, as a sentence
+ * @param coverage what the logs cover and what was not understood, a sentence each
+ */
+public record LogAnswer(
+    String headline, List<Diagnosis> diagnoses, String counts, List<String> coverage) {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** Copies the lists. */
+  public LogAnswer {
+    diagnoses = List.copyOf(diagnoses);
+    coverage = List.copyOf(coverage);
+  }
+
+  /** One cause, with the sentences that support it and those that say what to do. */
+  public record Diagnosis(LogCause cause, String title, String evidence, String advice) {}
+
+  /** Words an analysis. */
+  public static LogAnswer of(LogAnalysis logs) {
+    List<Diagnosis> diagnoses =
+        logs.causes().stream().map(cause -> LogDiagnoses.of(cause, logs)).toList();
+    return new LogAnswer(headline(logs, diagnoses), diagnoses, counts(logs), coverage(logs));
+  }
+
+  /** A time in UTC, without the zone. */
+  public static String time(Instant at) {
+    return TIME.format(at);
+  }
+
+  /** A duration with the unit that fits. */
+  public static String time(Duration time) {
+    return time.toMinutes() >= 10
+        ? Amounts.number((double) time.toMinutes()) + " min"
+        : Amounts.time(time.toNanos() / Decimals.NS_PER_MS);
+  }
+
+  private static String headline(LogAnalysis logs, List<Diagnosis> diagnoses) {
+    if (!diagnoses.isEmpty()) {
+      Diagnosis first = diagnoses.get(0);
+      return (first.cause().kind() == LogCause.Kind.UNEXPLAINED
+              ? "No cause in the logs: "
+              : "Likely cause: ")
+          + first.title();
+    }
+    boolean more = !logs.otherWarnings().isEmpty() || logs.count(LogCount.SLOW_READ_INDEXES) > 0;
+    return "No slow requests, slow syncs or lost leaders in "
+        + LogDiagnoses.count(logs.lines() - logs.unknownLines(), "etcd line")
+        + (more ? ", but other warnings" : "");
+  }
+
+  private static String counts(LogAnalysis logs) {
+    Set<LogCount> always =
+        Set.of(LogCount.SLOW_APPLIES, LogCount.SLOW_SYNCS, LogCount.LEADER_CHANGES);
+    String events =
+        Stream.of(LogCount.values())
+            .filter(kind -> always.contains(kind) || logs.count(kind) > 0)
+            .map(
+                kind ->
+                    Amounts.number((double) logs.count(kind))
+                        + " "
+                        + kind.noun(logs.count(kind))
+                        + (kind == LogCount.LEADER_CHANGES ? planned(logs) : ""))
+            .collect(Collectors.joining(", ", "", "."));
+    SlowRequests requests = logs.requests();
+    if (requests.count() == 0) {
+      return events;
+    }
+    return events
+        + " Of "
+        + LogDiagnoses.count(requests.count(), "slow request")
+        + ": "
+        + Stream.of(Cost.values())
+            .filter(cost -> requests.count(cost) > 0)
+            .map(cost -> Amounts.number((double) requests.count(cost)) + " " + words(cost))
+            .collect(Collectors.joining(", ", "", "."));
+  }
+
+  private static String planned(LogAnalysis logs) {
+    long planned = logs.leaderChanges() - logs.lostLeaders();
+    return planned == 0
+        ? ""
+        : " (" + (logs.lostLeaders() == 0 ? "" : planned + " ") + "by a start or transfer)";
+  }
+
+  private static String words(Cost cost) {
+    return switch (cost) {
+      case EXPENSIVE -> "expensive";
+      case WAITING -> "waiting";
+      case UNCLEAR -> "of unknown size";
+    };
+  }
+
+  private static List<String> coverage(LogAnalysis logs) {
+    LogTimeline timeline = logs.timeline();
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        LogDiagnoses.count(logs.lines(), "line")
+            + " of "
+            + LogDiagnoses.count(logs.members().size(), "member")
+            + (timeline == null
+                ? ", without times."
+                : ", "
+                    + period(timeline)
+                    + (logs.assumedUtc() ? " (times without a zone are read as UTC)." : " UTC.")));
+    sentences.add(
+        "Not understood: "
+            + LogDiagnoses.count(logs.unknownLines(), "line")
+            + logs.sources().stream()
+                .filter(source -> source.firstUnknownLine() != null)
+                .findFirst()
+                .map(
+                    source ->
+                        ", from other programs or in an unknown format (first: "
+                            + source.name()
+                            + ":"
+                            + source.firstUnknownLine()
+                            + ")")
+                .orElse("")
+            + ".");
+    if (logs.cutLines() > 0) {
+      sentences.add(
+          "Cut short and read in part: " + LogDiagnoses.count(logs.cutLines(), "line") + ".");
+    }
+    logs.sources().stream()
+        .filter(source -> source.failure() != null)
+        .forEach(source -> sentences.add("In " + source.name() + ", " + source.failure() + "."));
+    return sentences;
+  }
+
+  private static String period(LogTimeline timeline) {
+    String first = time(timeline.first());
+    String last = time(timeline.last());
+    int day = first.indexOf(' ') + 1;
+    return first.equals(last)
+        ? first
+        : first + " to " + (last.regionMatches(0, first, 0, day) ? last.substring(day) : last);
+  }
+}

@@ -1,0 +1,213 @@
+package org.etcdbench.report.summary;
+
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.log.LogAnalysis;
+import org.etcdbench.core.result.log.LogCause;
+import org.etcdbench.core.result.log.LogCause.Kind;
+import org.etcdbench.core.result.log.LoggedRequest;
+import org.etcdbench.core.result.log.LoggedRequest.Type;
+import org.etcdbench.core.result.log.SlowRequest;
+import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.summary.LogAnswer.Diagnosis;
+
+/** Words the evidence and the advice for each cause in etcd's logs. */
+final class LogDiagnoses {
+  private static final String METRICS =
+      " To see the members' sync times and round trips, run: etcd-bench preflight --endpoints URLS";
+
+  private LogDiagnoses() {}
+
+  static Diagnosis of(LogCause cause, LogAnalysis logs) {
+    return new Diagnosis(
+        cause, title(cause), evidence(cause, logs) + consequences(cause), advice(cause, logs));
+  }
+
+  static String count(long number, String noun) {
+    return Amounts.number((double) number) + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  private static String times(long number) {
+    return number == 1 ? "once" : number == 2 ? "twice" : count(number, "time");
+  }
+
+  private static String title(LogCause cause) {
+    return switch (cause.kind()) {
+      case QUOTA -> "the database reached its quota";
+      case SLOW_DISK -> "slow disk";
+      case DEFRAGMENTATION -> "defragmentation";
+      case ELECTIONS -> "leader elections";
+      case LARGE_LISTS -> "large lists";
+      case LARGE_WRITES -> "large writes";
+      case COMPACTION -> "compaction";
+      case LATE_HEARTBEATS -> "the leader stalled and sent heartbeats late";
+      case PEERS -> "an unreachable or overloaded peer";
+      case UNEXPLAINED -> "requests waited for something that etcd does not log";
+    };
+  }
+
+  private static String evidence(LogCause cause, LogAnalysis logs) {
+    String longest =
+        cause.longest().isZero()
+            ? ""
+            : (cause.events() == 1 ? " took " : " took up to ") + LogAnswer.time(cause.longest());
+    String held =
+        cause.held().isZero()
+            ? ""
+            : " " + cause.member() + " was affected for " + LogAnswer.time(cause.held()) + ".";
+    return switch (cause.kind()) {
+      case QUOTA ->
+          count(cause.events(), "line")
+              + " of the logs report"
+              + (cause.events() == 1 ? "s" : "")
+              + " the NOSPACE alarm or a refused write. The cluster accepts no writes while the alarm is active.";
+      case SLOW_DISK ->
+          count(cause.events(), "WAL sync")
+              + (longest.isEmpty() ? " took over 1 s" : longest)
+              + "; a healthy disk needs under 10 ms."
+              + held;
+      case DEFRAGMENTATION, COMPACTION ->
+          count(cause.events(), title(cause)) + longest + "." + held;
+      case ELECTIONS -> elections(cause) + (cause.held().equals(cause.longest()) ? "" : held);
+      case LARGE_LISTS, LARGE_WRITES ->
+          (cause.events() == 0
+                  ? "Large requests were running, but spent most of their own time waiting."
+                  : count(
+                          cause.events(),
+                          cause.kind() == Kind.LARGE_LISTS ? "expensive read" : "expensive write")
+                      + longest
+                      + ".")
+              + worst(cause, logs).map(one -> describe(one, cause.events() == 1)).orElse("")
+              + (cause.events() + cause.waitingRequests() > 1 ? held : "");
+      case LATE_HEARTBEATS ->
+          "The leader's heartbeats were late "
+              + times(cause.events())
+              + (cause.longest().isZero()
+                  ? ""
+                  : ", with up to " + LogAnswer.time(cause.longest()) + " between two")
+              + ", while no slow sync or large request was logged."
+              + held;
+      case PEERS ->
+          count(cause.events(), "warning")
+              + " about failed health checks of a peer, or dropped messages to it; most on "
+              + cause.member()
+              + ".";
+      case UNEXPLAINED ->
+          count(cause.waitingRequests(), "slow request")
+              + " coincided with no large request, slow sync, election or compaction on the same member, and no stall of the leader."
+              + held;
+    };
+  }
+
+  private static String elections(LogCause cause) {
+    return (cause.events() == 0
+            ? ""
+            : "The cluster lost its leader " + times(cause.events()) + ". ")
+        + "The longest time without one was about "
+        + LogAnswer.time(cause.longest())
+        + ", assuming the default election timeout.";
+  }
+
+  private static Optional<SlowRequest> worst(LogCause cause, LogAnalysis logs) {
+    return logs.requests().worst().stream()
+        .filter(one -> one.cost() == SlowRequest.Cost.EXPENSIVE)
+        .filter(
+            one ->
+                (one.request().type().scans() || one.request().type() == Type.GET)
+                    == (cause.kind() == Kind.LARGE_LISTS))
+        .findFirst();
+  }
+
+  private static String describe(SlowRequest slow, boolean only) {
+    LoggedRequest request = slow.request();
+    String size =
+        Stream.of(
+                slow.keys() == null ? "" : count(slow.keys(), "key"),
+                slow.bytes() == null || request.type() == Type.COUNT
+                    ? ""
+                    : ByteSizes.format(slow.bytes()))
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(", "));
+    String verb =
+        switch (request.type()) {
+          case LIST, KEYS -> request.paged() ? "read a page of " : "was an unpaged list of ";
+          case COUNT -> "counted ";
+          case GET -> "read ";
+          case DELETE, DELETE_RANGE -> "deleted ";
+          case PUT, TXN, OTHER -> "wrote ";
+        };
+    return (only ? " It " : " The slowest ")
+        + verb
+        + slow.prefix()
+        + (size.isEmpty() ? "" : " (" + size + ")")
+        + (slow.client() == null ? "" : " from " + slow.client())
+        + ".";
+  }
+
+  private static String consequences(LogCause cause) {
+    String requests =
+        cause.waitingRequests() == 0 || cause.kind() == Kind.UNEXPLAINED
+            ? ""
+            : " " + count(cause.waitingRequests(), "slow request") + " waited during that time.";
+    return requests
+        + (cause.lateHeartbeats() == 0
+            ? ""
+            : " " + count(cause.lateHeartbeats(), "late heartbeat") + " coincided.");
+  }
+
+  private static String advice(LogCause cause, LogAnalysis logs) {
+    return switch (cause.kind()) {
+      case QUOTA ->
+          "Compact the history, defragment each member, and then run etcdctl alarm disarm. If the live data fills the quota, delete keys or raise --quota-backend-bytes.";
+      case SLOW_DISK ->
+          "Give the data directory its own SSD, and check for other writers and for IOPS limits."
+              + METRICS;
+      case DEFRAGMENTATION ->
+          "A member serves nothing while it is defragmented. Defragment one member at a time, the leader last, and move its clients away first.";
+      case ELECTIONS ->
+          "Look at the former leader just before each election: a restart, a slow disk, CPU starvation or packet loss. Pass the logs of all members."
+              + METRICS;
+      case LARGE_LISTS ->
+          worst(cause, logs)
+              .map(LogDiagnoses::listAdvice)
+              .orElse("Page large reads with a limit, or replace repeated lists with a watch.");
+      case LARGE_WRITES ->
+          "Members apply writes one at a time, so all later requests wait. Split large transactions and range deletions, and store large values elsewhere.";
+      case COMPACTION ->
+          "Compact more often, so that each compaction has less to delete, and use the latest patch release: earlier ones block longer between batches (etcd#19406).";
+      case LATE_HEARTBEATS ->
+          "The leader syncs its WAL between heartbeats, and logs only syncs over 1 s. Check its disk first, then its CPU limit and competing processes."
+              + METRICS;
+      case PEERS ->
+          "Check that every member is running, and check the network between them: etcd-bench cluster health --endpoints URLS";
+      case UNEXPLAINED ->
+          "The usual causes are WAL syncs under 1 s, slow backend commits, CPU starvation, or a slow leader. Pass the logs of all members."
+              + METRICS;
+    };
+  }
+
+  private static String listAdvice(SlowRequest slow) {
+    boolean kubernetes =
+        slow.prefix().startsWith("/registry/") || slow.prefix().startsWith("/kubernetes.io/");
+    if (slow.request().type() == Type.COUNT) {
+      return "A count walks the index of every key in its range. "
+          + (kubernetes
+              ? "The API server counts each resource periodically, so delete objects that are not needed."
+              : "Count less often, or keep a counter in a key.");
+    }
+    if (slow.request().type() == Type.GET) {
+      return "Store large values elsewhere, or watch the key instead of reading it repeatedly.";
+    }
+    if (kubernetes) {
+      return "Find who lists this resource in the API server's audit log. Have it use an informer or resourceVersion=0, which the API server's cache answers, or "
+          + (slow.request().paged() ? "smaller pages." : "page the list with limit=500.")
+          + " Delete objects that are not needed.";
+    }
+    return (slow.request().paged()
+            ? "Use smaller pages and narrower ranges"
+            : "Page the list with a limit of about 500 keys")
+        + ", read only the keys if you do not need the values, or list once and then watch.";
+  }
+}

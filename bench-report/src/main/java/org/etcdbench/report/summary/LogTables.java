@@ -1,0 +1,111 @@
+package org.etcdbench.report.summary;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.log.LogAnalysis;
+import org.etcdbench.core.result.log.LogCount;
+import org.etcdbench.core.result.log.RequestGroup;
+import org.etcdbench.core.result.log.SlowRequest;
+import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.report.table.PlainTable;
+
+/** The tables of an analysis of logs, for the terminal and the page. */
+public final class LogTables {
+  private LogTables() {}
+
+  /**
+   * The key prefixes and the clients with the most time; each list ends with the one with the most
+   * bytes, if that is another.
+   */
+  public static List<PlainTable> rankings(LogAnalysis logs, int rows) {
+    return withRows(
+        groups("Slow requests by key prefix", "prefix", logs.requests().prefixes(), rows),
+        groups("Slow requests by client", "client", logs.requests().clients(), rows));
+  }
+
+  /** The warnings and errors that no count covers. */
+  public static List<PlainTable> warnings(LogAnalysis logs, int rows) {
+    return withRows(
+        new PlainTable(
+            "Other warnings",
+            "",
+            List.of("message", "level", "lines"),
+            2,
+            logs.otherWarnings().stream()
+                .limit(rows)
+                .map(
+                    one ->
+                        List.of(one.message(), one.error() ? "error" : "warn", number(one.count())))
+                .toList()));
+  }
+
+  /** The slowest requests, and the counts of each member. */
+  public static List<PlainTable> details(LogAnalysis logs) {
+    List<LogCount> kinds =
+        Stream.of(LogCount.values()).filter(kind -> logs.count(kind) > 0).toList();
+    return withRows(
+        new PlainTable(
+            "Slowest request of each kind",
+            "",
+            List.of("prefix", "type", "cost", "member", "ended (UTC)", "time", "keys", "size"),
+            5,
+            logs.requests().worst().stream().map(LogTables::row).toList()),
+        new PlainTable(
+            "Events by member",
+            "",
+            Stream.concat(Stream.of("member"), kinds.stream().map(kind -> kind.noun(2))).toList(),
+            1,
+            logs.members().stream()
+                .filter(member -> !kinds.isEmpty())
+                .map(
+                    member ->
+                        Stream.concat(
+                                Stream.of(member.name()),
+                                kinds.stream().map(kind -> number(member.count(kind))))
+                            .toList())
+                .toList()));
+  }
+
+  private static List<PlainTable> withRows(PlainTable... tables) {
+    return Stream.of(tables).filter(table -> !table.rows().isEmpty()).toList();
+  }
+
+  private static PlainTable groups(String title, String name, List<RequestGroup> groups, int rows) {
+    return new PlainTable(
+        title,
+        "",
+        List.of(name, "requests", "expensive", "total time", "total size"),
+        1,
+        Stream.concat(
+                groups.stream().limit(rows),
+                groups.stream().max(Comparator.comparingLong(RequestGroup::bytes)).stream())
+            .distinct()
+            .map(
+                group ->
+                    List.of(
+                        group.name(),
+                        number(group.requests()),
+                        number(group.expensive()),
+                        LogAnswer.time(group.time()),
+                        ByteSizes.format(group.bytes())))
+            .toList());
+  }
+
+  private static List<String> row(SlowRequest slow) {
+    return List.of(
+        slow.prefix(),
+        slow.request().type().label(),
+        slow.cost().label(),
+        slow.member(),
+        slow.at() == null ? "-" : LogAnswer.time(slow.at()),
+        slow.took() == null ? "-" : LogAnswer.time(slow.took()),
+        slow.keys() == null ? "-" : number(slow.keys()),
+        slow.bytes() == null ? "-" : ByteSizes.format(slow.bytes()));
+  }
+
+  private static String number(long count) {
+    return Amounts.number((double) count);
+  }
+}
