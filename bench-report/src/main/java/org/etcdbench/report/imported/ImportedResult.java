@@ -1,4 +1,5 @@
 package org.etcdbench.report.imported;
+import java.util.regex.Pattern;
 
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +14,9 @@ import org.etcdbench.core.result.ScenarioResult;
 
 /** Makes a result of imported files. */
 public final class ImportedResult {
+  /** In the command lines of benchmark and etcdctl. */
+  private static final Pattern PASSWORD = Pattern.compile("(--user[= ]\\s?[^\\s:]{1,200}:|--password[= ]\\s?)(?:\"[^\"\\n]*\"|'[^'\\n]*'|\\S+)");
+
   private ImportedResult() {}
 
   /**
@@ -48,7 +52,7 @@ public final class ImportedResult {
         BenchResult.Status.COMPLETE,
         at,
         at,
-        new ProfileSource(joined(files.stream().map(ImportedFile::name)), text(files), settings),
+        new ProfileSource(joined(files.stream().map(ImportedFile::name)), PASSWORD.matcher(text(files)).replaceAll("$1***"), settings),
         environment(toolVersion, files, rows, given),
         rows);
   }

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * (3.4), and {@code --log-format=console}. The sentences are those of etcd's source.
  */
 final class TextEntries {
+  /** The logger of the entries in a format that only etcd writes. */
+  static final String LOGGER = "capnslog";
+
   private static final Pattern CAPNSLOG =
       Pattern.compile(" ?([CEWNIDT]) \\| (?:[\\w./-]{1,60}: )?");
   private static final Pattern RAFT = Pattern.compile(" (INFO|WARN|ERROR|FATAL|DEBUG): ");
@@ -102,6 +105,7 @@ final class TextEntries {
   private static LogEntry entry(@Nullable Stamp stamp, String level, String sentence) {
     Map<String, String> fields = new HashMap<>();
     fields.put("level", level);
+    fields.put("logger", LOGGER);
     fields.put("msg", sentence);
     Matcher request = REQUEST.matcher(sentence);
     if (request.lookingAt()) {

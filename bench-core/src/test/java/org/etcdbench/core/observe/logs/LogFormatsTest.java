@@ -205,6 +205,7 @@ class LogFormatsTest {
         "''|is empty",
         "-- No entries --|is empty",
         "hello|contains no etcd log lines",
+        "web {\"level\":\"info\",\"msg\":\"hello\"}|contains no etcd log lines",
         "{\"level\":\"info\",\"ts\":\"2025-03-05T10:00:05Z\",\"caller\":\"manager/main.go:1\",\"msg\":\"lost leader lease\"}|contains no etcd log lines",
         "LPKSHHRH|journalctl --file"
       })
