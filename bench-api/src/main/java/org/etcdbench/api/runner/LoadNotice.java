@@ -169,7 +169,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             ? ""
             : ", "
                 + count(peak.watchers())
-                + " watchers ("
+                + (peak.watchers() == 1 ? " watcher (" : " watchers (")
                 + count(peak.eventsPerSec())
                 + " events/s)")
         + (peak.leases() == 0 ? "" : ", " + count(peak.leases()) + " leases")

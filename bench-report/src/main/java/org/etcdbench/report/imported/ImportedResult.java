@@ -1,9 +1,9 @@
 package org.etcdbench.report.imported;
-import java.util.regex.Pattern;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -15,7 +15,9 @@ import org.etcdbench.core.result.ScenarioResult;
 /** Makes a result of imported files. */
 public final class ImportedResult {
   /** In the command lines of benchmark and etcdctl. */
-  private static final Pattern PASSWORD = Pattern.compile("(--user[= ]\\s?[^\\s:]{1,200}:|--password[= ]\\s?)(?:\"[^\"\\n]*\"|'[^'\\n]*'|\\S+)");
+  private static final Pattern PASSWORD =
+      Pattern.compile(
+          "(--user[= ]\\s?[^\\s:]{1,200}:|--password[= ]\\s?)(?:\"[^\"\\n]*\"|'[^'\\n]*'|\\S+)");
 
   private ImportedResult() {}
 
@@ -52,7 +54,10 @@ public final class ImportedResult {
         BenchResult.Status.COMPLETE,
         at,
         at,
-        new ProfileSource(joined(files.stream().map(ImportedFile::name)), PASSWORD.matcher(text(files)).replaceAll("$1***"), settings),
+        new ProfileSource(
+            joined(files.stream().map(ImportedFile::name)),
+            PASSWORD.matcher(text(files)).replaceAll("$1***"),
+            settings),
         environment(toolVersion, files, rows, given),
         rows);
   }

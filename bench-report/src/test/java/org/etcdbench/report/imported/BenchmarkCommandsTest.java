@@ -157,7 +157,9 @@ class BenchmarkCommandsTest {
   void thePasswordOfACommandIsNotKeptInTheResult() throws ImportException {
     ImportedFile file = read("benchmark --user=root:hunter2 put\n" + SUMMARY);
 
-    BenchResult result = ImportedResult.of("id", Instant.EPOCH, "1", List.of(file), List.of(), GivenKeys.parse(List.of()));
+    BenchResult result =
+        ImportedResult.of(
+            "id", Instant.EPOCH, "1", List.of(file), List.of(), GivenKeys.parse(List.of()));
 
     assertThat(result.profile().text()).startsWith("benchmark --user=root:*** put");
   }

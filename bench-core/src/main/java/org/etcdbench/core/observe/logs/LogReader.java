@@ -198,13 +198,14 @@ final class LogReader {
   private boolean fromEtcd(LogEntry entry, Envelope envelope) {
     String caller = entry.text("caller");
     String logger = entry.text("logger");
-    
+
     if (logger.equals("etcd-client") || caller.contains("retry_interceptor.go")) {
       return false;
     }
     return (sawEtcd && caller.contains(".go:"))
         || namesEtcd(envelope)
-        || logger.equals("raft") || logger.equals(TextEntries.LOGGER)
+        || logger.equals("raft")
+        || logger.equals(TextEntries.LOGGER)
         || caller.startsWith("flags/flag.go:")
         || SERVER_PACKAGES.contains(caller.substring(0, Math.max(0, caller.indexOf('/'))))
         || LogLine.kindOf(entry.message())
