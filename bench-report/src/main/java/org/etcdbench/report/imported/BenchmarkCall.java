@@ -73,7 +73,11 @@ record BenchmarkCall(String subcommand, List<String> arguments, Map<String, Stri
       boolean named = TOOL.matcher(words.get(i)).matches();
       boolean alike =
           call.isPresent() && call.get().flags().keySet().stream().anyMatch(ITS_OWN::contains);
-      if (named || (alike && !FLAG.matcher(words.get(i)).matches())) {
+      // an unknown first flag belongs to a wrapper, as in docker run --rm
+      String next = words.get(i + 1);
+      boolean wrapper =
+          FLAG.matcher(next).matches() && !BenchmarkFlags.isKnown(next.replaceAll("^-+|=.*", ""));
+      if (named || (alike && !wrapper && !FLAG.matcher(words.get(i)).matches())) {
         return call;
       }
     }

@@ -103,6 +103,10 @@ final class BenchmarkFlags {
     return OWN.containsKey(word) || UNSUPPORTED.contains(word);
   }
 
+  static boolean isKnown(String flag) {
+    return GLOBAL.contains(flag) || OWN.values().stream().anyMatch(own -> own.contains(flag));
+  }
+
   /** Whether the flag takes the next word. {@code --prefix} is a switch only for {@code range}. */
   static boolean takesValue(String flag, boolean range) {
     return !WITHOUT_VALUE.contains(flag) && !(range && flag.equals("prefix"));
