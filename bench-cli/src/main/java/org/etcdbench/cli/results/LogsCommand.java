@@ -160,8 +160,8 @@ public final class LogsCommand implements Callable<Integer> {
   private void read(Path file, String name, LogAnalyzer analyzer) {
     try {
       if (file.equals(STDIN)) {
-        if (System.console() != null) {
-          say("Paste the log lines, then press Ctrl-D. To read files, name them.");
+        if (surroundings.screen().live() != null) {
+          say("Reading standard input. If you paste lines, end them with Ctrl-D.");
         }
         analyzer.read(name, System.in);
         return;

@@ -7,7 +7,6 @@ import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LoggedRequest;
-import org.etcdbench.core.result.log.LoggedRequest.Type;
 import org.etcdbench.core.result.log.SlowRequest;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.report.digits.Amounts;
@@ -115,7 +114,7 @@ final class LogDiagnoses {
         .filter(one -> one.cost() == SlowRequest.Cost.EXPENSIVE)
         .filter(
             one ->
-                (one.request().type().scans() || one.request().type() == Type.GET)
+                (one.request().type().scans() || one.request().type() == LoggedRequest.Type.GET)
                     == (cause.kind() == Kind.LARGE_LISTS))
         .findFirst();
   }
@@ -125,7 +124,7 @@ final class LogDiagnoses {
     String size =
         Stream.of(
                 slow.keys() == null ? "" : count(slow.keys(), "key"),
-                slow.bytes() == null || request.type() == Type.COUNT
+                slow.bytes() == null || request.type() == LoggedRequest.Type.COUNT
                     ? ""
                     : ByteSizes.format(slow.bytes()))
             .filter(part -> !part.isEmpty())
@@ -191,13 +190,13 @@ final class LogDiagnoses {
   private static String listAdvice(SlowRequest slow) {
     boolean kubernetes =
         slow.prefix().startsWith("/registry/") || slow.prefix().startsWith("/kubernetes.io/");
-    if (slow.request().type() == Type.COUNT) {
+    if (slow.request().type() == LoggedRequest.Type.COUNT) {
       return "A count walks the index of every key in its range. "
           + (kubernetes
               ? "The API server counts each resource periodically, so delete objects that are not needed."
               : "Count less often, or keep a counter in a key.");
     }
-    if (slow.request().type() == Type.GET) {
+    if (slow.request().type() == LoggedRequest.Type.GET) {
       return "Store large values elsewhere, or watch the key instead of reading it repeatedly.";
     }
     if (kubernetes) {

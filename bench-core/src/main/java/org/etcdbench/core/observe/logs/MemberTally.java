@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.log.LogCause;
@@ -81,7 +80,7 @@ final class MemberTally {
     if (stamp == null) {
       nowNs += UNTIMED_STEP_NS;
     } else {
-      nowNs = TimeUnit.SECONDS.toNanos(stamp.at().getEpochSecond()) + stamp.at().getNano();
+      nowNs = Duration.between(Instant.EPOCH, stamp.at()).toNanos();
       shared.timeline().cover(nowNs);
     }
     settle(maxOpen, MAX_DELAYS);

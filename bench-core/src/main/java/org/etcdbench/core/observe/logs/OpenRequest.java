@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import org.etcdbench.core.result.log.LoggedRequest;
-import org.etcdbench.core.result.log.LoggedRequest.Type;
 import org.etcdbench.core.result.log.SlowRequest;
 import org.etcdbench.core.result.log.SlowRequest.Cost;
 import org.jspecify.annotations.Nullable;
@@ -108,9 +107,11 @@ final class OpenRequest {
     if (trace == Trace.WAITING) {
       return Cost.WAITING;
     }
-    long scannedKeys = request.type() == Type.DELETE_RANGE ? MANY_KEYS : MANY_INDEXED_KEYS;
+    long scannedKeys =
+        request.type() == LoggedRequest.Type.DELETE_RANGE ? MANY_KEYS : MANY_INDEXED_KEYS;
     if (orZero(responseBytes) + request.valueBytes() >= LARGE_BYTES
-        || orZero(keys()) >= (request.type() == Type.COUNT ? MANY_INDEXED_KEYS : MANY_KEYS)
+        || orZero(keys())
+            >= (request.type() == LoggedRequest.Type.COUNT ? MANY_INDEXED_KEYS : MANY_KEYS)
         || orZero(keysInRange) >= scannedKeys
         || request.writes() >= MANY_WRITES
         || (trace == Trace.INDEX && scansUnreturnedKeys() && keysInRange == null)) {
@@ -129,7 +130,8 @@ final class OpenRequest {
 
   /** Every range reports how many keys it matches, so a page walks the index of all later pages. */
   private boolean scansUnreturnedKeys() {
-    return request.type() == Type.COUNT || (request.type().scans() && request.paged());
+    return request.type() == LoggedRequest.Type.COUNT
+        || (request.type().scans() && request.paged());
   }
 
   /** "request stats" counts the keys in the range, which a page does not all return. */

@@ -3,7 +3,6 @@ package org.etcdbench.core.observe.logs;
 import java.util.Objects;
 import java.util.Set;
 import org.etcdbench.core.result.log.LoggedRequest;
-import org.etcdbench.core.result.log.LoggedRequest.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,7 @@ final class RequestText {
   private @Nullable String key;
   private boolean ranged;
   private boolean paged;
-  private Type scan = Type.LIST;
+  private LoggedRequest.Type scan = LoggedRequest.Type.LIST;
   private int writes;
   private long valueBytes;
   private int at;
@@ -93,8 +92,8 @@ final class RequestText {
       }
       case "range_end" -> ranged = true;
       case "limit" -> paged = true;
-      case "count_only" -> scan = Type.COUNT;
-      case "keys_only" -> scan = scan == Type.COUNT ? scan : Type.KEYS;
+      case "count_only" -> scan = LoggedRequest.Type.COUNT;
+      case "keys_only" -> scan = scan == LoggedRequest.Type.COUNT ? scan : LoggedRequest.Type.KEYS;
       case "request_put", "request_delete_range" -> writes++;
       case "value_size" ->
           valueBytes += Objects.requireNonNullElse(LogEntry.numberAt(text, at), 0L);
@@ -103,16 +102,19 @@ final class RequestText {
   }
 
   private LoggedRequest request() {
-    Type read = ranged ? scan : Type.GET;
-    Type type =
+    LoggedRequest.Type read = ranged ? scan : LoggedRequest.Type.GET;
+    LoggedRequest.Type type =
         switch (call) {
-          case "range", "range stream" -> key == null ? Type.OTHER : read;
-          case "txn" -> writes > 0 ? Type.TXN : key == null ? Type.OTHER : read;
-          case "put" -> Type.PUT;
-          case "delete range" -> ranged ? Type.DELETE_RANGE : Type.DELETE;
-          default -> Type.OTHER;
+          case "range", "range stream" -> key == null ? LoggedRequest.Type.OTHER : read;
+          case "txn" ->
+              writes > 0 ? LoggedRequest.Type.TXN : key == null ? LoggedRequest.Type.OTHER : read;
+          case "put" -> LoggedRequest.Type.PUT;
+          case "delete range" ->
+              ranged ? LoggedRequest.Type.DELETE_RANGE : LoggedRequest.Type.DELETE;
+          default -> LoggedRequest.Type.OTHER;
         };
-    String named = type == Type.OTHER ? call : Objects.requireNonNullElse(key, "");
-    return new LoggedRequest(type, named, paged, type == Type.PUT ? 1 : writes, valueBytes);
+    String named = type == LoggedRequest.Type.OTHER ? call : Objects.requireNonNullElse(key, "");
+    return new LoggedRequest(
+        type, named, paged, type == LoggedRequest.Type.PUT ? 1 : writes, valueBytes);
   }
 }
