@@ -1,4 +1,5 @@
 package org.etcdbench.report.summary;
+import org.etcdbench.core.scenario.OpenLoad;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -157,6 +158,13 @@ final class Summarizer {
         effects.marks(group));
   }
 
+  /** Other tools do not count what was due, so an imported row was offered its rate. */
+  private static double offeredPerSec(ScenarioResult row, Measured measured) {
+    return row.importedRow().isPresent() && row.scenario().load() instanceof OpenLoad open
+        ? open.warmupPerSec()
+        : Metrics.OFFERED.of(measured);
+  }
+
   private Figures figures(Comparison.Row row, Comparison.Row base) {
     ScenarioResult result = row.result();
     boolean valid = result.verdict().valid() && base.result().verdict().valid();
@@ -166,7 +174,7 @@ final class Summarizer {
         result.runCount(),
         Metrics.QPS.of(measured),
         Metrics.QPS.errorPct95(result),
-        Metrics.OFFERED.of(measured),
+        offeredPerSec(result, measured),
         ms(Metrics.LATENCY_P50, measured),
         ms(Metrics.LATENCY_MAX, measured),
         ms(latency, measured),
