@@ -50,12 +50,14 @@ record CapacitySentences(CapacityAnswer answer) {
         .map(
             nodes ->
                 nodes / test.mixed().orElseThrow().calls().stream().mapToDouble(Call::weight).sum())
-        .flatMap(
-            nodesPerRate ->
-                answer
-                    .planningPerSec()
-                    .or(answer::holds)
-                    .map(perSec -> twoDigits(perSec * nodesPerRate)))
+        .flatMap(nodesPerRate -> plannedNodes(nodesPerRate).or(() -> uncertainNodes(nodesPerRate)));
+  }
+
+  private Optional<String> plannedNodes(double nodesPerRate) {
+    return answer
+        .planningPerSec()
+        .or(answer::holds)
+        .map(perSec -> twoDigits(perSec * nodesPerRate))
         .map(
             nodes ->
                 "The request rate is enough for "
@@ -64,6 +66,18 @@ record CapacitySentences(CapacityAnswer answer) {
                     + " nodes; check their data and lists with 'run -p nodes="
                     + nodes
                     + "'. ");
+  }
+
+  private Optional<String> uncertainNodes(double nodesPerRate) {
+    return answer
+        .estimate()
+        .map(
+            estimate ->
+                "The request rate is enough for between "
+                    + Amounts.number((double) twoDigits(estimate.lowPerSec() * nodesPerRate))
+                    + " and "
+                    + Amounts.number((double) twoDigits(estimate.highPerSec() * nodesPerRate))
+                    + " nodes in a rollout. ");
   }
 
   /** Rounded down. */

@@ -1,14 +1,14 @@
 package org.etcdbench.report.imported;
-import org.etcdbench.core.result.BenchResult;
-import java.time.Instant;
-import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Arrival;
@@ -74,13 +74,24 @@ class OtherToolsImportTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PASS: Throughput is 151,kept up with 150", "FAIL: Throughput too low: 90,did not keep up with 150"})
-  void theSummarySaysWhetherTheClusterKeptUpWithTheRate(String line, String answer) throws ImportException {
-    ImportedFile file = Fixtures.read("f", "etcdctl check perf\n" + line + " writes/s\nPASS: Slowest request took 0.012000s\n", "members=3");
+  @CsvSource({
+    "PASS: Throughput is 151,kept up with 150",
+    "FAIL: Throughput too low: 90,did not keep up with 150"
+  })
+  void theSummarySaysWhetherTheClusterKeptUpWithTheRate(String line, String answer)
+      throws ImportException {
+    ImportedFile file =
+        Fixtures.read(
+            "f",
+            "etcdctl check perf\n" + line + " writes/s\nPASS: Slowest request took 0.012000s\n",
+            "members=3");
 
-    BenchResult result = ImportedResult.of("id", Instant.EPOCH, "1", List.of(file), List.of(), GivenKeys.parse(List.of()));
+    BenchResult result =
+        ImportedResult.of(
+            "id", Instant.EPOCH, "1", List.of(file), List.of(), GivenKeys.parse(List.of()));
 
-    assertThat(org.etcdbench.report.summary.Summary.of(result).answer()).startsWith("3 members " + answer + " writes/s");
+    assertThat(org.etcdbench.report.summary.Summary.of(result).answer())
+        .startsWith("3 members " + answer + " writes/s");
   }
 
   @Test
