@@ -144,7 +144,7 @@ public final class LogsCommand implements Callable<Integer> {
     return Files.isRegularFile(file) ? file.toRealPath() : file.toAbsolutePath().normalize();
   }
 
-  /** The file's name, or its path if another input has the same name. */
+  /** The file's name, or its path if it is a pipe or another input has the same name. */
   private static String name(Path file, List<Path> inputs) {
     if (file.equals(STDIN)) {
       return "stdin";
@@ -154,7 +154,7 @@ public final class LogsCommand implements Callable<Integer> {
                 .filter(other -> Objects.equals(other.getFileName(), file.getFileName()))
                 .count()
             == 1;
-    return String.valueOf(unique ? file.getFileName() : file);
+    return String.valueOf(unique && Files.isRegularFile(file) ? file.getFileName() : file);
   }
 
   private void read(Path file, String name, LogAnalyzer analyzer) {
