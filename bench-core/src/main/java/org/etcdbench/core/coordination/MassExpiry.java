@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.time.Time;
@@ -35,6 +36,9 @@ public final class MassExpiry implements AutoCloseable {
   private final BrokenPromises broken;
   private final Farewell farewell;
   private final Map<String, HeldLease> held = new ConcurrentHashMap<>();
+
+  /** Drops only after {@link #ends} is told, so that a caller who sees 0 has every result. */
+  private final AtomicInteger unreported = new AtomicInteger();
 
   private long asked;
   private long renewedNs;
@@ -146,6 +150,7 @@ public final class MassExpiry implements AutoCloseable {
                   lease -> {
                     HeldLease one = new HeldLease(lease.id(), askedNs, time.nanoTime());
                     granted.put(key, one);
+                    unreported.incrementAndGet();
                     held.put(key, one);
                   })
               .exceptionally(this::fail));
@@ -177,6 +182,7 @@ public final class MassExpiry implements AutoCloseable {
     if (lost != null) {
       coordinator.revoke(lost.id);
       fail(why);
+      unreported.decrementAndGet();
     }
     return null;
   }
@@ -243,11 +249,12 @@ public final class MassExpiry implements AutoCloseable {
               (nowNs - lease.askedNs()) / NS_PER_S));
     }
     ends.ended(nowNs, Math.max(0, nowNs - lease.renewedNs() - ttl.toNanos()));
+    unreported.decrementAndGet();
   }
 
   /** How many have not ended. */
   public int left() {
-    return held.size();
+    return unreported.get();
   }
 
   /** Gives back what has not ended. */

@@ -134,6 +134,14 @@ final class Lane implements Runnable {
     return tally.underWay();
   }
 
+  /**
+   * Whether nothing is being sent or in flight; by any thread. A request that is being built has
+   * left the backlog and is not yet in flight, so only the lane's marks show it.
+   */
+  boolean idle() {
+    return marks.get() == 0 && underWay() == 0;
+  }
+
   /** What the lane did; exact when nothing is under way and nothing waits. */
   LaneTally tally() {
     // whoever had the lane last has left its mark

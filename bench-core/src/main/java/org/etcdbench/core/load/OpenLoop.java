@@ -296,7 +296,7 @@ final class OpenLoop implements WindowedLoop {
     long deadlineNs = time.nanoTime() + patienceNs;
     long backlog = backlog();
     try {
-      while (left() > 0 && time.nanoTime() - deadlineNs < 0) {
+      while (!settled() && time.nanoTime() - deadlineNs < 0) {
         time.sleep(Duration.ofMillis(1));
         if (!interrupted && backlog() < backlog) {
           backlog = backlog();
@@ -316,9 +316,9 @@ final class OpenLoop implements WindowedLoop {
     return lanes.stream().mapToLong(Lane::backlog).sum();
   }
 
-  /** Requests that were due and are to end. */
-  private long left() {
-    return (dropping ? 0 : backlog()) + lanes.stream().mapToLong(Lane::underWay).sum();
+  /** Whether every request that will be sent has ended. The backlog must be read first. */
+  private boolean settled() {
+    return (dropping || backlog() == 0) && lanes.stream().allMatch(Lane::idle);
   }
 
   private List<LoopResult> results(Instant began, @Nullable StopReason reason, boolean waited) {

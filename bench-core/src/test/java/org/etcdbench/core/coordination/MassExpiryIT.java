@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
@@ -65,9 +66,12 @@ class MassExpiryIT {
     final Queue<Long> atNs = new ConcurrentLinkedQueue<>();
     final Queue<Long> lateNs = new ConcurrentLinkedQueue<>();
     final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    final Queue<Integer> leftWhileReporting = new ConcurrentLinkedQueue<>();
+    volatile IntSupplier left = () -> 0;
 
     @Override
     public void ended(long at, long late) {
+      leftWhileReporting.add(left.getAsInt());
       atNs.add(at);
       lateNs.add(late);
     }
@@ -90,9 +94,7 @@ class MassExpiryIT {
           // there are more to be had
         }
         expiry.letGo();
-        Await.until(
-            "the end of all leases", () -> seen.lateNs.size() + seen.failures.size() >= count);
-        assertThat(expiry.left()).isZero();
+        Await.until("the end of all leases", () -> expiry.left() == 0);
         assertThat(broken.sentence()).isEmpty();
       }
     }
@@ -130,6 +132,15 @@ class MassExpiryIT {
     assertThat(seen.lateNs).containsExactly(Duration.ofMinutes(2).toNanos());
   }
 
+  @Test
+  void countsALeaseAsLeftUntilItsEndIsReported() throws Exception {
+    Seen seen = new Seen();
+
+    revokeTheOnlyLease("/last/", Duration.ofHours(1), seen, new BrokenPromises());
+
+    assertThat(seen.leftWhileReporting).containsExactly(1);
+  }
+
   /** Revokes a lease of one hour when a manual clock shows this time since its last renewal. */
   private static void revokeTheOnlyLease(
       String prefix, Duration after, Seen seen, BrokenPromises broken) throws Exception {
@@ -141,6 +152,7 @@ class MassExpiryIT {
         MassExpiry expiry =
             new MassExpiry(
                 connection.coordinator(), Duration.ofHours(1), prefix, seen, broken, time)) {
+      seen.left = expiry::left;
       expiry.holdMore(1);
       expiry.letGo();
       time.advance(after);

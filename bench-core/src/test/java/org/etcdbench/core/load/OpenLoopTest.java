@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.etcdbench.core.driver.Endpoint;
@@ -16,6 +17,7 @@ import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
@@ -353,5 +355,52 @@ class OpenLoopTest {
             .get(0);
 
     assertThat(only(result, Outcome.OK).count()).isEqualTo(15);
+  }
+
+  @Test
+  void waitsForARequestThatHasLeftTheBacklogAndIsNotSentYet() {
+    CompletableFuture<Void> taken = new CompletableFuture<>();
+    CompletableFuture<Void> mayBeSent = new CompletableFuture<>();
+    List<CompletableFuture<Void>> senders = new ArrayList<>();
+    LoadWatch holding =
+        new LoadWatch() {
+          @Override
+          public void made(Operation operation, long dueNs) {
+            taken.complete(null);
+            mayBeSent.join();
+          }
+        };
+    FakeDriver driver =
+        new FakeDriver(
+            task -> {
+              senders.add(CompletableFuture.runAsync(task, send -> new Thread(send).start()));
+              taken.join();
+            },
+            (request, completion) -> completion.succeeded());
+    // the only request is due at 0 ms, and its thread stalls until after the window of 10 ms
+    time.after(
+        Duration.ofMillis(15),
+        () -> {
+          mayBeSent.complete(null);
+          senders.forEach(CompletableFuture::join);
+        });
+
+    LoopResult result =
+        new OpenLoop(
+                time,
+                new Workload(Scenarios.put(3, 1), ""),
+                RequestNumbers.inBlocks(),
+                driver.connections(1, new Endpoint("m1", URI.create("http://localhost:1"))),
+                Schedule.of(new OpenLoad(1, new Rate.Constant(100), Arrival.CONSTANT, 1), 7),
+                List.of(new OpenWindow.Span(0, Duration.ofMillis(10).toNanos())),
+                1,
+                new Limits(TIMEOUT, Duration.ofMinutes(1), Optional::empty),
+                holding)
+            .run()
+            .get(0);
+    mayBeSent.complete(null);
+
+    assertThat(result.unanswered()).isZero();
+    assertThat(only(result, Outcome.OK).count()).isOne();
   }
 }
