@@ -68,10 +68,10 @@ public record LogAnswer(
               : "Likely cause: ")
           + first.title();
     }
-    boolean more = !logs.otherWarnings().isEmpty() || logs.count(LogCount.SLOW_READ_INDEXES) > 0;
+    boolean errors = logs.otherWarnings().stream().anyMatch(LogAnalysis.Warning::error);
     return "No slow requests, slow syncs or lost leaders in "
         + LogDiagnoses.count(logs.lines() - logs.unknownLines(), "etcd line")
-        + (more ? ", but other warnings" : "");
+        + (errors ? ", but errors" : logs.otherWarnings().isEmpty() ? "" : ", but other warnings");
   }
 
   private static String counts(LogAnalysis logs) {

@@ -37,6 +37,7 @@ final class LogDiagnoses {
       case QUOTA -> "the database reached its quota";
       case SLOW_DISK -> "slow disk";
       case DEFRAGMENTATION -> "defragmentation";
+      case NO_LEADER -> "a member had no leader";
       case ELECTIONS -> "leader elections";
       case LARGE_LISTS -> "large lists";
       case LARGE_WRITES -> "large writes";
@@ -69,6 +70,14 @@ final class LogDiagnoses {
               + held;
       case DEFRAGMENTATION, COMPACTION ->
           count(cause.events(), title(cause)) + longest + "." + held;
+      case NO_LEADER ->
+          cause.member()
+              + " had no leader for about "
+              + LogAnswer.time(cause.held())
+              + ", and could serve only serializable reads."
+              + (cause.events() > 1
+                  ? " The logs show " + count(cause.events(), "such period") + "."
+                  : "");
       case ELECTIONS -> elections(cause) + (cause.held().equals(cause.longest()) ? "" : held);
       case LARGE_LISTS, LARGE_WRITES ->
           (cause.events() == 0
@@ -94,9 +103,13 @@ final class LogDiagnoses {
               + cause.member()
               + ".";
       case UNEXPLAINED ->
-          count(cause.waitingRequests(), "slow request")
-              + " coincided with no large request, slow sync, election or compaction on the same member, and no stall of the leader."
-              + held;
+          cause.waitingRequests() == 0
+              ? "Linearizable reads waited too long for the leader's confirmation "
+                  + times(cause.events())
+                  + "."
+              : count(cause.waitingRequests(), "slow request")
+                  + " coincided with no large request, slow sync, election or compaction on the same member, and no stall of the leader."
+                  + held;
     };
   }
 
@@ -104,7 +117,7 @@ final class LogDiagnoses {
     return (cause.events() == 0
             ? ""
             : "The cluster lost its leader " + times(cause.events()) + ". ")
-        + "The longest time without one was about "
+        + "The longest time without a leader was about "
         + LogAnswer.time(cause.longest())
         + ", assuming the default election timeout.";
   }
@@ -165,6 +178,8 @@ final class LogDiagnoses {
               + METRICS;
       case DEFRAGMENTATION ->
           "A member serves nothing while it is defragmented. Defragment one member at a time, the leader last, and move its clients away first.";
+      case NO_LEADER ->
+          "Either a majority of the members was down, or this member could not reach the leader. Pass the logs of all members, and check them and their network: etcd-bench cluster health --endpoints URLS";
       case ELECTIONS ->
           "Look at the former leader just before each election: a restart, a slow disk, CPU starvation or packet loss. Pass the logs of all members."
               + METRICS;

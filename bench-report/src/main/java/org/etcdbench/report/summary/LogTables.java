@@ -89,7 +89,7 @@ public final class LogTables {
                         number(group.requests()),
                         number(group.expensive()),
                         LogAnswer.time(group.time()),
-                        ByteSizes.format(group.bytes())))
+                        group.bytes() == 0 ? "-" : ByteSizes.format(group.bytes())))
             .toList());
   }
 

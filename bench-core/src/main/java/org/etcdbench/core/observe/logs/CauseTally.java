@@ -40,7 +40,8 @@ final class CauseTally {
   /** A write that was forwarded to a lost leader waits for its timeout, long after the election. */
   boolean explains(long fromNs, long toNs) {
     long coveredNs = active.coveredNs(fromNs, toNs);
-    return coveredNs > 0 && (kind == LogCause.Kind.ELECTIONS || 2 * coveredNs >= toNs - fromNs);
+    boolean leaderless = kind == LogCause.Kind.NO_LEADER || kind == LogCause.Kind.ELECTIONS;
+    return coveredNs > 0 && (leaderless || 2 * coveredNs >= toNs - fromNs);
   }
 
   void requestWaited() {

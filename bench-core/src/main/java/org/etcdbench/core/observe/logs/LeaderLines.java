@@ -2,9 +2,9 @@ package org.etcdbench.core.observe.logs;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.result.log.LogCause;
 import org.jspecify.annotations.Nullable;
 
 /** Follows one member's view of the leader, in the sentences of the raft library's node.go. */
@@ -22,50 +22,120 @@ final class LeaderLines {
   /** The default election timeout, which passes before any member reports the loss. */
   private static final long TIMEOUT_NS = Duration.ofSeconds(1).toNanos();
 
-  /** The member knew no leader in this time; it has one again in this term. */
-  record Election(long term, Terms.Reason reason, long fromNs, long toNs) {}
+  /** Elections take a few timeouts at most, and a member that stops loses its leader too. */
+  private static final long OUTAGE_NS = Duration.ofSeconds(10).toNanos();
 
+  /** A split vote rarely repeats this often. */
+  private static final int OUTAGE_CAMPAIGNS = 3;
+
+  /** Twice the longest election timeout that etcd allows. A longer gap means missing lines. */
+  private static final long CAMPAIGN_GAP_NS = Duration.ofSeconds(100).toNanos();
+
+  /** Gets what the lines show. */
+  interface Receiver {
+    /** The member has the leader of this term, for the first time in its log. */
+    void newTerm(long term, Terms.Reason reason);
+
+    /** It had no leader in this time, which is an election or an outage. */
+    void leaderless(LogCause.Kind kind, long fromNs, long toNs);
+
+    /** It has had no leader for longer than an election takes, and that continues. */
+    void stillLeaderless(long fromNs, long toNs);
+  }
+
+  private final Receiver receiver;
   private @Nullable Long startedNs;
   private @Nullable Long transferNs;
   private @Nullable Long lostNs;
+  private @Nullable Long term;
+  private long campaignNs;
+  private int campaigns;
 
-  /** Takes any message; returns the election that it ends. */
-  Optional<Election> take(String message, long atNs) {
+  LeaderLines(Receiver receiver) {
+    this.receiver = receiver;
+  }
+
+  /** Takes any message. */
+  void take(String message, long atNs) {
     if (message.startsWith("starting etcd server")
         || message.startsWith("starting server...")
         || message.startsWith("newRaft ")) {
+      // the member may have been down since its last campaign
+      if (campaigns > 0) {
+        end(campaignNs);
+      }
       startedNs = atNs;
       lostNs = null;
     } else if (message.contains("starts to transfer leadership")
         || message.contains("received MsgTimeoutNow")) {
       transferNs = atNs;
+    } else if (message.contains(" is starting a new election at term ")) {
+      campaign(atNs);
     }
     Matcher line = LEADER.matcher(message);
     if (!line.lookingAt()) {
-      return Optional.empty();
+      return;
     }
     if (line.group(1).equals("lost")) {
       startedNs = null;
       lostNs = Objects.requireNonNullElse(lostNs, atNs);
-      return Optional.empty();
+    } else {
+      elected(Long.parseLong(line.group(2)), atNs);
     }
+  }
+
+  /** An excerpt may begin after the leader was lost, so a campaign also shows the loss. */
+  private void campaign(long atNs) {
+    if (stoppedCampaigning(atNs)) {
+      end(atNs);
+    }
+    long sinceNs = Objects.requireNonNullElse(lostNs, atNs);
+    lostNs = sinceNs;
+    campaignNs = atNs;
+    campaigns++;
+    if (atNs - sinceNs >= OUTAGE_NS) {
+      receiver.stillLeaderless(sinceNs, atNs);
+    }
+  }
+
+  private boolean stoppedCampaigning(long atNs) {
+    return campaigns > 0 && !within(campaignNs, atNs, CAMPAIGN_GAP_NS);
+  }
+
+  private void elected(long newTerm, long atNs) {
     Terms.Reason reason =
         within(transferNs, atNs, TRANSFER_NS)
             ? Terms.Reason.TRANSFER
             : within(startedNs, atNs, START_NS) ? Terms.Reason.START : Terms.Reason.LOSS;
-    long fromNs = Math.min(atNs, Objects.requireNonNullElse(lostNs, atNs)) - TIMEOUT_NS;
+    // a term has one leader, so the cluster kept it and only this member lost contact
+    boolean sameLeader = term != null && term == newTerm;
+    if (!sameLeader) {
+      receiver.newTerm(newTerm, reason);
+    }
+    if (reason == Terms.Reason.LOSS && (!sameLeader || lostNs != null)) {
+      long sinceNs = Math.min(atNs, Objects.requireNonNullElse(lostNs, atNs));
+      boolean outage = sameLeader || atNs - sinceNs >= OUTAGE_NS;
+      receiver.leaderless(
+          outage ? LogCause.Kind.NO_LEADER : LogCause.Kind.ELECTIONS, sinceNs - TIMEOUT_NS, atNs);
+    }
+    term = newTerm;
     startedNs = null;
     transferNs = null;
     lostNs = null;
-    return Optional.of(new Election(Long.parseLong(line.group(2)), reason, fromNs, atNs));
+    campaigns = 0;
   }
 
   private static boolean within(@Nullable Long sinceNs, long atNs, long ns) {
     return sinceNs != null && Math.abs(atNs - sinceNs) <= ns;
   }
 
-  /** Since when the member has had no leader; empty if it has one, or the log does not say. */
-  Optional<Long> leaderlessSinceNs() {
-    return Optional.ofNullable(lostNs);
+  /** The member's log, or its process, ends at this time. */
+  void end(long atNs) {
+    long toNs = stoppedCampaigning(atNs) ? campaignNs : atNs;
+    if (lostNs != null && (toNs - lostNs >= OUTAGE_NS || campaigns >= OUTAGE_CAMPAIGNS)) {
+      receiver.leaderless(LogCause.Kind.NO_LEADER, Math.min(toNs, lostNs) - TIMEOUT_NS, toNs);
+    }
+    lostNs = null;
+    campaigns = 0;
   }
 }

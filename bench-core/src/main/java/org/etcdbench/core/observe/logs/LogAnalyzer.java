@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogAnalysis.Warning;
 import org.etcdbench.core.result.log.LogCause;
@@ -32,6 +33,9 @@ public final class LogAnalyzer {
   private static final int MAX_WARNINGS = 1000;
   private static final int REPORTED_WARNINGS = 10;
   private static final Set<String> ERROR_LEVELS = Set.of("error", "dpanic", "panic", "fatal");
+
+  private static final Pattern TROUBLE =
+      Pattern.compile("\\b(?:error|failed|cannot|lost|rejected|timed out|panic)\\b");
 
   private final LocalDate latest;
   private final MemberTally.Shared shared =
@@ -80,10 +84,12 @@ public final class LogAnalyzer {
 
   private void warn(LogEntry entry) {
     boolean error = ERROR_LEVELS.contains(entry.text("level"));
-    if (!error && !entry.text("level").equals("warn")) {
+    if (!error && !isWarning(entry)) {
       return;
     }
-    String message = LogTexts.generalized(entry.message());
+    String reason = entry.text("error");
+    String message =
+        LogTexts.generalized(entry.message() + (reason.isEmpty() ? "" : ": " + reason));
     // the last line of a crashed member matters most, so errors have room of their own
     if (warnings.size() < (error ? 2 : 1) * MAX_WARNINGS || warnings.containsKey(message)) {
       warnings.merge(
@@ -91,6 +97,12 @@ public final class LogAnalyzer {
           new Warning(message, error, 1),
           (known, one) -> new Warning(message, known.error() || error, known.count() + 1));
     }
+  }
+
+  /** etcd's text logger leaves the level to the journal, whose short formats do not print it. */
+  private static boolean isWarning(LogEntry entry) {
+    String level = entry.text("level");
+    return level.isEmpty() ? TROUBLE.matcher(entry.message()).find() : level.equals("warn");
   }
 
   /** What the inputs show. Call it once, after the last one. */
@@ -126,8 +138,7 @@ public final class LogAnalyzer {
                 member
                     .causes()
                     .forEach(cause -> all.merge(cause.kind(), cause, LogAnalyzer::both)));
-    if (shared.terms().losses() == 0
-        && members.values().stream().noneMatch(MemberTally::endsLeaderless)) {
+    if (shared.terms().losses() == 0) {
       // only the old and the new leader log a transfer, so other members took it for a loss
       all.computeIfPresent(
           Kind.ELECTIONS, (kind, cause) -> cause.waitingRequests() > 0 ? cause : null);
@@ -143,8 +154,13 @@ public final class LogAnalyzer {
                 cause.longest(),
                 cause.waitingRequests(),
                 cause.lateHeartbeats()));
+    all.values().removeIf(cause -> !matters(cause));
+    if (all.size() > 1) {
+      // ReadIndex delays are a symptom of every other cause
+      all.computeIfPresent(
+          Kind.UNEXPLAINED, (kind, cause) -> cause.waitingRequests() > 0 ? cause : null);
+    }
     return all.values().stream()
-        .filter(LogAnalyzer::matters)
         .sorted(
             Comparator.comparing((LogCause cause) -> cause.kind() == Kind.QUOTA)
                 .thenComparing(LogAnalyzer::weight)

@@ -20,20 +20,18 @@ import org.etcdbench.core.result.log.LoggedMember;
 import org.etcdbench.core.result.log.LoggedRequest;
 import org.etcdbench.core.result.log.SlowRequest;
 import org.etcdbench.core.result.log.SlowRequest.Cost;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts one member's events, and attributes each delay to what else happened on that member at the
  * time. A cause is logged when it ends, so delays wait in a window until their causes are known.
  */
-final class MemberTally {
+final class MemberTally implements LeaderLines.Receiver {
   /** Long enough for the compaction or defragmentation of a large database. */
   private static final long WINDOW_NS = Duration.ofMinutes(5).toNanos();
 
   /** Lines without a time are spaced so that they coincide with nothing. */
   private static final long UNTIMED_STEP_NS = Duration.ofMinutes(1).toNanos();
-
-  /** A member that stops loses its leader too, so a short time without one means nothing. */
-  private static final long LEADERLESS_NS = Duration.ofSeconds(10).toNanos();
 
   private static final long TRACE_NS = Duration.ofSeconds(1).toNanos();
   private static final int MAX_DELAYS = 5000;
@@ -58,10 +56,10 @@ final class MemberTally {
   private final List<Delay> unexplained = new ArrayList<>();
 
   private final EventTally heartbeatRounds = new EventTally(LogEvents.Kind.LATE_HEARTBEAT);
-  private final LeaderLines leader = new LeaderLines();
+  private final LeaderLines leader = new LeaderLines(this);
   private long nowNs;
   private boolean timed;
-  private long lastTerm;
+  private @Nullable Long defragmentingSinceNs;
 
   MemberTally(String name, Shared shared) {
     this.name = name;
@@ -124,26 +122,33 @@ final class MemberTally {
       case SLOW_REQUEST -> requests.stats(entry, nowNs).ifPresent(recent::add);
       case SLOW_FDATASYNC -> stall(LogCount.SLOW_SYNCS, Kind.SLOW_DISK, tookNs(entry));
       case LATE_HEARTBEAT -> heartbeat(entry);
-      case LEADER_LOST -> leader.take(entry.message(), nowNs).ifPresent(this::elected);
+      case LEADER_LOST -> leader.take(entry.message(), nowNs);
       case OVERLOADED_NETWORK -> event(LogCount.PEER_ERRORS, Kind.PEERS, 0);
-      case SLOW_READ_INDEX -> count(LogCount.SLOW_READ_INDEXES, 0);
+      case SLOW_READ_INDEX -> event(LogCount.SLOW_READ_INDEXES, Kind.UNEXPLAINED, 0);
       case COMPACTION -> event(LogCount.COMPACTIONS, Kind.COMPACTION, tookNs(entry));
     }
   }
 
   private boolean takeOther(LogEntry entry) {
     String message = entry.message();
-    if (message.startsWith("trace[")) {
+    // from 3.7, the trace's ID and operation are fields
+    if (message.startsWith("trace[") || message.equals("trace")) {
       requests.traced(entry, nowNs);
     } else if (message.equals("finished defragmenting directory")
-        || message.equals("defragmented")
-        || message.equals("finished defragmenting the storage backend")) {
+        || message.equals("defragmented")) {
       event(LogCount.DEFRAGMENTATIONS, Kind.DEFRAGMENTATION, tookNs(entry));
+    } else if (message.startsWith("starting to defragment the storage backend")) {
+      defragmentingSinceNs = timed ? nowNs : null;
+    } else if (message.equals("finished defragmenting the storage backend")) {
+      // text logs have no duration
+      long sinceNs = Objects.requireNonNullElse(defragmentingSinceNs, nowNs);
+      event(LogCount.DEFRAGMENTATIONS, Kind.DEFRAGMENTATION, Math.max(0, nowNs - sinceNs));
+      defragmentingSinceNs = null;
     } else if (message.startsWith("prober detected unhealthy status")
         || message.startsWith("health check for peer")) {
       event(LogCount.PEER_ERRORS, Kind.PEERS, 0);
     } else {
-      leader.take(message, nowNs).ifPresent(this::elected);
+      leader.take(message, nowNs);
       // text logs write this after each late heartbeat
       return message.equals("server is likely overloaded");
     }
@@ -188,24 +193,24 @@ final class MemberTally {
     }
   }
 
-  private void elected(LeaderLines.Election election) {
-    if (election.term() != lastTerm) {
-      counts.merge(LogCount.LEADER_CHANGES, 1L, Long::sum);
-      lastTerm = election.term();
-    }
-    if (shared.terms().add(election.term(), election.reason()) && timed) {
+  @Override
+  public void newTerm(long term, Terms.Reason reason) {
+    counts.merge(LogCount.LEADER_CHANGES, 1L, Long::sum);
+    if (shared.terms().add(term, reason) && timed) {
       shared.timeline().count(LogCount.LEADER_CHANGES, nowNs, 0);
-    }
-    if (election.reason() == Terms.Reason.LOSS) {
-      leaderless(election.fromNs(), election.toNs());
     }
   }
 
-  private void leaderless(long fromNs, long toNs) {
-    CauseTally elections = cause(Kind.ELECTIONS);
-    elections.event(toNs - fromNs);
-    elections.active(fromNs, toNs);
-    elections.held(fromNs, toNs);
+  @Override
+  public void leaderless(Kind kind, long fromNs, long toNs) {
+    cause(kind).event(toNs - fromNs);
+    cause(kind).active(fromNs, toNs);
+    cause(kind).held(fromNs, toNs);
+  }
+
+  @Override
+  public void stillLeaderless(long fromNs, long toNs) {
+    cause(Kind.NO_LEADER).active(fromNs, toNs);
   }
 
   private void mark(OpenRequest request) {
@@ -305,23 +310,12 @@ final class MemberTally {
 
   /** Attributes the remaining delays, after the last entry. */
   LoggedMember finish() {
-    leader
-        .leaderlessSinceNs()
-        .filter(sinceNs -> nowNs - sinceNs >= LEADERLESS_NS)
-        .ifPresent(sinceNs -> leaderless(sinceNs, nowNs));
+    leader.end(nowNs);
     settle(0, 0);
     return new LoggedMember(name, counts);
   }
 
   List<LogCause> causes() {
     return causes.values().stream().map(one -> one.cause(name)).toList();
-  }
-
-  /** Whether its log ends while it has had no leader for some time. */
-  boolean endsLeaderless() {
-    return leader
-        .leaderlessSinceNs()
-        .filter(sinceNs -> nowNs - sinceNs >= LEADERLESS_NS)
-        .isPresent();
   }
 }

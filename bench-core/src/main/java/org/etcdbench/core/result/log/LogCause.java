@@ -30,6 +30,8 @@ public record LogCause(
     SLOW_DISK,
     /** A member blocks all requests while it is defragmented. */
     DEFRAGMENTATION,
+    /** A member had no leader for longer than an election takes, or lost contact with it. */
+    NO_LEADER,
     /** A leader was lost, not by a transfer. */
     ELECTIONS,
     /** Expensive reads. */

@@ -85,6 +85,10 @@ final class Lines {
     return json(sec, "raft.node: a1 " + change + " at term " + term, "");
   }
 
+  static String campaign(double sec) {
+    return json(sec, "a1 is starting a new election at term 7", "");
+  }
+
   /** Analyzes one log for each member. */
   static LogAnalysis analyze(byte[]... logs) throws IOException, LogException {
     LogAnalyzer analyzer = new LogAnalyzer(START.plus(Duration.ofDays(30)));

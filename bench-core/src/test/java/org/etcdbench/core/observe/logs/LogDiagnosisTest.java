@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -85,16 +86,18 @@ class LogDiagnosisTest {
 
   @Test
   void aListWhoseTraceShowsAWaitIsNotTheCause() throws Exception {
-    LogAnalysis logs =
-        Lines.analyze(
-            Lines.largeList(5, "1.5s"),
-            Lines.trace(
-                5,
-                "1.5s",
-                "/registry/pods/shop/",
-                "agreement among raft nodes before linearized reading"));
+    String trace =
+        Lines.trace(
+            5,
+            "1.5s",
+            "/registry/pods/shop/",
+            "agreement among raft nodes before linearized reading");
+    String from37 = trace.replace("trace[1] range", "trace").replace("trace[1] ", "");
 
-    assertThat(causes(logs)).containsExactly(Kind.UNEXPLAINED);
+    for (String line : List.of(trace, from37)) {
+      assertThat(causes(Lines.analyze(Lines.largeList(5, "1.5s"), line)))
+          .containsExactly(Kind.UNEXPLAINED);
+    }
   }
 
   @Test
@@ -196,12 +199,112 @@ class LogDiagnosisTest {
 
   @Test
   void aLogThatEndsWithoutALeaderShowsIt() throws Exception {
-    assertThat(
-            causes(
-                Lines.analyze(
-                    Lines.raft(5, "lost leader b2", 7),
-                    Lines.json(65, "a1 is starting a new election at term 7", ""))))
-        .containsExactly(Kind.ELECTIONS);
+    assertThat(Lines.analyze(Lines.raft(5, "lost leader b2", 7), Lines.campaign(65)).causes())
+        .extracting(LogCause::kind, LogCause::held)
+        .containsExactly(tuple(Kind.NO_LEADER, Duration.ofSeconds(61)));
+  }
+
+  @Test
+  void anExcerptWithOnlyFailedCampaignsShowsThatThereIsNoLeader() throws Exception {
+    assertThat(causes(Lines.analyze(Lines.campaign(1), Lines.campaign(2), Lines.campaign(3))))
+        .containsExactly(Kind.NO_LEADER);
+    assertThat(causes(Lines.analyze(Lines.raft(1, "lost leader b2", 7), Lines.campaign(2))))
+        .isEmpty();
+  }
+
+  @Test
+  void anOutageThatARestartEndsLastsUntilTheLastCampaignAndExplainsItsRequests() throws Exception {
+    List<String> lines = new ArrayList<>(List.of(Lines.campaign(1), Lines.smallRead(10, "7s")));
+    IntStream.rangeClosed(1, 30).forEach(i -> lines.add(Lines.campaign(30 * i)));
+    lines.add(Lines.json(950, "starting etcd server", ""));
+    lines.add(Lines.raft(952, "elected leader a1", 8));
+
+    LogAnalysis logs = Lines.analyze(lines.toArray(String[]::new));
+
+    assertThat(logs.causes())
+        .extracting(LogCause::kind, LogCause::held, LogCause::waitingRequests)
+        .containsExactly(tuple(Kind.NO_LEADER, Duration.ofSeconds(900), 1L));
+  }
+
+  @Test
+  void campaignsThatAreHoursApartInAFilteredLogAreNoOutage() throws Exception {
+    LogAnalysis logs =
+        Lines.analyze(
+            Lines.campaign(1),
+            Lines.campaign(4000),
+            Lines.campaign(8000),
+            Lines.json(9000, "saved snapshot", ""));
+
+    assertThat(causes(logs)).isEmpty();
+  }
+
+  @Test
+  void aMemberThatWaitsForItsPeersToStartIsNoCause() throws Exception {
+    LogAnalysis logs =
+        Lines.analyze(
+            Lines.json(0, "starting etcd server", ""),
+            Lines.campaign(1),
+            Lines.campaign(15),
+            Lines.campaign(30),
+            Lines.raft(30, "elected leader a1", 2));
+
+    assertThat(causes(logs)).isEmpty();
+  }
+
+  @Test
+  void aMemberThatFindsTheSameLeaderAgainDoesNotMeanThatTheClusterLostIt() throws Exception {
+    LogAnalysis logs =
+        Lines.analyze(
+            Lines.json(0, "starting etcd server", ""),
+            Lines.raft(1, "elected leader b2", 2),
+            Lines.raft(500, "lost leader b2", 2),
+            Lines.raft(502, "elected leader b2", 2));
+
+    assertThat(logs.lostLeaders()).isZero();
+    assertThat(causes(logs)).containsExactly(Kind.NO_LEADER);
+  }
+
+  @Test
+  void readIndexDelaysAreReportedUnlessThereIsAnotherCause() throws Exception {
+    String delay = Lines.json(5, "waiting for ReadIndex response took too long, retrying", "");
+
+    assertThat(causes(Lines.analyze(delay))).containsExactly(Kind.UNEXPLAINED);
+    assertThat(causes(Lines.analyze(delay, Lines.sync(5, "2s")))).containsExactly(Kind.SLOW_DISK);
+  }
+
+  @Test
+  void aDefragmentationHasTheSameDurationInJsonAndInText() throws Exception {
+    String text = "2025-03-05 10:00:0%s.000000 N | etcdserver/api/v3rpc: %s the storage backend%s";
+    String read = Lines.smallRead(5, "2s");
+
+    for (LogAnalysis logs :
+        List.of(
+            Lines.analyze(read, Lines.json(5, "defragmented", "\"took\":\"3s\"")),
+            Lines.analyze(
+                read, Lines.json(5, "finished defragmenting directory", "\"took\":\"3s\"")),
+            Lines.analyze(
+                text.formatted(2, "starting to defragment", "..."),
+                text.formatted(5, "finished defragmenting", ""),
+                read))) {
+      assertThat(logs.causes())
+          .extracting(LogCause::kind, LogCause::longest, LogCause::waitingRequests)
+          .containsExactly(tuple(Kind.DEFRAGMENTATION, Duration.ofSeconds(3), 1L));
+    }
+  }
+
+  @Test
+  void aWarningKeepsItsErrorAndNeedsNoLevelInTheJournal() throws Exception {
+    LogAnalysis logs =
+        Lines.analyze(
+            Lines.json(1, "failed to purge", "\"error\":\"no space left on device\""),
+            "Mar 05 10:00:02 cp1 etcd[9]: publish error: etcdserver: request timed out",
+            "Mar 05 10:00:03 cp1 etcd[9]: ready to serve client requests");
+
+    assertThat(logs.otherWarnings())
+        .extracting(LogAnalysis.Warning::message)
+        .containsExactly(
+            "failed to purge: no space left on device",
+            "publish error: etcdserver: request timed out");
   }
 
   @Test
