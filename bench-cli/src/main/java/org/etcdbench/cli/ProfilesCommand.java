@@ -95,7 +95,9 @@ final class ProfilesCommand implements Runnable {
     return text.substring("# ".length(), text.indexOf('?') + 1);
   }
 
+  /** The command of its first example. */
   private String command(String profile) {
-    return text(profile).contains("etcd-bench disturb " + profile) ? "disturb" : "run";
+    String text = text(profile);
+    return text.startsWith("etcd-bench disturb ", text.indexOf("etcd-bench ")) ? "disturb" : "run";
   }
 }

@@ -97,4 +97,11 @@ class ConventionsTest {
         .contains("such as :9464");
     assertThat(directory).isEmptyDirectory();
   }
+
+  @Test
+  void aProfileIsListedWithTheCommandThatAnswersItsQuestion() {
+    assertThat(CliRun.runBare("profiles").out())
+        .containsPattern("run +kubernetes ")
+        .containsPattern("disturb +failures ");
+  }
 }
