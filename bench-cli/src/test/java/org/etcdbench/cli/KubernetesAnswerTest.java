@@ -2,7 +2,11 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.etcdbench.core.profile.ProfileException;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.CapacityEstimate;
+import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.Summary;
@@ -42,5 +46,28 @@ class KubernetesAnswerTest {
 
     assertThat(Double.parseDouble(answer.sentence().replaceAll("(?s).*nodes=(\\d+).*", "$1")))
         .isBetween(0.9 * nodes, nodes);
+  }
+
+  @Test
+  void anUndecidedSearchAnswersWithARangeOfNodes() throws ProfileException {
+    BenchResult decided = new SyntheticResults("kubernetes").capacity(1, 5);
+    CapacityResult search = decided.searches().get(0);
+    // 100 nodes send 22.53 requests per second in a rollout
+    CapacityResult undecided =
+        new CapacityResult(
+            search.scenario(),
+            1,
+            search.targets(),
+            null,
+            null,
+            200.0,
+            false,
+            CapacityResult.End.COMPLETE,
+            "",
+            search.trials(),
+            new CapacityEstimate(100, 75, 135));
+
+    assertThat(CapacityAnswer.of(decided.withSearches(List.of(undecided))).get(0).sentence())
+        .startsWith("The request rate is enough for between 330 and 590 nodes in a rollout.");
   }
 }
