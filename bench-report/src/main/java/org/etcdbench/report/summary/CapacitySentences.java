@@ -27,7 +27,7 @@ record CapacitySentences(CapacityAnswer answer) {
   private static final int SECONDS_PER_MINUTE = 60;
 
   /** Steal time arrives in pauses, so a few points of it already make requests late. */
-  private static final double NOTABLE_STEAL_POINTS = 5;
+  static final double NOTABLE_STEAL_POINTS = 5;
 
   String headline() {
     CapacityResult first = answer.searches().get(0);

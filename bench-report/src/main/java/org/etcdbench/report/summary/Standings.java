@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MachineUse;
+import org.etcdbench.core.result.Observations;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.Standing.Badge;
 
@@ -45,7 +47,11 @@ final class Standings {
       RequestErrors errors = RequestErrors.of(results);
       return new Standing(
           Badge.INVALID,
-          Stream.concat(errors.sentences().stream(), Stream.of(invalid(bad, tests)))
+          Stream.of(
+                  errors.sentences().stream(),
+                  Stream.of(invalid(bad, tests)),
+                  steal(results).stream())
+              .flatMap(sentences -> sentences)
               .collect(Collectors.joining(" ")),
           errors.haveRemedy() || results.stream().anyMatch(KubernetesAnswer::overloaded)
               ? ""
@@ -67,6 +73,26 @@ final class Standings {
             runs + "; a reliable result needs at least " + LEAST_RUNS + "." + workers,
             common(results, NextRun::toDecideBy))
         : new Standing(Badge.RESULT, runs + ".", "");
+  }
+
+  /** A generator whose virtual machine is paused sends late, however light its load is. */
+  private static Optional<String> steal(List<BenchResult> results) {
+    return results.stream()
+        .flatMap(result -> result.scenarios().stream())
+        .filter(
+            row ->
+                row.verdict().findings().stream()
+                    .anyMatch(finding -> finding.code() == Finding.Code.GENERATOR_LIMITED))
+        .flatMap(row -> row.runs().stream())
+        .flatMap(run -> run.observations().flatMap(Observations::machineUse).stream())
+        .map(MachineUse::stolenPct)
+        .max(Double::compare)
+        .filter(pct -> pct >= CapacitySentences.NOTABLE_STEAL_POINTS)
+        .map(
+            pct ->
+                "The generator's machine had up to "
+                    + Math.round(pct)
+                    + "% steal time, so other virtual machines may be the cause.");
   }
 
   /** Empty unless one command repeats all of the results. */

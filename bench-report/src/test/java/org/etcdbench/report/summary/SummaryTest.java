@@ -7,8 +7,11 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MachineUse;
+import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Consistency;
@@ -139,6 +142,34 @@ class SummaryTest {
     assertThat(summary.standing().reason())
         .isEqualTo("1 of 4 measurements is invalid: leader changed.");
     assertThat(summary.answer()).contains("Linearizable reads: ").doesNotContain("Writes");
+  }
+
+  @Test
+  void namesStealTimeAsAPossibleCauseOfASlowGenerator() {
+    assertThat(slowGeneratorWithSteal(7.4))
+        .endsWith("up to 7% steal time, so other virtual machines may be the cause.");
+    assertThat(slowGeneratorWithSteal(1)).endsWith("load generator too slow.");
+  }
+
+  private static String slowGeneratorWithSteal(double pct) {
+    ResultSamples samples = new ResultSamples();
+    RunResult run = samples.run(ResultSamples.put(3), 1, 1.6, 0);
+    RunResult observed =
+        new RunResult(
+            1,
+            run.position(),
+            run.startedAt(),
+            "",
+            run.pinned(),
+            run.before(),
+            run.after(),
+            run.iterations(),
+            new Observations(List.of(), List.of(), null, new MachineUse(2, 10, pct), null),
+            List.of());
+    Finding late = new Finding(Finding.Code.GENERATOR_LIMITED, "requests were sent late");
+    return Summary.of(samples.row(ResultSamples.put(3), List.of(observed), late).build())
+        .standing()
+        .reason();
   }
 
   @Test
