@@ -203,6 +203,12 @@ final class BenchmarkText {
       return;
     }
     open = null;
+    if (part.equals("Watch events") && !rows.isEmpty()) {
+      notes.warn(
+          place(openedAt) + ": skipped the watch events, because only requests can be imported");
+      part = "";
+      return;
+    }
     RowDraft row = row(summary);
     if (!part.equals("Write")) {
       endOutput();

@@ -72,8 +72,7 @@ final class CheckPerfText {
     text.requireClosed();
     if (text.rows.isEmpty()) {
       throw new ImportException(
-          file,
-          "contains no output of etcdctl check perf, such as 'PASS: Throughput is 150 writes/s'");
+          file, "contains no output of etcdctl check perf, such as 'Throughput is 150 writes/s'");
     }
     return text.rows;
   }

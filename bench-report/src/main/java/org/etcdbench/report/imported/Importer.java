@@ -18,6 +18,11 @@ public final class Importer {
   /** Of code within Markdown, with which output is copied from chats and pages. */
   private static final Pattern FENCE = Pattern.compile("(?m)^[ \\t>]*(?:```|~~~)[\\w-]*[ \\t]*$");
 
+  /** One frame of the progress bar of etcd's tools, such as {@code 5 / 60 [-->___] 8.33% 1 p/s}. */
+  private static final Pattern PROGRESS =
+      Pattern.compile(
+          "(?<!\\d)\\d{1,12}+ / \\d{1,12}+ (?:\\[[-_>]{0,1000}+\\] )?[\\d.]{1,7}+% (?:\\?|\\d{1,12}+) p/s {0,1000}+");
+
   /** A profile makes half as many tests at most. */
   private static final int MOST_LINES = 20_000;
 
@@ -46,7 +51,7 @@ public final class Importer {
    * @throws ImportException naming the place of what is wrong, and what would be right
    */
   public ImportedFile read(String name, String content) throws ImportException {
-    String text = FENCE.matcher(TextFile.plain(content)).replaceAll("");
+    String text = withoutProgress(FENCE.matcher(TextFile.plain(content)).replaceAll(""));
     if (text.isBlank()) {
       throw new ImportException(name, "the file is empty");
     }
@@ -74,6 +79,11 @@ public final class Importer {
     DistinctRows.check(rows, notes.unread());
     checkVersion(notes);
     return new ImportedFile(name, content, format, rows, notes.etcdVersions(), notes.warnings());
+  }
+
+  /** Outside a terminal, all frames are on one line, and the tool's next output continues it. */
+  private static String withoutProgress(String text) {
+    return text.contains(" p/s") ? PROGRESS.matcher(text).replaceAll("") : text;
   }
 
   /** Such lines are embedded images and the like. JSON is parsed from the whole text instead. */

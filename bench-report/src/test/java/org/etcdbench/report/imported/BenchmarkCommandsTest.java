@@ -14,6 +14,7 @@ import org.etcdbench.report.summary.Standing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the subcommands and flags of etcd's {@code benchmark} become, and which output they get. */
 class BenchmarkCommandsTest {
@@ -179,5 +180,47 @@ class BenchmarkCommandsTest {
         .anyMatch(warning -> warning.contains("-p operation=list"));
     assertThat(read(READS + SUMMARY, "operation=count").rows().get(0).key(ScenarioKey.OPERATION))
         .contains("count");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 300})
+  void outputThatContinuesTheLineOfARedirectedProgressBarIsRead(int frames) throws ImportException {
+    String bar =
+        "0 / 20000 [______] 0.00% ? p/s" + "20000 / 20000 [----->] 100.00% 812 p/s".repeat(frames);
+
+    ImportedFile mixed =
+        read(
+            "$ benchmark txn-mixed --total=20000 --limit=10\n"
+                + READS
+                + bar
+                + "Total Read Ops: 10000\nDetails:"
+                + SUMMARY
+                + "Total Write Ops: 10000\nDetails:"
+                + SUMMARY);
+    ImportedFile watched =
+        read(
+            "$ benchmark watch-get --watchers=5\n" + bar + "Get during watch summary:\n" + SUMMARY);
+
+    assertThat(mixed.rows())
+        .extracting(row -> keys(row, ScenarioKey.OPERATION, ScenarioKey.LIMIT))
+        .containsExactly("list 10", "put");
+    assertThat(mixed.warnings()).allMatch(warning -> warning.contains("no histogram"));
+    assertThat(keys(watched.rows().get(0), ScenarioKey.VARIANT))
+        .startsWith("watch-get, watchers 5");
+  }
+
+  @Test
+  void theWholeOutputOfWatchLatencyGivesItsPutsAndAWarning() throws ImportException {
+    ImportedFile file =
+        read(
+            "$ benchmark watch-latency --streams=2\nPut summary:\n"
+                + SUMMARY
+                + "Watch events summary:\n"
+                + SUMMARY);
+
+    assertThat(file.rows())
+        .extracting(row -> keys(row, ScenarioKey.OPERATION))
+        .containsExactly("put");
+    assertThat(file.warnings()).anyMatch(warning -> warning.contains("skipped the watch events"));
   }
 }

@@ -117,4 +117,19 @@ class OtherToolsImportTest {
     assertThat(file.warnings())
         .anyMatch(warning -> warning.contains("'zetcd-go1.12', which is not etcd"));
   }
+
+  @Test
+  void aRedirectedCheckHasItsThroughputBehindAMinuteOfProgressBars() throws ImportException {
+    String bars = "30 / 60 [------->_______] 50.00% 1 p/s".repeat(300);
+    String text =
+        "$ etcdctl check perf\n"
+            + bars
+            + "PASS: Throughput is 150 writes/s\nPASS: Slowest request took 0.020000s\n";
+
+    ImportedFile file = Fixtures.read("f", text, "members=3");
+
+    assertThat(Fixtures.figures(file.rows().get(0)))
+        .isEqualTo(new ImportedFigures(null, 150.0, null, 0L, null, null, 2e7, Map.of(), 0));
+    assertThat(file.warnings()).isEmpty();
+  }
 }
