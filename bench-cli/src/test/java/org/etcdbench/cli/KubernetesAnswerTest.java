@@ -70,4 +70,10 @@ class KubernetesAnswerTest {
     assertThat(CapacityAnswer.of(decided.withSearches(List.of(undecided))).get(0).sentence())
         .startsWith("The request rate is enough for between 330 and 590 nodes in a rollout.");
   }
+
+  @Test
+  void saysInHowManyRunsAPhaseMissedItsTarget() throws ProfileException {
+    assertThat(Summary.of(new SyntheticResults("kubernetes", "runs=3").result()).answer())
+        .contains("took longer than 150 ms (in 3 of 3 runs).");
+  }
 }

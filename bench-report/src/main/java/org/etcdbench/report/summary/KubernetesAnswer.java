@@ -47,9 +47,19 @@ record KubernetesAnswer(ScenarioResult row) {
           Finding.Code.NO_SPACE,
           Finding.Code.QUOTA_NEAR);
 
-  private record PhaseResult(String name, Measured measured, double limitMs) {
+  private record PhaseResult(String name, Measured measured, List<Measured> runs, double limitMs) {
     double p99Ms() {
-      return measured.response().quantileNs(P99_PERMILLE) / Decimals.NS_PER_MS;
+      return p99Ms(measured);
+    }
+
+    private static double p99Ms(Measured some) {
+      return some.response().quantileNs(P99_PERMILLE) / Decimals.NS_PER_MS;
+    }
+
+    /** One bad run can decide the p99 of all runs together. */
+    String lateRuns() {
+      long late = runs.stream().filter(run -> p99Ms(run) > limitMs).count();
+      return runs.size() == 1 ? "" : " (in " + late + " of " + runs.size() + " runs)";
     }
 
     /** A percentile is printed only if enough requests support it. */
@@ -184,7 +194,8 @@ record KubernetesAnswer(ScenarioResult row) {
                             "over 1% of the requests in "
                                 + phase.name()
                                 + " took longer than "
-                                + Amounts.time(phase.limitMs())))
+                                + Amounts.time(phase.limitMs())
+                                + phase.lateRuns()))
         .or(() -> findings(Finding.Code.API_SERVER_FAILED).findFirst().map(Finding::message));
   }
 
@@ -207,6 +218,11 @@ record KubernetesAnswer(ScenarioResult row) {
                 new PhaseResult(
                     name(i),
                     Measured.ofPhase(row, i + 1),
+                    row.runs().stream()
+                        .flatMap(run -> run.measured().stream())
+                        .filter(iteration -> iteration.index() == i + 1)
+                        .map(Measured::of)
+                        .toList(),
                     i == 0 ? ApiServers.SUSTAINED_TARGET.limit() : PEAK_LIMIT_MS))
         .filter(phase -> phase.measured().requests() > 0)
         .toList();
