@@ -223,7 +223,7 @@ class LogDiagnosisTest {
 
     assertThat(logs.causes())
         .extracting(LogCause::kind, LogCause::held, LogCause::waitingRequests)
-        .containsExactly(tuple(Kind.NO_LEADER, Duration.ofSeconds(900), 1L));
+        .containsExactly(tuple(Kind.NO_LEADER, Duration.ofMinutes(15), 1L));
   }
 
   @Test
