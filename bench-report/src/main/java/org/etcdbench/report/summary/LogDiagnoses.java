@@ -70,14 +70,7 @@ final class LogDiagnoses {
               + held;
       case DEFRAGMENTATION, COMPACTION ->
           count(cause.events(), title(cause)) + longest + "." + held;
-      case NO_LEADER ->
-          cause.member()
-              + " had no leader for about "
-              + LogAnswer.time(cause.held())
-              + ", and could serve only serializable reads."
-              + (cause.events() > 1
-                  ? " The logs show " + count(cause.events(), "such period") + "."
-                  : "");
+      case NO_LEADER -> noLeader(cause);
       case ELECTIONS -> elections(cause) + (cause.held().equals(cause.longest()) ? "" : held);
       case LARGE_LISTS, LARGE_WRITES ->
           (cause.events() == 0
@@ -111,6 +104,16 @@ final class LogDiagnoses {
                   + " coincided with no large request, slow sync, election or compaction on the same member, and no stall of the leader."
                   + held;
     };
+  }
+
+  private static String noLeader(LogCause cause) {
+    return cause.member()
+        + " had no leader for about "
+        + LogAnswer.time(cause.held())
+        + ", and could serve only serializable reads."
+        + (cause.events() > 1
+            ? " The logs show " + count(cause.events(), "such period") + "."
+            : "");
   }
 
   private static String elections(LogCause cause) {
