@@ -108,8 +108,8 @@ final class LogDiagnoses {
 
   private static String noLeader(LogCause cause) {
     return cause.member()
-        + " had no leader for about "
-        + LogAnswer.time(cause.held())
+        + " had no leader"
+        + (cause.held().isZero() ? "" : " for about " + LogAnswer.time(cause.held()))
         + ", and could serve only serializable reads."
         + (cause.events() > 1
             ? " The logs show " + count(cause.events(), "such period") + "."
@@ -117,12 +117,15 @@ final class LogDiagnoses {
   }
 
   private static String elections(LogCause cause) {
-    return (cause.events() == 0
+    String lost =
+        cause.events() == 0 ? "" : "The cluster lost its leader " + times(cause.events()) + ". ";
+    String longest =
+        cause.longest().isZero()
             ? ""
-            : "The cluster lost its leader " + times(cause.events()) + ". ")
-        + "The longest time without a leader was about "
-        + LogAnswer.time(cause.longest())
-        + ", assuming the default election timeout.";
+            : "The longest time without a leader was about "
+                + LogAnswer.time(cause.longest())
+                + ", assuming the default election timeout.";
+    return (lost + longest).strip();
   }
 
   private static Optional<SlowRequest> worst(LogCause cause, LogAnalysis logs) {

@@ -59,6 +59,10 @@ final class MemberTally implements LeaderLines.Receiver {
   private final LeaderLines leader = new LeaderLines(this);
   private long nowNs;
   private boolean timed;
+
+  /** The last time that a line really had; a missing leader is not timed by invented ones. */
+  private @Nullable Long stampNs;
+
   private @Nullable Long defragmentingSinceNs;
 
   MemberTally(String name, Shared shared) {
@@ -79,6 +83,7 @@ final class MemberTally implements LeaderLines.Receiver {
       nowNs += UNTIMED_STEP_NS;
     } else {
       nowNs = Duration.between(Instant.EPOCH, stamp.at()).toNanos();
+      stampNs = nowNs;
       shared.timeline().cover(nowNs);
     }
     settle(maxOpen, MAX_DELAYS);
@@ -122,7 +127,7 @@ final class MemberTally implements LeaderLines.Receiver {
       case SLOW_REQUEST -> requests.stats(entry, nowNs).ifPresent(recent::add);
       case SLOW_FDATASYNC -> stall(LogCount.SLOW_SYNCS, Kind.SLOW_DISK, tookNs(entry));
       case LATE_HEARTBEAT -> heartbeat(entry);
-      case LEADER_LOST -> leader.take(entry.message(), nowNs);
+      case LEADER_LOST -> leader.take(entry.message(), leaderNs());
       case OVERLOADED_NETWORK -> event(LogCount.PEER_ERRORS, Kind.PEERS, 0);
       case SLOW_READ_INDEX -> event(LogCount.SLOW_READ_INDEXES, Kind.UNEXPLAINED, 0);
       case COMPACTION -> event(LogCount.COMPACTIONS, Kind.COMPACTION, tookNs(entry));
@@ -148,7 +153,7 @@ final class MemberTally implements LeaderLines.Receiver {
         || message.startsWith("health check for peer")) {
       event(LogCount.PEER_ERRORS, Kind.PEERS, 0);
     } else {
-      leader.take(message, nowNs);
+      leader.take(message, leaderNs());
       // text logs write this after each late heartbeat
       return message.equals("server is likely overloaded");
     }
@@ -193,6 +198,10 @@ final class MemberTally implements LeaderLines.Receiver {
     }
   }
 
+  private long leaderNs() {
+    return Objects.requireNonNullElse(stampNs, 0L);
+  }
+
   @Override
   public void newTerm(long term, Terms.Reason reason) {
     counts.merge(LogCount.LEADER_CHANGES, 1L, Long::sum);
@@ -203,6 +212,10 @@ final class MemberTally implements LeaderLines.Receiver {
 
   @Override
   public void leaderless(Kind kind, long fromNs, long toNs) {
+    if (stampNs == null) {
+      cause(kind).event(0);
+      return;
+    }
     cause(kind).event(toNs - fromNs);
     cause(kind).active(fromNs, toNs);
     cause(kind).held(fromNs, toNs);
@@ -310,7 +323,7 @@ final class MemberTally implements LeaderLines.Receiver {
 
   /** Attributes the remaining delays, after the last entry. */
   LoggedMember finish() {
-    leader.end(nowNs);
+    leader.end(leaderNs());
     settle(0, 0);
     return new LoggedMember(name, counts);
   }

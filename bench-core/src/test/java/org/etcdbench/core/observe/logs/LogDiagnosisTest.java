@@ -265,6 +265,17 @@ class LogDiagnosisTest {
   }
 
   @Test
+  void anElectionInALogWithoutTimesHasNoDuration() throws Exception {
+    LogAnalysis logs =
+        Lines.analyze(
+            "raft.node: a1 lost leader b2 at term 8", "raft.node: a1 elected leader c3 at term 8");
+
+    assertThat(logs.causes())
+        .extracting(LogCause::kind, LogCause::longest, LogCause::events)
+        .containsExactly(tuple(Kind.ELECTIONS, Duration.ZERO, 1L));
+  }
+
+  @Test
   void readIndexDelaysAreReportedUnlessThereIsAnotherCause() throws Exception {
     String delay = Lines.json(5, "waiting for ReadIndex response took too long, retrying", "");
 
