@@ -48,16 +48,27 @@ final class Cli {
     return commands
         .setOut(out)
         .setErr(err)
-        .setExecutionStrategy(this::execute)
         .setParameterExceptionHandler(this::usage)
         .setExecutionExceptionHandler(handler());
   }
 
   int run(String... args) {
+    return run(() -> {}, args);
+  }
+
+  /**
+   * Runs a command and returns its exit code.
+   *
+   * @param requireCleanup called before a command that must clean up if it is interrupted
+   */
+  int run(Runnable requireCleanup, String... args) {
     int code;
     try {
       String[] words = HostOptions.keepingFileNames(args);
-      code = printing(Commands.neededBy(surroundings, words)).execute(words);
+      code =
+          printing(Commands.neededBy(surroundings, words))
+              .setExecutionStrategy(parsed -> execute(parsed, requireCleanup))
+              .execute(words);
     } catch (OutOfMemoryError e) {
       // by now what took it is free again
       err.println(
@@ -76,7 +87,7 @@ final class Cli {
     return printing(Commands.all(surroundings));
   }
 
-  private int execute(ParseResult parsed) {
+  private int execute(ParseResult parsed, Runnable requireCleanup) {
     CommandSpec root = parsed.commandSpec();
     CommandLine commandLine = root.commandLine();
     if (Verbosity.quiet(root)) {
@@ -89,7 +100,13 @@ final class Cli {
     Integer helped = CommandLine.executeHelpRequest(parsed);
     help.flush();
     commandLine.setOut(out);
-    return helped == null ? new CommandLine.RunLast().execute(parsed) : helped;
+    if (helped != null) {
+      return helped;
+    }
+    if (Commands.needsCleanup(parsed)) {
+      requireCleanup.run();
+    }
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   private int usage(ParameterException e, String[] args) {

@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -31,12 +32,27 @@ import org.etcdbench.cli.results.TrendCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
 
 /**
  * The commands there are. Reading the options of all takes longer than most of them do, so those
  * that a call does not name are known by name and description alone.
  */
 final class Commands {
+  /** These start no process and contact no cluster, and they replace files atomically. */
+  private static final Set<Class<?>> OFFLINE =
+      Set.of(
+          ReportCommand.class,
+          CompareCommand.class,
+          PredictCommand.class,
+          GateCommand.class,
+          TrendCommand.class,
+          ImportCommand.class,
+          LogsCommand.class,
+          ProfilesCommand.class,
+          CompletionCommand.class,
+          HelpCommand.class);
+
   private Commands() {}
 
   private record Entry(Class<?> type, Supplier<Object> command) {}
@@ -73,6 +89,12 @@ final class Commands {
         new Entry(HashKvCommand.class, () -> new HashKvCommand(with)),
         new Entry(AlarmsCommand.class, () -> new AlarmsCommand(with)),
         new Entry(DefragCommand.class, () -> new DefragCommand(with)));
+  }
+
+  /** Whether the process must wait for this command after Ctrl-C or SIGTERM. */
+  static boolean needsCleanup(ParseResult parsed) {
+    return parsed.hasSubcommand()
+        && !OFFLINE.contains(parsed.subcommand().commandSpec().userObject().getClass());
   }
 
   /** All, with all their options. */

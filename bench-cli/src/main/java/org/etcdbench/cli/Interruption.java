@@ -9,9 +9,9 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Leftovers;
 
 /**
- * What happens on Ctrl-C or SIGTERM: the command's thread is interrupted, keeps what it has, stops
- * what it started, and only then the process ends. A command that takes too long for that is given
- * up, and what it may have left is said.
+ * Handles Ctrl-C and SIGTERM. A command with nothing to clean up ends at once. Any other command is
+ * interrupted, and gets a limited time to save its result and stop what it started. If it exceeds
+ * that time, the process prints what may be left and exits.
  */
 final class Interruption {
   /** A command that takes longer to end is given up. */
@@ -25,6 +25,7 @@ final class Interruption {
   private final Leftovers leftovers;
   private final PrintWriter err;
   private final Duration limit;
+  private volatile boolean cleanupRequired;
 
   private Interruption(Leftovers leftovers, PrintWriter err, Duration limit) {
     this.leftovers = leftovers;
@@ -47,6 +48,11 @@ final class Interruption {
     return interruption;
   }
 
+  /** From now on, a signal waits for the command. Reporting leftovers has the same effect. */
+  void requireCleanup() {
+    cleanupRequired = true;
+  }
+
   /** The command is over; what remains is the process's own end. */
   void over(int exitCode) {
     code.set(exitCode);
@@ -56,6 +62,10 @@ final class Interruption {
   private void end(Thread command) {
     if (over.getCount() == 0) {
       return;
+    }
+    if (!cleanupRequired && leftovers.sentence().isEmpty()) {
+      // an interrupt would stop neither a computation nor a read from a pipe
+      Runtime.getRuntime().halt(ExitCode.INTERRUPTED);
     }
     command.interrupt();
     try {

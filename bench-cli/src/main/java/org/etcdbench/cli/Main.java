@@ -46,7 +46,7 @@ public final class Main {
               leftovers,
               Confirmation::atTerminal,
               Screen.of(System.getenv(), streams));
-      code = streams.end(new Cli(surroundings, streams).run(args));
+      code = streams.end(new Cli(surroundings, streams).run(interruption::requireCleanup, args));
     } finally {
       // also when it ends with an Error: the process must not wait for a command that is no more
       interruption.over(code);

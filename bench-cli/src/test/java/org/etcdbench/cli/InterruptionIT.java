@@ -2,6 +2,8 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -9,8 +11,10 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A command that does not end in time is given up, and says what may be left. */
+/** How the process ends after Ctrl-C or SIGTERM. */
 class InterruptionIT {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -43,6 +47,24 @@ class InterruptionIT {
 
       assertThat(child.exitWithin(LIMIT)).isEqualTo(ExitCode.INTERRUPTED);
       assertThat(child.err().lines()).endsWith("forced exit: the command did not stop within 1 s");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"logs, INT", "logs, TERM", "import, TERM"})
+  void aCommandWithNothingToCleanUpEndsWhileItWaitsForInput(String command, String signal)
+      throws Exception {
+    Path pipe = directory.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+
+    // opening a pipe blocks until the command has opened it too
+    try (Child child = Child.start(directory, command, pipe.toString());
+        OutputStream input = Files.newOutputStream(pipe)) {
+      input.write('{');
+      child.signal(signal);
+
+      assertThat(child.exitWithin(Interruption.LIMIT.dividedBy(2))).isEqualTo(ExitCode.INTERRUPTED);
+      assertThat(child.err()).isEmpty();
     }
   }
 }

@@ -24,7 +24,7 @@ public final class StaysWhenInterrupted {
     for (String what : args) {
       leftovers.mayBe(what);
     }
-    Interruption.ofThisThread(leftovers, err, Duration.ofSeconds(1));
+    Interruption.ofThisThread(leftovers, err, Duration.ofSeconds(1)).requireCleanup();
     err.println(READY);
     while (true) {
       try {

@@ -102,6 +102,7 @@ public final class ImportCommand implements Callable<Integer> {
     imported.stream()
         .flatMap(file -> file.warnings().stream())
         .forEach(warning -> err.println("# WARNING: " + warning));
+    surroundings.leftovers().mayBe("an incomplete result may be left in " + folder.path());
     try (ResultStore store = ResultStore.create(folder.path(), surroundings.time().now(), name())) {
       return keep(
           ImportedResult.of(
