@@ -9,7 +9,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launcher on a built copy of the program, and the archive that it makes for faster starts. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
@@ -65,11 +66,8 @@ class LauncherIT {
       throws IOException, InterruptedException {
     Path out = directory.resolve("out");
     Path err = directory.resolve("err");
-    // making an archive takes CPUs for long, and tests beside this one watch the clock
-    List<String> patient = new ArrayList<>(List.of("nice", "-n", "19"));
-    patient.addAll(List.of(command));
     ProcessBuilder builder =
-        new ProcessBuilder(patient).redirectOutput(out.toFile()).redirectError(err.toFile());
+        new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_BENCH_"));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().putAll(environment);
@@ -200,6 +198,7 @@ class LauncherIT {
   }
 
   @Test
+  @SystemTest
   void triesOnceOnlyWhenJavaCannotMakeOne() throws Exception {
     leaveNothingToLearnFrom();
     assertThat(start().err()).isEqualTo(PREPARING);
@@ -208,5 +207,25 @@ class LauncherIT {
 
     assertThat(second.err()).isEmpty();
     assertThat(second.out()).startsWith("etcd-bench ").hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "JAVA_TOOL_OPTIONS, -XX:+UseG1GC -Xms600m, run quick --dry-run --driver loopback, G1",
+    "JDK_JAVA_OPTIONS, -XX:+UseParallelGC, --version, Parallel",
+    "_JAVA_OPTIONS, -XX:+UseG1GC, --version, G1",
+    "ETCD_BENCH_JAVA_OPTS, -XX:+UseG1GC, --version, G1",
+    "JAVA_TOOL_OPTIONS, -Xms600m -XX:+UseGCOverheadLimit, --version, Serial"
+  })
+  void startsWithTheCollectorAndHeapThatTheUserSelects(
+      String variable, String options, String args, String collector) throws Exception {
+    Map<String, String> environment =
+        new HashMap<>(Map.of("ETCD_BENCH_ARCHIVE", "off", variable, options));
+    environment.merge("ETCD_BENCH_JAVA_OPTS", " -Xlog:gc:stderr", String::concat);
+
+    Started started =
+        start(environment, "sh", "-c", "\"$0\" " + args, home.resolve("etcd-bench").toString());
+
+    assertThat(started.err()).contains("Using " + collector);
   }
 }

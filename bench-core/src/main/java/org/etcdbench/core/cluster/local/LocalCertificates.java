@@ -33,7 +33,7 @@ final class LocalCertificates {
 
   /** The store's password is random, and so needs none of the rounds that take most of a start. */
   private static final String OPTIONS =
-      "-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-Duser.timezone=UTC"
+      "-J-XX:TieredStopAtLevel=1 -J-Duser.timezone=UTC"
           + " -J-Dkeystore.pkcs12.keyPbeIterationCount=1 -J-Dkeystore.pkcs12.certPbeIterationCount=1"
           + " -J-Dkeystore.pkcs12.macIterationCount=1 -genkeypair -keyalg EC -groupname secp256r1"
           + " -sigalg SHA256withECDSA -validity 365 -storetype PKCS12 -storepass:env PASSWORD";
