@@ -37,7 +37,8 @@ import org.etcdbench.core.workload.WorkerShare;
  */
 public final class Bench {
   private static final ProfileSource ONE_TEST =
-      new ProfileSource("library", "scenarios:\n  - operation: put\n", List.of());
+      new ProfileSource(
+          "library", "scenarios:\n  - operation: put\n", List.of(), null, null, null, null, null);
 
   private static final Duration WORKER_PATIENCE = Duration.ofMinutes(5);
 
@@ -125,7 +126,12 @@ public final class Bench {
   }
 
   private Bench profile(String name, String text) {
-    return new Bench(placement, new ProfileSource(name, text, List.of()), settings, own, goal);
+    return new Bench(
+        placement,
+        new ProfileSource(name, text, List.of(), null, null, null, null, null),
+        settings,
+        own,
+        goal);
   }
 
   /**
@@ -299,7 +305,7 @@ public final class Bench {
    */
   public Result disturb(String... events) {
     return (events.length == 0 ? this : set("events", (Object[]) events))
-        .carryOut(new Experiment.Disturb(false))
+        .carryOut(new Experiment.Disturb(false, List.of()))
         .get(0);
   }
 
@@ -409,7 +415,8 @@ public final class Bench {
             own.isEmpty() ? Optional.empty() : Optional.of(new OwnTests(own, builtIn)),
             List.of(),
             System.getenv(),
-            Time.SYSTEM);
+            Time.SYSTEM,
+            Optional.empty());
     return Runner.prepare(options, experiment, new LogListener()::progress);
   }
 

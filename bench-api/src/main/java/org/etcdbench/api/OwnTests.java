@@ -56,6 +56,7 @@ record OwnTests(Map<String, OwnOperation> operations, boolean withBuiltIn)
         name,
         null,
         null,
-        like.database());
+        like.database(),
+        like.variant());
   }
 }

@@ -3,9 +3,11 @@ package org.etcdbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import com.google.common.io.MoreFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.result.BenchResult;
@@ -23,12 +25,16 @@ class StorageIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path directory;
 
-  private CliRun cli(String command) throws Exception {
+  private Map<String, String> environment() throws Exception {
     Map<String, String> environment = new HashMap<>(System.getenv());
     environment.put("ETCD_BENCH_CACHE", directory.resolve("cache").toString());
     environment.put("ETCD_BENCH_ETCD", EtcdForTests.version("3.5").path().toString());
+    return environment;
+  }
+
+  private CliRun cli(String command) throws Exception {
     return CliRun.runWith(
-        environment, (command + " -p generator-warmup=0s --out " + results()).split(" ", -1));
+        environment(), (command + " -p generator-warmup=0s --out " + results()).split(" ", -1));
   }
 
   private Path results() {
@@ -87,5 +93,20 @@ class StorageIT {
     assertThat(
             CliRun.run("compare", "--by", "db-size", results().resolve("latest").toString()).out())
         .contains("16MiB compared with 8MiB");
+  }
+
+  @Test
+  void aResumedRunStartsFromAPreparedDatabase() throws Exception {
+    cli("run quick -p members=1 -p operation=put -p target=leader -p load=1/1 -p db-size=8MiB --runs 1 -p measurement.time=200ms")
+        .measures(results());
+    Path databases = directory.resolve("cache/databases");
+    List<String> prepared = Repo.names(databases);
+    MoreFiles.deleteRecursively(databases);
+
+    CliRun.runWith(
+            environment(), "run", "--resume", results().resolve("latest").toString(), "--runs", "2")
+        .measures(results());
+
+    assertThat(Repo.names(databases)).isNotEmpty().isEqualTo(prepared);
   }
 }

@@ -232,6 +232,8 @@ record CapacityPlanner(Experiment.Capacity asked) {
         profile.stopRules(),
         profile.machine(),
         profile.freshMembers(),
-        profile.warmUntilSteady());
+        profile.warmUntilSteady(),
+        // each trial depends on the previous ones, so a search stays in one process
+        /* forked= */ false);
   }
 }

@@ -74,7 +74,8 @@ record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<Str
         options.ownTests(),
         options.forkCommand(),
         options.environment(),
-        options.time());
+        options.time(),
+        options.invocation());
   }
 
   /** The sizes must be equal because all configurations share the CPU limits of the first. */

@@ -134,7 +134,8 @@ final class RepetitionPlanner {
                 session.time(),
                 RunListener.both(session.listener(), schedule),
                 session.ownDrivers(),
-                session.crew()),
+                session.crew(),
+                session.images()),
             asked.resumed().map(resumed -> resumed.stored().withFirstRuns(bounds.before())))
         .run(
             bounds.before(),
@@ -189,6 +190,7 @@ final class RepetitionPlanner {
         source.slo(),
         source.events(),
         asked.goal().orElse(null),
-        resumes);
+        resumes,
+        source.invocation());
   }
 }

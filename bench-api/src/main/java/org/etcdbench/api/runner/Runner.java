@@ -65,7 +65,9 @@ public final class Runner {
     Planner.Planned planned =
         experiment instanceof Experiment.Disturb disturb && !disturb.variants().isEmpty()
             ? new DisturbVariants(options, clusters, progress)
-                .plan(disturb.variants(), new Experiment.Disturb(disturb.allowQuorumLoss()))
+                .plan(
+                    disturb.variants(),
+                    new Experiment.Disturb(disturb.allowQuorumLoss(), List.of()))
             : new Planner(options, existing, clusters, progress).plan(experiment);
     return new Runner(options, withHostNotice(planned, options), clusters);
   }

@@ -23,7 +23,7 @@ public record Screen(
   public static final String VARIABLE = "ETCD_BENCH_TERMINAL";
 
   /** Nobody: a file, or another program. */
-  public static final Screen NONE = new Screen(TextSummary.USUAL_WIDTH, null, null);
+  public static final Screen NONE = new Screen(TextSummary.USUAL_WIDTH, null, null, IN_CHECKOUT);
 
   /** Narrower ones have no room for a table. */
   private static final int NARROWEST = 60;

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +85,7 @@ final class DockerStart {
     boolean ready = false;
     try {
       startAll();
-      new Readiness(endpoints(), access, time).await(control, this::requireAll);
+      new Readiness(endpoints(), access, time, Duration.ZERO).await(control, this::requireAll);
       requireVersion(control);
       requireLimits();
       ready = true;

@@ -45,7 +45,9 @@ final class DisturbDryRun {
             + Clock.text(preview.expected()));
     for (int i = 0; i < names.size(); i++) {
       printLoad(
-          new DisturbPlan(preview.plans().get(i), disturb.script(), Map.of()).byDatabase().get(0),
+          new DisturbPlan(preview.plans().get(i), disturb.script(), Map.of(), sizesStorage)
+              .byDatabase()
+              .get(0),
           names.size() > 1 ? "Load of " + names.get(i) + ":" : "Load:",
           out);
       DryRun.printDatabases(preview.plans().get(i), out);

@@ -86,7 +86,7 @@ final class ProgressLine implements RunListener {
 
   /** A scenario of which nothing is measured yet. */
   private static ScenarioResult row(Scenario scenario) {
-    return new ScenarioResult(scenario, List.of(), new Verdict(List.of()));
+    return new ScenarioResult(scenario, List.of(), new Verdict(List.of()), null, null);
   }
 
   /** See {@link TimeLeft#expect}. */

@@ -30,6 +30,7 @@ import org.etcdbench.core.cluster.ssh.SshClusters;
 import org.etcdbench.core.cluster.ssh.SshSettings;
 import org.etcdbench.core.cluster.ssh.StandingHosts;
 import org.etcdbench.core.result.HostSetup;
+import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.report.operator.OperatorFormat;
 import org.etcdbench.report.operator.OperatorTables;
 import org.etcdbench.report.summary.ResultCommand;
@@ -182,7 +183,8 @@ public final class UpCommand implements Callable<Integer> {
         etcdArgs,
         root,
         root.resolve("failed"),
-        security(withTls));
+        security(withTls),
+        MemberMachine.SHARED);
   }
 
   private void warn(String line) {

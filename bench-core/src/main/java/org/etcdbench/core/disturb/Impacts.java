@@ -119,7 +119,8 @@ public record Impacts(Operation operation, RequestLog log) {
         p99(before),
         p99(responses(atNs, meanwhileNs)),
         p99(responses(meanwhileNs, untilNs)),
-        recoveredNs.isPresent() ? (recoveredNs.getAsLong() - atNs) / NS_PER_S : null);
+        recoveredNs.isPresent() ? (recoveredNs.getAsLong() - atNs) / NS_PER_S : null,
+        null);
   }
 
   /** The requests that were due in a period. */

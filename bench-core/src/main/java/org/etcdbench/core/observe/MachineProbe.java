@@ -72,8 +72,8 @@ public final class MachineProbe {
     double idle = Math.max(0, after[IDLE] - before[IDLE] + after[IO_WAIT] - before[IO_WAIT]);
     double busy = Math.max(0, all - idle - stolen);
     return all == 0
-        ? new MachineUse(cpus, 0, 0)
-        : new MachineUse(cpus, PERCENT * busy / all, PERCENT * stolen / all);
+        ? new MachineUse(cpus, 0, 0, null)
+        : new MachineUse(cpus, PERCENT * busy / all, PERCENT * stolen / all, null);
   }
 
   private int cpus() throws IOException {

@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.run.EtcdSecurity;
+import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
@@ -14,6 +17,7 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
@@ -65,7 +69,7 @@ final class Bounds {
   }
 
   private static Data data(int keySizeBytes, int valueSizeBytes, long keySpace) {
-    return new Data(keySizeBytes, valueSizeBytes, keySpace, KeyOrder.SEQUENTIAL, 1);
+    return new Data(keySizeBytes, valueSizeBytes, keySpace, KeyOrder.SEQUENTIAL, 1, null);
   }
 
   private static Scenario scenario(int members, Iterations measurement, Duration timeout) {
@@ -79,7 +83,14 @@ final class Bounds {
         DATA,
         ONCE,
         measurement,
-        timeout);
+        timeout,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** Lets a scenario object to lists of so many values of this size. */
@@ -96,7 +107,13 @@ final class Bounds {
             ONCE,
             ONCE,
             SECOND,
-            limit);
+            limit,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
   }
 
   private static void lease(Duration ttl) {
@@ -116,12 +133,14 @@ final class Bounds {
             null,
             null,
             ttl,
+            null,
+            null,
             null);
   }
 
   private static Plan plan(int runs, double maxErrorPct, Duration warmup, Duration limit) {
     return new Plan(
-        new ProfileSource("", "", List.of()),
+        new ProfileSource("", "", List.of(), null, null, null, null, null),
         List.of(scenario(3, ONCE, SECOND)),
         runs,
         "",
@@ -129,6 +148,12 @@ final class Bounds {
         maxErrorPct,
         warmup,
         limit,
-        ObserveSettings.DEFAULT);
+        EtcdSecurity.NONE,
+        ObserveSettings.DEFAULT,
+        StopRules.NEVER,
+        MemberMachine.SHARED,
+        FreshMembers.TEST,
+        false,
+        false);
   }
 }

@@ -251,7 +251,9 @@ final class Expansion {
         row.mix(),
         null,
         row.ttl(),
-        watching);
+        watching,
+        null,
+        null);
   }
 
   private Iterations warmup() {

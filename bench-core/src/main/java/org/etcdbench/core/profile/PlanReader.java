@@ -97,7 +97,7 @@ final class PlanReader {
     // both are kept with the result
     List<String> given = overrides.stream().map(o -> Secrets.UNKNOWN.hidden(o.source())).toList();
     return new Plan(
-        new ProfileSource(name, Secrets.UNKNOWN.hidden(text), given, slo, events),
+        new ProfileSource(name, Secrets.UNKNOWN.hidden(text), given, slo, events, null, null, null),
         scenarios,
         runs,
         version,

@@ -213,7 +213,7 @@ public record BenchResult(
         : Optional.empty();
   }
 
-  /** The same result with its first repetitions only. Rows keep their verdicts. */
+  /** Keeps only the first runs of each test. Everything else, including verdicts, is unchanged. */
   public BenchResult withFirstRuns(int repetitions) {
     List<ScenarioResult> rows =
         scenarios.stream()
@@ -223,11 +223,21 @@ public record BenchResult(
                         row.scenario(),
                         row.runs().stream().filter(run -> run.run() <= repetitions).toList(),
                         row.verdict(),
-                        row.cause()))
-            .filter(row -> !row.runs().isEmpty())
+                        row.cause(),
+                        row.imported()))
+            .filter(row -> !row.runs().isEmpty() || row.imported() != null)
             .toList();
     return new BenchResult(
-        schemaVersion, id, status, startedAt, endedAt, profile, environment, rows);
+        schemaVersion,
+        id,
+        status,
+        startedAt,
+        endedAt,
+        profile,
+        environment,
+        rows,
+        capacities,
+        disturbance);
   }
 
   /** The id of the result that first held its runs. Results with the same origin share runs. */

@@ -21,7 +21,7 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
   public static final String SHARED = "shared";
 
   /** Members share all CPUs because {@code member-cpus} is {@code shared}. */
-  public static final MemberCpus SHARED_ON_REQUEST = new MemberCpus(null, "as requested");
+  public static final MemberCpus SHARED_ON_REQUEST = new MemberCpus(null, "as requested", null);
 
   /** Checks the bound. */
   public MemberCpus {

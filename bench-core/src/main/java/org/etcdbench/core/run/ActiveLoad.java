@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
+import org.etcdbench.core.cluster.LateWrites;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.kubernetes.ApiServerDriver;
@@ -107,7 +109,13 @@ final class ActiveLoad implements AutoCloseable {
         spec,
         driver,
         time,
-        sent -> new Limits(spec.scenario().deadline(), spec.iterationLimit(), Optional::empty));
+        sent ->
+            new Limits(
+                spec.scenario().deadline(),
+                spec.iterationLimit(),
+                Optional::empty,
+                new LateWrites(),
+                UnaryOperator.identity()));
   }
 
   /** A guarded load that is connected to those of the given members that its scenario targets. */

@@ -51,22 +51,29 @@ final class AuditedKeys {
             Arrival.POISSON,
             load.maxInFlight());
     return new Scenario(
-            writes.members(),
-            writes.driver(),
-            Operation.PUT,
-            null,
-            writes.target(),
-            fewer,
-            new Data(
-                DIGITS,
-                writes.data().valueSizeBytes(),
-                (long) Math.pow(10, DIGITS),
-                KeyOrder.SEQUENTIAL,
-                writes.data().seed()),
-            writes.warmup(),
-            writes.measurement(),
-            writes.timeout())
-        .on(writes.database());
+        writes.members(),
+        writes.driver(),
+        Operation.PUT,
+        null,
+        writes.target(),
+        fewer,
+        new Data(
+            DIGITS,
+            writes.data().valueSizeBytes(),
+            (long) Math.pow(10, DIGITS),
+            KeyOrder.SEQUENTIAL,
+            writes.data().seed(),
+            null),
+        writes.warmup(),
+        writes.measurement(),
+        writes.timeout(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        writes.database(),
+        writes.variant());
   }
 
   /** The number that a key ends with. */

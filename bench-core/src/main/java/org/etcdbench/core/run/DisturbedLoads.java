@@ -184,7 +184,10 @@ final class DisturbedLoads implements AutoCloseable {
                       after,
                       row.iterations,
                       null,
-                      findings)
+                      findings,
+                      null,
+                      null,
+                      null)
                   .at(cluster.hosts().map(MemberHosts::placement).orElse(List.of()));
           session
               .listener()

@@ -85,7 +85,9 @@ final class DisturbedRuns {
     return new ScenarioResult(
         first.scenario(),
         Stream.concat(first.runs().stream(), second.runs().stream()).toList(),
-        new Verdict(distinct(first.verdict().findings(), second.verdict().findings())));
+        new Verdict(distinct(first.verdict().findings(), second.verdict().findings())),
+        null,
+        null);
   }
 
   /** A run without an audit leaves the total unknown, unless another run has lost writes. */
@@ -97,7 +99,8 @@ final class DisturbedRuns {
             .flatMap(run -> run.audited().stream())
             .reduce(DisturbedRuns::merge)
             .filter(audit -> allAudited || !audit.clean())
-            .orElse(null));
+            .orElse(null),
+        null);
   }
 
   private static WriteAudit merge(WriteAudit first, WriteAudit second) {

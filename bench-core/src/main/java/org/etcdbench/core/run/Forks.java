@@ -58,7 +58,9 @@ public final class Forks {
             endedAt,
             plan.source(),
             environment,
-            merged(plan, environment, repetitions)));
+            merged(plan, environment, repetitions),
+            null,
+            null));
   }
 
   /** The rows of results that were measured one after the other, judged over all their runs. */

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.observe.ClusterWatch;
@@ -73,7 +74,8 @@ final class GuardMonitor implements AutoCloseable {
         scenario.deadline(),
         iterationLimit,
         () -> check().map(Trouble::sentence),
-        guards.cluster().lateWrites());
+        guards.cluster().lateWrites(),
+        UnaryOperator.identity());
   }
 
   /** Why all loads must stop; empty while they may continue. Call it about every 20 ms. */

@@ -16,7 +16,7 @@ record KeySet(Keys keys, Values values, Data data) {
 
   /** Keys that no request of a load uses. */
   static KeySet of(String prefix, int digits, int valueSizeBytes, long count) {
-    Data data = new Data(digits, valueSizeBytes, count, KeyOrder.SEQUENTIAL, 1);
+    Data data = new Data(digits, valueSizeBytes, count, KeyOrder.SEQUENTIAL, 1, null);
     return new KeySet(new Keys(prefix, data), new Values(data), data);
   }
 

@@ -131,6 +131,8 @@ public final class RepeatedBenchmark {
         all.endedAt(),
         source,
         all.environment(),
-        rows);
+        rows,
+        all.capacities(),
+        all.disturbance());
   }
 }

@@ -170,7 +170,10 @@ final class ScenarioRun {
             after,
             measured,
             observed,
-            findings)
+            findings,
+            null,
+            null,
+            null)
         .at(observing.hosts());
   }
 

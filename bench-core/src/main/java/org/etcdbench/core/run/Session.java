@@ -147,6 +147,8 @@ public record Session(
         plan.source(),
         new Environments(clusters, plan.drivers(), toolVersion)
             .of(rows.stream().map(ScenarioResult::runs).toList()),
-        rows);
+        rows,
+        null,
+        null);
   }
 }

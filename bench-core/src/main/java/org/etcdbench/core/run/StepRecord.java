@@ -51,6 +51,15 @@ record StepRecord(
   /** With what clients noticed, and members did, until the next one. */
   DisturbStep with(List<RequestImpact> impacts, List<SeenChange> seen) {
     return new DisturbStep(
-        event, what, failure, fromNs / NS_PER_S, (toNs - fromNs) / NS_PER_S, impacts, seen, joined);
+        event,
+        what,
+        failure,
+        fromNs / NS_PER_S,
+        (toNs - fromNs) / NS_PER_S,
+        impacts,
+        seen,
+        joined,
+        null,
+        null);
   }
 }

@@ -13,7 +13,7 @@ import java.util.Objects;
 public record MemberMachine(CpuShare cpus, PeerDelay peerDelay, Pairing pairing, WhatIf whatIf) {
   /** This machine, as it is, for all members together. */
   public static final MemberMachine SHARED =
-      new MemberMachine(CpuShare.Rule.SHARED, PeerDelay.NONE);
+      new MemberMachine(CpuShare.Rule.SHARED, PeerDelay.NONE, Pairing.SIMULTANEOUS, WhatIf.NONE);
 
   /** Refuses null. */
   public MemberMachine {

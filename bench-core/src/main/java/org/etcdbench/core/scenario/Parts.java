@@ -77,6 +77,7 @@ final class Parts {
         call.keys(),
         whole.ttl(),
         watching,
-        whole.database());
+        whole.database(),
+        whole.variant());
   }
 }

@@ -265,7 +265,8 @@ public record Scenario(
         keys,
         ttl,
         watching,
-        database);
+        database,
+        variant);
   }
 
   /** The same on another database; null for an empty one. */
@@ -297,7 +298,8 @@ public record Scenario(
         keys,
         ttl,
         watching,
-        stored);
+        stored,
+        variant);
   }
 
   /** The database that the members start with; empty if it holds only the test's own keys. */

@@ -115,6 +115,7 @@ public final class SteadyLoads {
             null,
             null,
             new ApiServers(servers.count(), servers.nodes(), null)),
-        test.database());
+        test.database(),
+        test.variant());
   }
 }

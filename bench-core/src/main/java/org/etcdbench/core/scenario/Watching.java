@@ -40,7 +40,7 @@ public record Watching(
 
   /** So many that stay connected, and are told new values alone. */
   public static Watching by(int watchers) {
-    return new Watching(watchers, false, null, null);
+    return new Watching(watchers, false, null, null, null);
   }
 
   Watching of(Watcher one) {

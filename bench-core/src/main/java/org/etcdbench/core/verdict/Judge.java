@@ -34,7 +34,8 @@ public final class Judge {
   }
 
   public ScenarioResult judge(Scenario scenario, List<RunResult> runs) {
-    ScenarioResult unjudged = new ScenarioResult(scenario, runs, new Verdict(List.of()));
+    ScenarioResult unjudged =
+        new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null);
     List<Finding> findings = new ArrayList<>();
     runs.forEach(run -> findings.addAll(run.findings()));
     errors(unjudged, findings);
@@ -50,8 +51,8 @@ public final class Judge {
       MemberCpuChecks.of(unjudged).ifPresent(findings::add);
     }
     Verdict verdict = new Verdict(findings.stream().distinct().toList());
-    ScenarioResult judged = new ScenarioResult(scenario, runs, verdict);
-    return new ScenarioResult(scenario, runs, verdict, Causes.of(judged).orElse(null));
+    ScenarioResult judged = new ScenarioResult(scenario, runs, verdict, null, null);
+    return new ScenarioResult(scenario, runs, verdict, Causes.of(judged).orElse(null), null);
   }
 
   /**
@@ -62,9 +63,11 @@ public final class Judge {
     List<RunResult> runs = List.of(run);
     List<Finding> findings = new ArrayList<>(run.findings());
     findings.addAll(
-        GeneratorChecks.ofDisturbed(new ScenarioResult(scenario, runs, new Verdict(List.of()))));
+        GeneratorChecks.ofDisturbed(
+            new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null)));
     findings.addAll(WorkerChecks.of(runs));
-    return new ScenarioResult(scenario, runs, new Verdict(findings.stream().distinct().toList()));
+    return new ScenarioResult(
+        scenario, runs, new Verdict(findings.stream().distinct().toList()), null, null);
   }
 
   /** Of one kind of a run's requests: what is wrong with the run is wrong with each of them. */
@@ -74,8 +77,8 @@ public final class Judge {
             whole.verdict().findings().stream()
                 .filter(finding -> !OF_ALL_KINDS.contains(finding.code()))
                 .toList());
-    errors(new ScenarioResult(part, runs, new Verdict(List.of())), findings);
-    return new ScenarioResult(part, runs, new Verdict(findings));
+    errors(new ScenarioResult(part, runs, new Verdict(List.of()), null, null), findings);
+    return new ScenarioResult(part, runs, new Verdict(findings), null, null);
   }
 
   private void errors(ScenarioResult scenario, List<Finding> findings) {

@@ -123,4 +123,32 @@ class ScenarioTest {
   void findsNoKeyByAnythingElse(String label) {
     assertThat(ScenarioKey.labelled(label)).isEmpty();
   }
+
+  @Test
+  void copiesAndPartsKeepTheVariant() {
+    Iterations once = new Iterations(1, new IterationLength.Requests(1));
+    Scenario test =
+        new Scenario(
+            3,
+            DriverKind.LEAN,
+            Operation.PUT,
+            null,
+            Target.ALL,
+            new ClosedLoad(1, 1),
+            new Data(8, 8, 10, KEY_ORDER, 1),
+            once,
+            once,
+            Duration.ofSeconds(1),
+            null,
+            null,
+            null,
+            null,
+            Watching.by(2),
+            null,
+            "16 puts");
+
+    assertThat(List.of(test.with(test.load(), once, once), test.on(null), test.shrunkTo(1 << 20)))
+        .containsOnly(test);
+    assertThat(test.parts()).extracting(Scenario::variant).containsOnly("16 puts");
+  }
 }

@@ -95,7 +95,7 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     long comparing = groups.stream().filter(Group::compares).count();
     return farApart && comparing * 2 > groups.size()
         ? new BarChart(title + ", each row scaled separately", unit, groups, Scaling.BY_GROUP)
-        : new BarChart(title, unit, groups);
+        : new BarChart(title, unit, groups, Scaling.TOGETHER);
   }
 
   @Override

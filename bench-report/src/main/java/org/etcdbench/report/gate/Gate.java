@@ -180,7 +180,8 @@ public final class Gate {
         family.judge(),
         errors,
         family.hopeless().orElse(null),
-        labels(comparison.alone()));
+        labels(comparison.alone()),
+        List.of(baseline.id()));
   }
 
   private Candidate candidate(

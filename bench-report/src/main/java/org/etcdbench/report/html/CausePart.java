@@ -59,7 +59,7 @@ final class CausePart {
         }
       }
       if (!rows.isEmpty()) {
-        SplitBar chart = new SplitBar(group.name() + ", mean latency", Unit.MS, rows);
+        SplitBar chart = new SplitBar(group.name() + ", mean latency", Unit.MS, rows, null);
         drawings.add(Figure.of(chart, "split-" + drawings.size()));
       }
     }

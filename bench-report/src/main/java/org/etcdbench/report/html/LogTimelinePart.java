@@ -80,14 +80,21 @@ final class LogTimelinePart {
     List<TimeChart.Panel> panels = new ArrayList<>();
     panels.add(
         new TimeChart.Panel(
-            "longest time", Unit.MS, false, occurred.isEmpty() ? times.subList(1, 2) : occurred));
+            "longest time",
+            Unit.MS,
+            false,
+            occurred.isEmpty() ? times.subList(1, 2) : occurred,
+            List.of(),
+            List.of()));
     if (timeline.intervals().stream().anyMatch(one -> one.bytes() >= MIB)) {
       panels.add(
           new TimeChart.Panel(
               "size of slow requests",
               Unit.MIB,
               false,
-              List.of(line("total size", one -> one.bytes() / MIB))));
+              List.of(line("total size", one -> one.bytes() / MIB)),
+              List.of(),
+              List.of()));
     }
     long every = Math.max(1, (steps + CLOCK_LABELS - 1) / CLOCK_LABELS);
     List<TimeChart.Section> clock =

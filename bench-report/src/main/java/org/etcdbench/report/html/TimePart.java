@@ -149,7 +149,7 @@ final class TimePart {
             .filter(line -> line.points().stream().anyMatch(point -> Double.isFinite(point.y())))
             .toList();
     if (!known.isEmpty()) {
-      panels.add(new Panel(label, unit, logarithmic, known));
+      panels.add(new Panel(label, unit, logarithmic, known, List.of(), List.of()));
     }
   }
 
@@ -185,6 +185,8 @@ final class TimePart {
     Line bytes = lines.member("size", true, SeriesColumn.DB_BYTES);
     return new Line(
         bytes.label(),
-        bytes.points().stream().map(at -> new Point(at.x(), at.y() / BYTES_PER_MIB)).toList());
+        TimeChart.Summary.MEAN,
+        bytes.points().stream().map(at -> new Point(at.x(), at.y() / BYTES_PER_MIB)).toList(),
+        List.of());
   }
 }

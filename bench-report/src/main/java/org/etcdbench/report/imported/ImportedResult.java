@@ -57,9 +57,16 @@ public final class ImportedResult {
         new ProfileSource(
             joined(files.stream().map(ImportedFile::name)),
             PASSWORD.matcher(text(files)).replaceAll("$1***"),
-            settings),
+            settings,
+            null,
+            null,
+            null,
+            null,
+            null),
         environment(toolVersion, files, rows, given),
-        rows);
+        rows,
+        null,
+        null);
   }
 
   /** How many rows may be used. */
@@ -101,7 +108,14 @@ public final class ImportedResult {
         0,
         "",
         List.of(),
-        "");
+        "",
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static Stream<String> versions(ImportedFile file, GivenKeys given) {

@@ -130,7 +130,8 @@ final class ScenarioDraft {
             number(ScenarioKey.VALUE_SIZE, 0),
             whole(ScenarioKey.KEY_SPACE, 1),
             keyOrder,
-            0),
+            0,
+            null),
         new Iterations(0, ANY_LENGTH),
         new Iterations(1, ANY_LENGTH),
         Duration.ofSeconds(1),
@@ -178,7 +179,7 @@ final class ScenarioDraft {
             : null;
     return one == null && !known.containsKey(ScenarioKey.WATCHERS)
         ? null
-        : new Watching(number(ScenarioKey.WATCHERS, 1), false, null, one);
+        : new Watching(number(ScenarioKey.WATCHERS, 1), false, null, one, null);
   }
 
   private @Nullable Duration ttl(Operation operation) {
@@ -189,7 +190,7 @@ final class ScenarioDraft {
 
   /** A table says how a mix is called, and has its calls in rows of their own. */
   private static Mix mix(String name) {
-    Data any = new Data(ANY_KEY_SIZE, 0, 1, KeyOrder.SEQUENTIAL, 0);
+    Data any = new Data(ANY_KEY_SIZE, 0, 1, KeyOrder.SEQUENTIAL, 0, null);
     return new Mix(List.of(new Call(Operation.PUT, null, null, any, null, 1, null)), name);
   }
 

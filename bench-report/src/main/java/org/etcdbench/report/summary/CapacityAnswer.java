@@ -74,7 +74,10 @@ public record CapacityAnswer(
   public static List<CapacityAnswer> of(BenchResult result) {
     List<ScenarioResult> tests =
         result.searches().stream()
-            .map(search -> new ScenarioResult(search.scenario(), List.of(), new Verdict(List.of())))
+            .map(
+                search ->
+                    new ScenarioResult(
+                        search.scenario(), List.of(), new Verdict(List.of()), null, null))
             .toList();
     RowWords words =
         RowWords.of(tests, Set.of(ScenarioKey.MEMBERS, ScenarioKey.RATE, ScenarioKey.CONNS));
@@ -87,7 +90,8 @@ public record CapacityAnswer(
     List<CapacityAnswer> answers = new ArrayList<>();
     for (List<CapacityResult> searches : byTest.values()) {
       ScenarioResult row =
-          new ScenarioResult(searches.get(0).scenario(), List.of(), new Verdict(List.of()));
+          new ScenarioResult(
+              searches.get(0).scenario(), List.of(), new Verdict(List.of()), null, null);
       String details = words.details(row);
       answers.add(
           new CapacityAnswer(
@@ -130,7 +134,7 @@ public record CapacityAnswer(
 
   private static Optional<Cause> cause(BenchResult result, CapacityResult search, double perSec) {
     List<String> test =
-        keys(new ScenarioResult(search.scenario(), List.of(), new Verdict(List.of())));
+        keys(new ScenarioResult(search.scenario(), List.of(), new Verdict(List.of()), null, null));
     return result.scenarios().stream()
         .filter(
             row ->

@@ -28,7 +28,7 @@ final class Objectives {
       return new Objective(
           slo,
           comparison.values().stream()
-              .map(value -> new Outcome(value, Verdict.UNKNOWN, Double.NaN, ""))
+              .map(value -> new Outcome(value, Verdict.UNKNOWN, Double.NaN, "", 0))
               .toList(),
           true);
     }
@@ -57,7 +57,7 @@ final class Objectives {
       outcomes.add(
           new Outcome(value, of.verdict(), of.worst(), of.test(), rows.size() - deciding.size()));
     }
-    return new Objective(slo, outcomes);
+    return new Objective(slo, outcomes, false);
   }
 
   static boolean isLatency(Slo slo) {
@@ -65,7 +65,7 @@ final class Objectives {
   }
 
   private static Outcome outcome(Slo slo, String value, List<ScenarioResult> rows, RowWords words) {
-    Outcome worst = new Outcome(value, Verdict.UNKNOWN, Double.NaN, "");
+    Outcome worst = new Outcome(value, Verdict.UNKNOWN, Double.NaN, "", 0);
     boolean allKnown = !rows.isEmpty();
     for (ScenarioResult row : rows) {
       double figure = figure(slo, row);
@@ -83,12 +83,12 @@ final class Objectives {
           && (Double.isNaN(worst.worst())
               || (slo.figure().atMost() ? figure > worst.worst() : figure < worst.worst()))) {
         worst =
-            new Outcome(value, slo.isMetBy(figure) ? Verdict.MET : Verdict.MISSED, figure, test);
+            new Outcome(value, slo.isMetBy(figure) ? Verdict.MET : Verdict.MISSED, figure, test, 0);
       }
     }
     return allKnown || worst.verdict() == Verdict.MISSED
         ? worst
-        : new Outcome(value, Verdict.UNKNOWN, worst.worst(), worst.test());
+        : new Outcome(value, Verdict.UNKNOWN, worst.worst(), worst.test(), 0);
   }
 
   /**

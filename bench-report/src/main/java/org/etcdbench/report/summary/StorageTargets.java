@@ -32,7 +32,7 @@ final class StorageTargets {
 
   static Objective of(Slo slo, BenchResult result, List<StorageSize> sizes) {
     return new Objective(
-        slo, sizes.stream().map(size -> outcome(slo, size, usable(result, size))).toList());
+        slo, sizes.stream().map(size -> outcome(slo, size, usable(result, size))).toList(), false);
   }
 
   /** A run that is invalid or lacks an event can miss a target, but cannot show that it is met. */
@@ -86,9 +86,10 @@ final class StorageTargets {
                                 size.label(),
                                 verdict(slo, range.median(), complete),
                                 range.median(),
-                                test.getKey())))
+                                test.getKey(),
+                                0)))
         .max(slo.figure().atMost() ? byValue : byValue.reversed())
-        .orElse(new Objective.Outcome(size.label(), Objective.Verdict.UNKNOWN, Double.NaN, ""));
+        .orElse(new Objective.Outcome(size.label(), Objective.Verdict.UNKNOWN, Double.NaN, "", 0));
   }
 
   private static Objective.Verdict verdict(Slo slo, double value, boolean complete) {

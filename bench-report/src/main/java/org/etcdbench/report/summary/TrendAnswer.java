@@ -289,6 +289,6 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
 
   /** The test as such: names are made of what was to be measured. */
   private static ScenarioResult unmeasured(TrendSeries series) {
-    return new ScenarioResult(series.scenario(), List.of(), new Verdict(List.of()));
+    return new ScenarioResult(series.scenario(), List.of(), new Verdict(List.of()), null, null);
   }
 }

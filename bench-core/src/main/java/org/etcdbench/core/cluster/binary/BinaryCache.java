@@ -105,7 +105,7 @@ final class BinaryCache {
       Files.move(unpacked, entry.resolve(EXECUTABLE));
       Files.writeString(entry.resolve(ORIGIN), origin + "\n");
       publish(entry, version);
-      return new EtcdBinary(executable(version), version.toString(), origin);
+      return new EtcdBinary(executable(version), version.toString(), origin, null);
     } catch (IOException e) {
       throw new UnavailableException("cannot write to the cache " + root + ": " + e, e);
     }

@@ -45,7 +45,7 @@ final class CacheSource implements EtcdSource {
       throw new UnavailableException("is etcd " + actual);
     }
     String origin = cache.origin(version).map(note -> " (" + note + ")").orElse("");
-    return new EtcdBinary(file, version.toString(), "found in the cache" + origin);
+    return new EtcdBinary(file, version.toString(), "found in the cache" + origin, null);
   }
 
   private static String summary(List<String> reasons) {

@@ -42,7 +42,7 @@ final class ExplicitSource implements EtcdSource {
               + wanted.text()
               + " was requested (--etcd-version or etcd.version)");
     }
-    return new EtcdBinary(path.toAbsolutePath(), version.toString(), "named by " + name);
+    return new EtcdBinary(path.toAbsolutePath(), version.toString(), "named by " + name, null);
   }
 
   private EtcdVersion version(Path file) throws EtcdNotFoundException, InterruptedException {

@@ -56,7 +56,7 @@ public final class LinuxBinaries {
             });
     Path cached = cache.executable(wanted);
     if (arch.runs(cached)) {
-      return new EtcdBinary(cached, version, cache.origin(wanted).orElse("from the cache"));
+      return new EtcdBinary(cached, version, cache.origin(wanted).orElse("from the cache"), null);
     }
     List<String> reasons = new ArrayList<>();
     return sources(arch, cache)

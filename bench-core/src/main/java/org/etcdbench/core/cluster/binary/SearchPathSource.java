@@ -26,7 +26,7 @@ final class SearchPathSource implements EtcdSource {
       try {
         EtcdVersion version = probe.versionOf(file);
         if (wanted.matches(version)) {
-          return new EtcdBinary(file, version.toString(), "found on the PATH");
+          return new EtcdBinary(file, version.toString(), "found on the PATH", null);
         }
         reasons.add(file + " is " + version);
       } catch (UnavailableException e) {

@@ -51,7 +51,7 @@ public record ContainerCpus(MemberCpus memberCpus, @Nullable Quota limit) {
       if (asked instanceof CpuShare.Cpus) {
         throw new IllegalArgumentException("member-cpus is " + asked.label() + ", but " + why);
       }
-      return new ContainerCpus(new MemberCpus(null, why), null);
+      return new ContainerCpus(new MemberCpus(null, why, null), null);
     }
 
     return new ContainerCpus(

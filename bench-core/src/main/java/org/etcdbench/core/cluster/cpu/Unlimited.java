@@ -11,7 +11,7 @@ import org.etcdbench.core.result.MemberCpus;
 record Unlimited(String why) implements CpuLimits {
   @Override
   public MemberCpus memberCpus() {
-    return new MemberCpus(null, why);
+    return new MemberCpus(null, why, null);
   }
 
   @Override

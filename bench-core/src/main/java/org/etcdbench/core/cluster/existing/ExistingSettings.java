@@ -63,7 +63,8 @@ public record ExistingSettings(
 
   /** Nothing is allowed, and nothing is known of what will be written. */
   public static ExistingSettings of(List<URI> urls, String runId) {
-    return new ExistingSettings(urls, runId, false, Set.of(), DEFAULT_HASH_UP_TO_BYTES, 0);
+    return new ExistingSettings(
+        urls, runId, false, Set.of(), DEFAULT_HASH_UP_TO_BYTES, 0, VersionPrefix.ANY);
   }
 
   /** What stands before every key of ours. */

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
+import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -40,7 +41,8 @@ public record DatabaseBuilder(EtcdBinary etcd, Path failedLogs, Time time) {
       args.add("--unsafe-no-fsync");
     }
     LocalSettings settings =
-        new LocalSettings(etcd.path(), etcd.origin(), args, scratch, failedLogs);
+        new LocalSettings(
+            etcd.path(), etcd.origin(), args, scratch, failedLogs, null, MemberMachine.SHARED);
     try (LocalClusters clusters = LocalClusters.prepare(settings, time);
         LocalCluster cluster = clusters.startAlone("database")) {
       filler.fill(cluster.control());

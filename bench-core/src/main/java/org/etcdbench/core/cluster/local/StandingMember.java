@@ -30,7 +30,7 @@ public record StandingMember(String name, URI url, long pid, @Nullable String ho
 
   static StandingMember of(MemberProcess member) {
     return new StandingMember(
-        member.endpoint().member(), member.endpoint().uri(), member.handle().pid());
+        member.endpoint().member(), member.endpoint().uri(), member.handle().pid(), null);
   }
 
   /**

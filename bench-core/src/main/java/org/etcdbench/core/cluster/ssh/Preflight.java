@@ -6,6 +6,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -191,7 +192,7 @@ record Preflight(
     URI page = probe.launcher().metricsUrl(new RemoteLauncher.Place(0, probe.host()));
     Access access = new Access(deployment.access().access().tls(), null);
     try (GrpcControlPlane control = new GrpcControlPlane(endpoint, access, deployment.time())) {
-      new Readiness(endpoint, LocalAccess.OPEN, deployment.time())
+      new Readiness(endpoint, LocalAccess.OPEN, deployment.time(), Duration.ZERO)
           .await(control, probe.member()::requireRunning);
       double[] meansMs = new double[BATCHES];
       MetricReading.Histogram before = syncs(metrics, page);
