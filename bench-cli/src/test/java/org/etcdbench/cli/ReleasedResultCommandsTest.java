@@ -15,17 +15,20 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands that read results, on those that release e668f1c stored from real members. */
+/** The commands that read results, on those that releases stored from real members. */
 @ParameterizedClass(name = "{0}")
 @CsvSource({
-  "capacity, 300/s, 9.8 ms",
-  "disturb, 268, 1.1 s",
-  "watch, 100 writes/s, 2.8 ms",
-  "workers, 200 writes/s, 2 workers"
+  "e668f1c/capacity, 300/s, 9.8 ms",
+  "e668f1c/disturb, 268, 1.1 s",
+  "e668f1c/watch, 100 writes/s, 2.8 ms",
+  "e668f1c/workers, 200 writes/s, 2 workers",
+  "8f97aa79/kubernetes, 149 ms, 352.9 MiB",
+  "8f97aa79/ssh, '1,714 760', 0.58 1.3",
+  "8f97aa79/storage, 135.5 MiB, 76 / 60"
 })
 class ReleasedResultCommandsTest {
   private static final Path STORED =
-      Repo.root().resolve("bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c");
+      Repo.root().resolve("bench-core/src/test/resources/org/etcdbench/core/result/store");
 
   @Parameter(0)
   String kind;
@@ -44,7 +47,7 @@ class ReleasedResultCommandsTest {
 
   @BeforeEach
   void copyTheResult() throws IOException {
-    result = Files.createDirectories(directory.resolve("results").resolve(kind));
+    result = Files.createDirectories(directory.resolve("results/stored"));
     for (Path file : Repo.list(STORED.resolve(kind))) {
       Files.copy(file, result.resolve(file.getFileName()));
     }

@@ -11,20 +11,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.etcdbench.core.result.BenchResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Results that release e668f1c stored, from real members: see {@code e668f1c/README.md} among the
+ * Results that releases stored, from real members: see each release's {@code README.md} among the
  * resources. The files never change.
  */
 @ParameterizedClass(name = "{0}")
-@ValueSource(strings = {"capacity", "disturb", "watch", "workers"})
+@ValueSource(
+    strings = {
+      "e668f1c/capacity",
+      "e668f1c/disturb",
+      "e668f1c/watch",
+      "e668f1c/workers",
+      "8f97aa79/kubernetes",
+      "8f97aa79/ssh",
+      "8f97aa79/storage"
+    })
 class ReleasedResultsTest {
-  private static final Path STORED =
-      Path.of("src/test/resources/org/etcdbench/core/result/store/e668f1c");
+  private static final Path STORED = Path.of("src/test/resources/org/etcdbench/core/result/store");
 
   @Parameter String kind;
 
@@ -92,5 +101,12 @@ class ReleasedResultsTest {
                 Files.readAllLines(directory.resolve(ResultStore.LATENCY_LOG)).stream()
                     .filter(line -> line.startsWith("Tag="))
                     .count());
+  }
+
+  @Test
+  void keepingAllRunsLosesNothing() throws IOException {
+    BenchResult result = ResultStore.load(STORED.resolve(kind));
+
+    assertThat(result.withFirstRuns(Integer.MAX_VALUE)).isEqualTo(result);
   }
 }
