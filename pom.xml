@@ -41,15 +41,27 @@
     <repository.url>https://example.org/etcd-bench</repository.url>
     <maven.compiler.release>17</maven.compiler.release>
     <skipTests>false</skipTests>
-    <!-- the first tier; the profiles system and timing select the others -->
+    <!-- the first tier; the profiles lint, system and timing select the others -->
     <tests.tier>first</tests.tier>
-    <tests.tags>!system &amp; !timing</tests.tags>
-    <!-- integration tests wait about half of the time, so each CPU gets two, each in its own process -->
-    <tests.forks>2C</tests.forks>
+    <tests.tags>!system &amp; !timing &amp; !lint</tests.tags>
+    <!-- integration tests mostly wait, so each CPU gets three, each in its own process -->
+    <tests.forks>3C</tests.forks>
+    <!-- unit tests mostly compute, and a few wait -->
+    <tests.unitForks>1.5C</tests.unitForks>
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <!-- as the launcher sets it: without a UTF-8 locale, Java cannot open non-ASCII file names -->
     <tests.locale>C.UTF-8</tests.locale>
     <!-- short lives: what the second compiler costs never comes back -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+    <!-- the user's settings for Java and etcdctl would change what a test starts or connects to -->
+    <tests.hiddenVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,ETCD_BENCH_JAVA_OPTS,ETCD_BENCH_PASSWORD,ETCDCTL_ENDPOINTS,ETCDCTL_CACERT,ETCDCTL_CERT,ETCDCTL_KEY,ETCDCTL_USER,ETCDCTL_PASSWORD,ETCDCTL_INSECURE_TRANSPORT,ETCDCTL_INSECURE_SKIP_TLS_VERIFY</tests.hiddenVariables>
+    <tests.home>${project.build.directory}/test-home</tests.home>
+    <!-- set by the profiles java-24 and coverage -->
+    <tests.jvm.access></tests.jvm.access>
+    <tests.jvm.agent></tests.jvm.agent>
+    <!-- what a test prints goes to a file next to its report -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- a fixed stamp makes the jars reproducible -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -333,9 +345,13 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.tags}</groups>
-            <!-- unit tests mostly compute, and a few wait -->
-            <forkCount>1.5C</forkCount>
-            <argLine>${tests.jvm}</argLine>
+            <forkCount>${tests.unitForks}</forkCount>
+            <argLine>-XX:-UsePerfData ${tests.jvm} ${tests.jvm.access} ${tests.jvm.agent}</argLine>
+            <!-- unit tests must not find an etcd binary, or anything else in the user's cache -->
+            <excludedEnvironmentVariables>${tests.hiddenVariables},ETCD_BENCH_ETCD,ETCD_BENCH_CACHE,XDG_CACHE_HOME,HOME</excludedEnvironmentVariables>
+            <systemPropertyVariables>
+              <user.home>${tests.home}</user.home>
+            </systemPropertyVariables>
             <environmentVariables>
               <LC_ALL>${tests.locale}</LC_ALL>
             </environmentVariables>
@@ -349,11 +365,11 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.tags}</groups>
             <forkCount>${tests.forks}</forkCount>
-            <argLine>${tests.jvm}</argLine>
+            <argLine>-XX:-UsePerfData ${tests.jvm} ${tests.jvm.access} ${tests.jvm.agent}</argLine>
             <environmentVariables>
               <LC_ALL>${tests.locale}</LC_ALL>
             </environmentVariables>
-            <runOrder>alphabetical</runOrder>
+            <excludedEnvironmentVariables>${tests.hiddenVariables}</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <tests.tier>${tests.tier}</tests.tier>
               <!-- ends a test that hangs; no test is meant to come near it -->
@@ -475,9 +491,33 @@
 
   <profiles>
     <profile>
-      <!-- formatting, style, compiler warnings, Error Prone and NullAway; use it with clean -->
+      <!-- activated by .ci/coverage -->
+      <id>coverage</id>
+      <activation>
+        <property>
+          <name>env.TESTS_JVM_AGENT</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.jvm.agent>${env.TESTS_JVM_AGENT}</tests.jvm.agent>
+      </properties>
+    </profile>
+    <profile>
+      <!-- as in the launcher: without these options, Java warns about Netty and protobuf -->
+      <id>java-24</id>
+      <activation>
+        <jdk>[24,)</jdk>
+      </activation>
+      <properties>
+        <tests.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jvm.access>
+      </properties>
+    </profile>
+    <profile>
+      <!-- formatting, style, compiler warnings, Error Prone, NullAway and ArchUnit; use it with clean -->
       <id>lint</id>
       <properties>
+        <tests.tags>lint</tests.tags>
+        <tests.unitForks>1</tests.unitForks>
         <enforcer.skip>true</enforcer.skip>
       </properties>
       <build>
@@ -539,6 +579,8 @@
       <id>system</id>
       <properties>
         <tests.tier>system</tests.tier>
+        <!-- starts the longest classes, those of SSH, early -->
+        <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
         <tests.tags>(system | versions) &amp; !timing</tests.tags>
         <enforcer.skip>true</enforcer.skip>
       </properties>
@@ -594,8 +636,8 @@
                 <excludes>
                   <!-- compiled from the HTML templates -->
                   <exclude>org.etcdbench.report.html.*Generated</exclude>
-                  <!-- nested in a package-private annotation, so no program could name it -->
-                  <exclude>org.etcdbench.cli.Heading$Group</exclude>
+                  <!-- public only to cross a package boundary; includes their subpackages -->
+                  <exclude>org.etcdbench.*.internal</exclude>
                 </excludes>
               </parameter>
             </configuration>
@@ -658,6 +700,7 @@
                   <goal>jar</goal>
                 </goals>
                 <configuration>
+                  <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
                   <doclint>reference</doclint>
                   <quiet>true</quiet>
                 </configuration>

@@ -12,6 +12,11 @@
   <name>bench-api</name>
   <description>Java library for running etcd benchmarks</description>
 
+  <properties>
+    <!-- these tests take less time than starting another process -->
+    <tests.unitForks>1</tests.unitForks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.etcdbench</groupId>

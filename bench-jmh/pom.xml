@@ -13,6 +13,8 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- these tests take less time than starting another process -->
+    <tests.unitForks>1</tests.unitForks>
   </properties>
 
   <dependencies>

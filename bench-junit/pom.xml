@@ -12,6 +12,11 @@
   <name>bench-junit</name>
   <description>JUnit Jupiter extension for etcd benchmarks</description>
 
+  <properties>
+    <!-- these tests take less time than starting another process -->
+    <tests.forks>1</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.etcdbench</groupId>

@@ -11,8 +11,8 @@
   <description>Reports, comparisons and export formats for results</description>
 
   <properties>
-    <!-- these simulate and reckon for long enough -->
-    <tests.jvm>-XX:+UseSerialGC</tests.jvm>
+    <!-- these tests never wait -->
+    <tests.unitForks>1C</tests.unitForks>
   </properties>
 
   <dependencies>
@@ -100,4 +100,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>system</id>
+      <properties>
+        <!-- the simulations run long enough to gain from the optimizing compiler -->
+        <tests.jvm>-XX:+UseSerialGC</tests.jvm>
+      </properties>
+    </profile>
+  </profiles>
 </project>

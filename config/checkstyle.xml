@@ -13,6 +13,15 @@
     <property name="format" value="\b(TODO|FIXME|XXX)\b"/>
     <property name="message" value="Finish it, or say it in an issue."/>
   </module>
+  <module name="RegexpSingleline">
+    <property name="id" value="inheritedStreams"/>
+    <property name="format" value="inheritIO\(|Redirect\.INHERIT"/>
+    <property name="message" value="Surefire uses the standard streams. Start the process with ChildOutput."/>
+  </module>
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="inheritedStreams"/>
+    <property name="files" value="src[\\/]main[\\/]"/>
+  </module>
   <module name="TreeWalker">
     <module name="MethodLength">
       <property name="max" value="60"/>

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
@@ -18,17 +19,19 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.etcdbench.core.load.Loops;
+import org.etcdbench.core.tier.LintRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The arrows of the design: cli → api → report → core, and which library is used where. */
+@LintRules
 class ArchitectureTest {
   private static final String CLI = "org.etcdbench.cli..";
   private static final String REPORT = "org.etcdbench.report..";
   private static final String CORE = "org.etcdbench.core..";
 
-  private static final JavaClasses CLASSES =
+  static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .withImportOption(ArchitectureTest::isNoJarOfTests)
@@ -270,5 +273,26 @@ class ArchitectureTest {
             .allSatisfy(file -> assertThat(file).content().containsAnyOf("For users", "Internal"));
       }
     }
+  }
+
+  @Test
+  void theLibraryExposesNoInternalType() {
+    assertThat(
+            CLASSES.stream()
+                .filter(
+                    resideInAnyPackage(
+                            "org.etcdbench.api",
+                            "org.etcdbench.core.access",
+                            "org.etcdbench.core.scenario",
+                            "org.etcdbench.core.result..")
+                        .and(resideInAPackage("..internal..").negate()))
+                .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
+                .flatMap(type -> type.getMembers().stream())
+                .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC)))
+        .isNotEmpty()
+        .noneMatch(
+            member ->
+                member.getAllInvolvedRawTypes().stream()
+                    .anyMatch(resideInAPackage("..internal..")));
   }
 }

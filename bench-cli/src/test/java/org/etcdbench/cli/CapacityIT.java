@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.result.store.ResultStore;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,9 @@ class CapacityIT {
     assertThat(ResultStore.load(saved).searches())
         .extracting(CapacityResult::askedVerdict)
         .containsExactly(TrialVerdict.HOLDS);
+    assertThat(ResultStore.load(saved).searches().get(0).trials())
+        .extracting(CapacityTrial::reason)
+        .containsOnly(TrialReason.ASKED);
     assertThat(run.out()).contains("1 member sustained 4 writes/s");
     assertThat(junit).content().contains("<testcase").doesNotContain("<failure");
     assertThat(CliRun.run("report", saved.toString()).endsWith(ExitCode.OK).out())

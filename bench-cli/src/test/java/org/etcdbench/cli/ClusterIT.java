@@ -129,9 +129,10 @@ class ClusterIT {
   }
 
   @Test
+  @SystemTest
   void startsAClusterWithTlsAndUsersThatItsCommandsMayEnter() throws Exception {
     String out;
-    try (Child up = up("--tls", "--auth")) {
+    try (Child up = up("--tls", "--auth", "--etcd-arg=--bcrypt-cost=4")) {
       assertThat(up.exitWithin(LIMIT)).as(up.err()).isEqualTo(ExitCode.OK);
       out = up.out();
     }
@@ -170,6 +171,7 @@ class ClusterIT {
   }
 
   @Test
+  @SystemTest
   void staysInTheForegroundUntilItIsInterrupted() throws Exception {
     try (Child up = up("--foreground", "--members", "1")) {
       Await.until("the cluster", () -> up.out().contains("Press Ctrl-C to stop it."), LIMIT);

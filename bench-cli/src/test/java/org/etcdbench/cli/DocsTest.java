@@ -10,16 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.options.HostOptions;
+import org.etcdbench.core.cluster.binary.EtcdBinaries;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -64,6 +68,13 @@ class DocsTest {
   /** Their commands show options; the other pages' commands carry out a task. */
   private static final Pattern REFERENCE_PAGES = Pattern.compile("docs/(reference|design)/.*\\.md");
 
+  private static final Pattern VERSION = Pattern.compile("\\b3\\.\\d+\\.\\d+\\b");
+
+  /** Arguments that need real members, run until a time limit, or run nothing. */
+  private static final Pattern NOT_WITH_LOOPBACK =
+      Pattern.compile(
+          "--(hosts|endpoints|resume|precision|max-time|dry-run)|docker.*|kubernetes|storage|db-size=.*");
+
   @TempDir private static Path directory;
   private static Path mine;
   private static Path earlier;
@@ -101,7 +112,8 @@ class DocsTest {
   }
 
   static Stream<DocLines.Call> calls() {
-    return DocLines.calls();
+    Set<List<String>> seen = new HashSet<>();
+    return DocLines.calls().filter(call -> seen.add(call.args()));
   }
 
   static Stream<DocLines.Shown> shown() {
@@ -132,7 +144,7 @@ class DocsTest {
 
   @ParameterizedTest
   @MethodSource("calls")
-  void doesWhatTheDocumentsTellToType(DocLines.Call call) {
+  void doesWhatTheDocumentsTellToType(DocLines.Call call) throws IOException {
     List<String> args = call.args().stream().map(DocsTest::resolved).toList();
     if (args.contains("--hosts")) {
       commandLine().parseArgs(HostOptions.keepingFileNames(args.toArray(String[]::new)));
@@ -158,22 +170,36 @@ class DocsTest {
       List<String> dry = new ArrayList<>(args);
       dry.remove("--dry-run");
       dry.add("--dry-run");
-      CliRun.runBare(dry.toArray(String[]::new)).endsWith(ExitCode.OK);
-      // the driver that needs no members refuses options about their image
-      boolean inContainers = args.stream().anyMatch(arg -> arg.startsWith("docker"));
-      // nor can it serve API servers, or hold a database
-      boolean needsMembers =
-          args.stream().anyMatch(arg -> arg.matches("kubernetes|storage|db-size=.*"));
-      // these would go on for as long as their time limit
-      boolean untilGoal = args.contains("--precision") || args.contains("--max-time");
-      if (!args.contains("--dry-run")
-          && !untilGoal
-          && !inContainers
-          && !needsMembers
-          && !takesTurns(args)) {
-        reallyRun(args);
-      }
+      CliRun.runWith(cacheWithVersionsOf(args), dry.toArray(String[]::new)).endsWith(ExitCode.OK);
     }
+  }
+
+  static Stream<List<String>> runsWithoutMembers() {
+    return calls()
+        .map(DocLines.Call::args)
+        .filter(args -> args.get(0).equals("run") && !takesTurns(args))
+        .filter(args -> args.stream().noneMatch(NOT_WITH_LOOPBACK.asMatchPredicate()))
+        .map(args -> withoutMembers(args.stream().map(DocsTest::resolved).toList()))
+        .distinct();
+  }
+
+  @ParameterizedTest
+  @MethodSource("runsWithoutMembers")
+  @SystemTest
+  void documentedRunsSucceedInShortenedForm(List<String> args) {
+    CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.OK);
+  }
+
+  /** A dry run of events asks each etcd binary for its version, and for nothing else. */
+  private static Map<String, String> cacheWithVersionsOf(List<String> args) throws IOException {
+    Path cache = Files.createTempDirectory(directory, "cache");
+    Matcher version = VERSION.matcher(EtcdBinaries.DEFAULT_VERSION + " " + args);
+    while (version.find()) {
+      Path etcd = Files.createDirectories(cache.resolve("etcd/" + version.group())).resolve("etcd");
+      Files.writeString(etcd, "#!/bin/sh\necho 'etcd Version: " + version.group() + "'\n");
+      assertThat(etcd.toFile().setExecutable(true)).isTrue();
+    }
+    return Map.of("ETCD_BENCH_CACHE", cache.toString());
   }
 
   /** What differs is the members, of which there are none here. */
@@ -183,7 +209,7 @@ class DocsTest {
   }
 
   /** As the document says, but short, and without members. */
-  private static void reallyRun(List<String> args) {
+  private static List<String> withoutMembers(List<String> args) {
     List<String> all = new ArrayList<>();
     for (Iterator<String> words = args.iterator(); words.hasNext(); ) {
       String word = words.next();
@@ -196,7 +222,7 @@ class DocsTest {
     }
     all.addAll(List.of("--out", directory.resolve("runs").toString()));
     all.addAll(shortened());
-    CliRun.runBare(all.toArray(String[]::new)).endsWith(ExitCode.OK);
+    return all;
   }
 
   private static boolean replaced(String key) {
@@ -254,6 +280,7 @@ class DocsTest {
   @Test
   void theDocumentsNameEveryCommandAndOption() {
     String all = DocLines.files().stream().map(DocLines::text).collect(Collectors.joining("\n"));
+    Set<String> words = new HashSet<>(List.of(all.split("[^\\w-]+", -1)));
     CommandLine root = commandLine();
 
     assertThat(root.getSubcommands().keySet())
@@ -269,7 +296,9 @@ class DocsTest {
                 .flatMap(commands -> commands))
         .flatExtracting(command -> command.getCommandSpec().options())
         .flatExtracting(DocsTest::names)
-        .allSatisfy(name -> assertThat(all).containsPattern("(?<![\\w-])" + name + "(?![\\w-])"));
+        .filteredOn(name -> !words.contains(name))
+        .as("undocumented options")
+        .isEmpty();
   }
 
   private static List<String> names(OptionSpec option) {

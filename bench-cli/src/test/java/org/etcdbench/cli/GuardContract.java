@@ -7,8 +7,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.FreePorts;
@@ -31,14 +33,15 @@ import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Triggers every guard through one entry point, on real members that hold another application's
- * key. {@link EntryPointsTest} checks that no entry point and no guard is missing.
+ * Triggers the guards through one entry point, on real members that hold another application's key.
+ * {@link EntryPointsTest} checks that no entry point and no guard is missing.
  */
 @SystemTest
 abstract class GuardContract {
@@ -93,12 +96,27 @@ abstract class GuardContract {
     this.observes = kind == EntryPoint.Kind.OBSERVE;
   }
 
+  /** Both callers share one runner, so the library repeats only the guards that it configures. */
+  static Set<Guard> guards(TestInfo test) throws ReflectiveOperationException {
+    GuardContract contract =
+        (GuardContract) test.getTestClass().orElseThrow().getDeclaredConstructor().newInstance();
+    return contract.entry.caller() == EntryPoint.Caller.CLI
+        ? EnumSet.allOf(Guard.class)
+        : EnumSet.of(
+            Guard.GROWTH_ESTIMATE,
+            Guard.QUOTA,
+            Guard.STATED_QUOTA,
+            Guard.METRICS_URLS,
+            Guard.PROFILE_ACCESS,
+            Guard.SLOW_CLIENTS);
+  }
+
   EntryPoint entry() {
     return entry;
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("guards")
   void protectsTheCluster(Guard guard) throws Throwable {
     Executable check =
         switch (guard) {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
@@ -65,6 +66,7 @@ class NightlyTest {
 
   @Test
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
+  @SystemTest
   void theWorkflowJudgesTonightsResultAndNotTheReference() throws Exception {
     bench();
     Files.createDirectories(directory.resolve("results/reference/20991231T000000Z-cluster-size"));
@@ -115,6 +117,7 @@ class NightlyTest {
 
   @Test
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
+  @SystemTest
   void jenkinsJudgesTonightsResultAndPublishesNoOlderDecision() throws Exception {
     bench();
     Path results = directory.resolve("results");
@@ -147,9 +150,9 @@ class NightlyTest {
       throws IOException, InterruptedException {
     Path file = Files.writeString(directory.resolve("step.sh"), script);
     ProcessBuilder shell =
-        new ProcessBuilder("sh", "-e", file.toString()).directory(directory.toFile()).inheritIO();
+        new ProcessBuilder("sh", "-e", file.toString()).directory(directory.toFile());
     shell.environment().putAll(variables);
-    return shell.start().waitFor();
+    return ChildOutput.run(shell);
   }
 
   @Test
@@ -221,8 +224,7 @@ class NightlyTest {
   private int night() throws IOException, InterruptedException {
     Path bench = bench();
     Files.createDirectories(directory.resolve("results/reference"));
-    ProcessBuilder script =
-        new ProcessBuilder("sh", NIGHTLY.resolve("nightly.sh").toString()).inheritIO();
+    ProcessBuilder script = new ProcessBuilder("sh", NIGHTLY.resolve("nightly.sh").toString());
     script.environment().put("BENCH", bench.toString());
     script.environment().put("PROFILE", "quick");
     script.environment().put("RESULTS", directory.resolve("results").toString());
@@ -235,7 +237,7 @@ class NightlyTest {
             "--driver loopback --runs 5 -p load=1/1 -p members=3 -p generator-warmup=0s"
                 + " -p warmup.requests=1000 -p measurement.requests=2000");
     script.environment().put("GATE_OPTIONS", "--rows put --metrics qps --tolerance 900%");
-    return script.start().waitFor();
+    return ChildOutput.run(script);
   }
 
   private static List<String> commands(List<String> scripts) {
@@ -265,7 +267,7 @@ class NightlyTest {
   private boolean shellAccepts(String script) {
     try {
       Path file = Files.writeString(directory.resolve("script.sh"), script);
-      return new ProcessBuilder("sh", "-n", file.toString()).inheritIO().start().waitFor() == 0;
+      return ChildOutput.run(new ProcessBuilder("sh", "-n", file.toString())) == 0;
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException(e);
     }

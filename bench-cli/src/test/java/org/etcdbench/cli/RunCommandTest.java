@@ -7,13 +7,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that end in the generator: no member is there, and nothing but time is measured. */
 class RunCommandTest {
+  @TempDir private static Path shared;
+  private static CliRun sharedRun;
+
   @TempDir private Path directory;
   private Path results;
   private Path profile;
@@ -80,8 +86,12 @@ class RunCommandTest {
   }
 
   @Test
-  void eachForkIsAProcessOfItsOwnAndAllMakeOneResult() throws IOException {
-    loopback("--forks=2").endsWith(ExitCode.OK);
+  @SystemTest
+  void eachForkIsAProcessOfItsOwnAndAllMakeOneResult() throws Exception {
+    // in a child process, because forks inherit the standard error stream
+    try (Child run = Child.start(directory, arguments("--forks=2", "--out", results.toString()))) {
+      assertThat(run.exitWithin(Duration.ofMinutes(2))).as(run.err()).isEqualTo(ExitCode.OK);
+    }
     BenchResult whole = ResultStore.load(result());
 
     assertThat(whole.status()).isEqualTo(BenchResult.Status.COMPLETE);
@@ -100,8 +110,8 @@ class RunCommandTest {
   }
 
   @Test
-  void printsTheAnswerInOneScreenAndOneLineForEachRun() {
-    CliRun run = loopback().endsWith(ExitCode.OK);
+  void printsTheAnswerInOneScreenAndOneLineForEachRun() throws IOException {
+    CliRun run = sharedRun();
 
     assertThat(run.out().lines())
         .hasSizeLessThanOrEqualTo(25)
@@ -145,7 +155,7 @@ class RunCommandTest {
 
   @Test
   void keepsAWholeResultAndNothingPartial() throws IOException {
-    loopback().endsWith(ExitCode.OK);
+    sharedRun();
 
     assertThat(Repo.names(result()))
         .containsExactly(
@@ -174,8 +184,8 @@ class RunCommandTest {
   }
 
   @Test
-  void isReportedAgainByteForByte() {
-    CliRun run = loopback().endsWith(ExitCode.OK);
+  void isReportedAgainByteForByte() throws IOException {
+    CliRun run = sharedRun();
 
     assertThat(report().out()).isEqualTo(run.out());
     assertThat(CliRun.run("report", result().resolve("run.json").toString()).out())
@@ -185,7 +195,7 @@ class RunCommandTest {
 
   @Test
   void isReportedInTheFormatsThatWereKept() throws IOException {
-    loopback().endsWith(ExitCode.OK);
+    sharedRun();
     String csv = Files.readString(result().resolve("results.csv"));
     String jmh = Files.readString(result().resolve("jmh.json"));
     String md = Files.readString(result().resolve("report.md"));
@@ -215,8 +225,8 @@ class RunCommandTest {
   }
 
   @Test
-  void refusesAnUnknownFormat() {
-    loopback("--runs", "1").endsWith(ExitCode.OK);
+  void refusesAnUnknownFormat() throws IOException {
+    sharedRun();
 
     CliRun report = CliRun.run("report", result().toString(), "--format", "xml");
 
@@ -232,13 +242,16 @@ class RunCommandTest {
     refused(CliRun.run("compare", directory.toString()), directory.toString(), "run.json");
   }
 
-  @ParameterizedTest
-  @CsvSource({"members,1", "clients,1", "operation,put"})
-  void comparesByTheKeyAskedFor(String key, String base) {
+  @Test
+  void comparesByTheKeyAskedFor() {
     // the verdict of a loaded loopback does not matter here
     loopback("-p", "load=1/1,1/2", "--runs", "1");
 
-    assertThat(comparedBy(key)).contains("\n\nBy " + key + " (baseline: " + base + ")\n");
+    Map.of("members", "1", "clients", "1", "operation", "put")
+        .forEach(
+            (key, base) ->
+                assertThat(comparedBy(key))
+                    .contains("\n\nBy " + key + " (baseline: " + base + ")\n"));
   }
 
   @Test
@@ -694,6 +707,16 @@ class RunCommandTest {
 
   private Path profile(String name, String text) throws IOException {
     return Files.writeString(directory.resolve(name + ".yaml"), text);
+  }
+
+  /** The run without options, for tests that only read its output or its result. */
+  private CliRun sharedRun() throws IOException {
+    results = shared.resolve("results");
+    if (sharedRun == null) {
+      profile = Files.copy(profile, shared.resolve(profile.getFileName()));
+      sharedRun = loopback().endsWith(ExitCode.OK);
+    }
+    return sharedRun;
   }
 
   private CliRun loopback(String... more) {

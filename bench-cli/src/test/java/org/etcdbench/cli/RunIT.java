@@ -163,6 +163,7 @@ class RunIT {
   }
 
   @Test
+  @SystemTest
   void measuresMembersThatLetInUsersOnlyAndLeavesThePasswordNowhere() throws Exception {
     String secret = "a password for this test";
     Path tls = directory.resolve("theirs");
@@ -207,6 +208,7 @@ class RunIT {
   }
 
   @Test
+  @SystemTest
   void measuresAMemberThatListensOnIpv6AloneWithBothDrivers() throws Exception {
     String url = "http://[::1]:" + FreePorts.next();
     String peer = "http://[::1]:" + FreePorts.next();

@@ -14,11 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.core.JavaProcess;
+import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +30,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What becomes of what a command prints. */
 class StandardStreamsTest {
   private static final Path FULL = Path.of("/dev/full");
+
+  @TempDir private static Path results;
+  private static String result;
+
+  @BeforeAll
+  static void saveAResult() throws IOException {
+    result = KeptResults.keep(results, "2026-01-01T02:00:00Z", ResultSamples.twoSizes()).toString();
+  }
 
   private static int run(OutputStream out, OutputStream err, String... args) {
     StandardStreams streams = new StandardStreams(out, err, args);
@@ -41,22 +52,19 @@ class StandardStreamsTest {
         "--version",
         "run --help",
         "run quick --dry-run",
-        "report results/reference/RESULT",
-        "report results/reference/RESULT --format html",
-        "compare results/reference/RESULT",
-        "trend results/reference",
+        "report RESULT",
+        "report RESULT --format html",
+        "compare RESULT",
+        "trend FOLDER",
         "cluster status --endpoints http://127.0.0.1:1",
         "preflight --help"
       })
   void saysThatItsAnswerWasLost(String command) throws IOException {
     assumeTrue(Files.exists(FULL), "no /dev/full here");
-    Path reference = Repo.root().resolve("results/reference");
-    String result = Repo.names(reference).stream().filter(n -> n.matches("\\d.*")).toList().get(0);
     String[] args =
-        command
-            .replace("results/reference", reference.toString())
-            .replace("RESULT", result)
-            .split(" ");
+        Stream.of(command.split(" "))
+            .map(word -> word.replace("RESULT", result).replace("FOLDER", results.toString()))
+            .toArray(String[]::new);
     ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     try (OutputStream full = new FileOutputStream(FULL.toFile())) {
@@ -112,9 +120,7 @@ class StandardStreamsTest {
 
   @Test
   void leavesFilesThatArePrintedAsTheyAre(@TempDir Path directory) throws IOException {
-    Path reference = Repo.root().resolve("results/reference");
-    String result =
-        Repo.list(reference).stream().filter(Files::isDirectory).toList().get(0).toString();
+
     for (String format : List.of("csv", "junit", "jmh", "md", "json")) {
       CliRun printed = CliRun.run("report", result, "--format", format).endsWith(ExitCode.OK);
       CliRun.run(

@@ -40,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** What a report says of runs in which real members met trouble. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@SystemTest
 class TroubleIT {
   /** Enough to see trouble by, and little work for the machine. */
   private static final String SOME = "conns: 3, rate: 300";
@@ -84,7 +85,6 @@ class TroubleIT {
 
   @ParameterizedTest
   @EachEtcdVersion
-  @SystemTest
   void namesALeaderThatWasPausedWithWhatMembersLogged(String version) throws Exception {
     Path profile = profile(3, "", "time: 8s", 256, "load: 3/6");
 
@@ -130,7 +130,6 @@ class TroubleIT {
 
   @ParameterizedTest
   @EachEtcdVersion
-  @SystemTest
   void namesLargeRangesThatOthersAskedForMeanwhile(String version) throws Exception {
     // etcd's own limit of 100 ms is passed by such a range on a slow machine only
     Path profile = profile(1, "--experimental-warning-apply-duration=10ms", "time: 7s", 256, SOME);

@@ -20,11 +20,13 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.binary.Offending;
+import org.etcdbench.core.tier.LintRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Which part of core may know which, and what only one of them may do. */
+@LintRules
 class ArchitectureTest {
   private static final String CORE = "org.etcdbench.core";
 

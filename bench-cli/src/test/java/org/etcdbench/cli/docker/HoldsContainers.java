@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.time.Time;
@@ -19,9 +20,9 @@ final class HoldsContainers {
   /** Kills such a process once its members are there. */
   static void startAndKill(String image, Path workRoot) throws Exception {
     Process process =
-        new ProcessBuilder(JavaProcess.command(HoldsContainers.class, image, workRoot.toString()))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+        ChildOutput.start(
+            new ProcessBuilder(
+                JavaProcess.command(HoldsContainers.class, image, workRoot.toString())));
     try {
       BufferedReader output = process.inputReader();
       assertThat(output.readLine()).isEqualTo(READY);

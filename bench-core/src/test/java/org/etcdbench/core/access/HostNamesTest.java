@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ class HostNamesTest {
   }
 
   @Test
+  @SystemTest
   void countsNoCommonName(@TempDir Path dir) throws Exception {
     OpenSsl.selfSigned(dir, "localhost", "-newkey", "rsa:2048");
     HostNames names =
@@ -57,6 +59,7 @@ class HostNamesTest {
   }
 
   @Test
+  @SystemTest
   void readsTheNamesOfACertificate(@TempDir Path dir) throws Exception {
     OpenSsl.selfSigned(
         dir,

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads what openssl writes, and says what is wrong with the rest. */
+@SystemTest
 class TlsFilesTest {
   private static final String[] EC = {"-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-384"};
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
  * and ends the watch when it is over, so that no figure depends on how fast the machine is.
  */
 @Timeout(120)
+@SystemTest
 class CaptureIT {
   private static final Percentage TOLERANCE = Percentage.withPercentage(5);
   private static final Duration LONG = Duration.ofMinutes(2);
@@ -208,7 +209,6 @@ class CaptureIT {
   }
 
   @Test
-  @SystemTest
   void readsWhatAUserMayReadAndSaysWhoMayReadNothing() throws Exception {
     LocalSecurity security = new LocalSecurity(false, true, workRoot.resolve("access"));
     try (LocalClusters clusters =

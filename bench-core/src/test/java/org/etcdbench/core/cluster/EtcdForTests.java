@@ -1,8 +1,11 @@
 package org.etcdbench.core.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,11 +64,19 @@ public final class EtcdForTests {
       return known;
     }
     Map<String, String> environment = System.getenv();
-    EtcdBinary found =
-        EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), log::info)
-            .resolve(new BinaryRequest(null, PATCHES.getOrDefault(version, version)));
-    FOUND.put(version, found);
-    return found;
+    // one test process downloads it, and the others then find it in the cache
+    try (FileChannel lock =
+        FileChannel.open(
+            Path.of("target", "etcd.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      lock.lock();
+      EtcdBinary found =
+          EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), log::info)
+              .resolve(new BinaryRequest(null, PATCHES.getOrDefault(version, version)));
+      FOUND.put(version, found);
+      return found;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Makes the temporary directories of tests where the work roots are: on a real disk. */

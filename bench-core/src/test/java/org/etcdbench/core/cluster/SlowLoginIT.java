@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * The server is a fake, because how long a real member takes for bcrypt depends on the machine.
  * {@code PasswordSecrecyIT} covers a member that does not respond at all.
  */
+@SystemTest
 class SlowLoginIT {
   @Test
   void waitsForTheLoginOfAMemberThatRespondsToOtherRequests() throws Exception {

@@ -14,6 +14,7 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.tier.TimingTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,6 +91,7 @@ class CoordinatedDriverIT {
 
   @ParameterizedTest
   @EnumSource(names = {"LEAN", "JETCD"})
+  @SystemTest
   void waitsForALeaseToEndWhoseHolderHasDied(DriverKind driver) throws Exception {
     assertThat(takeoverMs(driver)).isGreaterThanOrEqualTo(2000.0);
   }

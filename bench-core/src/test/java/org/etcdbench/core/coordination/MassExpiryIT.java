@@ -22,6 +22,7 @@ import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.ManualTime;
 import org.etcdbench.core.time.Time;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Many leases that end at once. etcd ends up to 500 of them every half second. */
+@SystemTest
 class MassExpiryIT {
   private static final Duration TTL = Duration.ofSeconds(3);
 

@@ -2,6 +2,7 @@ package org.etcdbench.core.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.MoreFiles;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -13,40 +14,55 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
+import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.access.Tls;
 import org.etcdbench.core.access.TlsMaterial;
 
-/** A certificate of a server on this machine, made for one test by the JDK's keytool. */
+/** A certificate of a server on this machine, made by the JDK's keytool. */
 final class Certificates {
   private static final String PASSWORD = "for-a-test-only";
 
+  private static Certificates shared;
+
   private final KeyStore store;
 
-  Certificates(Path dir) throws Exception {
+  /** Creates it on first use, because keytool takes a second. */
+  static synchronized Certificates shared() throws Exception {
+    if (shared == null) {
+      Path dir = Files.createTempDirectory("certificates");
+      try {
+        shared = new Certificates(dir);
+      } finally {
+        MoreFiles.deleteRecursively(dir);
+      }
+    }
+    return shared;
+  }
+
+  private Certificates(Path dir) throws Exception {
     Path file = dir.resolve("server.p12");
-    Process keytool =
+    ProcessBuilder keytool =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-alias",
-                "server",
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=test",
-                "-ext",
-                "san=ip:127.0.0.1",
-                "-validity",
-                "2",
-                "-storetype",
-                "PKCS12",
-                "-keystore",
-                file.toString(),
-                "-storepass",
-                PASSWORD)
-            .inheritIO()
-            .start();
-    assertThat(keytool.waitFor()).isZero();
+            Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+            "-J-XX:TieredStopAtLevel=1",
+            "-genkeypair",
+            "-alias",
+            "server",
+            "-keyalg",
+            "EC",
+            "-dname",
+            "CN=test",
+            "-ext",
+            "san=ip:127.0.0.1",
+            "-validity",
+            "2",
+            "-storetype",
+            "PKCS12",
+            "-keystore",
+            file.toString(),
+            "-storepass",
+            PASSWORD);
+    assertThat(ChildOutput.run(keytool)).isZero();
     store = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(file)) {
       store.load(in, PASSWORD.toCharArray());

@@ -17,7 +17,6 @@ import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +29,6 @@ import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What the lean driver does beside what all drivers do, with servers that no etcd can be. */
 class LeanDriverTest {
@@ -103,8 +101,8 @@ class LeanDriverTest {
   }
 
   @Test
-  void speaksTlsWithAServerThatIsTrusted(@TempDir Path dir) throws Exception {
-    Certificates certificates = new Certificates(dir);
+  void speaksTlsWithAServerThatIsTrusted() throws Exception {
+    Certificates certificates = Certificates.shared();
     Server server = Store.start(certificates.server(Certificates.protocols("h2")));
     try (Driver driver = driver(certificates.client())) {
       assertPutsAndFinds(driver, at("https", server.getPort()));
@@ -114,8 +112,8 @@ class LeanDriverTest {
   }
 
   @Test
-  void doesNotConnectToAServerThatIsNotTrusted(@TempDir Path dir) throws Exception {
-    Server server = Store.start(new Certificates(dir).server(Certificates.protocols("h2")));
+  void doesNotConnectToAServerThatIsNotTrusted() throws Exception {
+    Server server = Store.start(Certificates.shared().server(Certificates.protocols("h2")));
     try (Driver driver = driver(TlsMaterial.DEFAULT)) {
       assertCannotConnect(
           driver, at("https", server.getPort()), "is not signed by a CA that Java trusts");
@@ -125,8 +123,8 @@ class LeanDriverTest {
   }
 
   @Test
-  void saysThatAServerExpectsTls(@TempDir Path dir) throws Exception {
-    Server server = Store.start(new Certificates(dir).server(Certificates.protocols("h2")));
+  void saysThatAServerExpectsTls() throws Exception {
+    Server server = Store.start(Certificates.shared().server(Certificates.protocols("h2")));
     try (Driver driver = driver(Peer.ALL_STREAMS)) {
       assertCannotConnect(driver, at(server.getPort()), "try an https:// URL");
     } finally {

@@ -1,12 +1,11 @@
 package org.etcdbench.core.driver;
 
 import io.netty.handler.ssl.ApplicationProtocolConfig;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What drivers and the control plane say of servers that speak no HTTP/2. */
 class OtherProtocolTest {
@@ -23,8 +22,9 @@ class OtherProtocolTest {
   }
 
   @Test
-  void isOfAProxyWhereTlsAnswersWithoutHttp2(@TempDir Path dir) throws Exception {
-    Certificates certificates = new Certificates(dir);
+  @SystemTest
+  void isOfAProxyWhereTlsAnswersWithoutHttp2() throws Exception {
+    Certificates certificates = Certificates.shared();
     Access trusting = new Access(certificates.client(), null);
     for (ApplicationProtocolConfig protocols :
         List.of(ApplicationProtocolConfig.DISABLED, Certificates.protocols("http/1.1"))) {
@@ -40,8 +40,8 @@ class OtherProtocolTest {
 
   /** Whether a client still hears why is a matter of microseconds. */
   @Test
-  void mayBeOfAProxyWhereTheTlsHandshakeIsBrokenOff(@TempDir Path dir) throws Exception {
-    Certificates certificates = new Certificates(dir);
+  void mayBeOfAProxyWhereTheTlsHandshakeIsBrokenOff() throws Exception {
+    Certificates certificates = Certificates.shared();
     ApplicationProtocolConfig strict =
         new ApplicationProtocolConfig(
             ApplicationProtocolConfig.Protocol.ALPN,

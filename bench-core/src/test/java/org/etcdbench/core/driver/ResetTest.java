@@ -1,10 +1,8 @@
 package org.etcdbench.core.driver;
 
-import java.nio.file.Path;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.TlsMaterial;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What drivers and the control plane say of a reset: the same as of a close. */
 class ResetTest {
@@ -25,9 +23,8 @@ class ResetTest {
   }
 
   @Test
-  void rightAfterTheTlsHandshakeIsOfAMemberThatDemandsACertificate(@TempDir Path dir)
-      throws Exception {
-    Certificates certificates = new Certificates(dir);
+  void rightAfterTheTlsHandshakeIsOfAMemberThatDemandsACertificate() throws Exception {
+    Certificates certificates = Certificates.shared();
     TlsMaterial trusting = certificates.client();
     try (ResettingServer server =
         new ResettingServer(certificates.server(Certificates.protocols("h2")))) {

@@ -35,6 +35,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.verdict.Judge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * cluster that are as they should be, with the stalls that every machine has, are hardly ever
  * blamed, and what is wrong by much is found all the same.
  */
+@SystemTest
 class ShortWindowsTest {
   private static final double MS = 1e6;
   private static final double WINDOW_NS = 1_500 * MS;

@@ -2,6 +2,8 @@ package org.etcdbench.core.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
@@ -10,9 +12,14 @@ import org.junit.jupiter.api.Test;
 class GeneratorProbeTest {
   private static final long STRETCH_NS = 200_000_000;
 
+  /** Linux reports the user and the system time of a process in steps of this length. */
+  private static final long TICK_NS = 10_000_000;
+
+  /** Uses this much CPU time, however busy the machine is. */
   private static void spin(long ns) {
-    long startNs = Time.SYSTEM.nanoTime();
-    while (Time.SYSTEM.nanoTime() - startNs < ns) {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long startNs = threads.getCurrentThreadCpuTime();
+    while (threads.getCurrentThreadCpuTime() - startNs < ns) {
       Thread.onSpinWait();
     }
   }
@@ -24,11 +31,9 @@ class GeneratorProbeTest {
     GeneratorProbe.Stretch busy = probe.lap();
 
     assertThat(busy.elapsedNs()).isGreaterThanOrEqualTo(STRETCH_NS);
-    assertThat(busy.cpuNs()).isGreaterThan(0);
-    // a machine that is busy otherwise may leave it little
-    assertThat(busy.busiestThreadPct()).isBetween(5.0, 101.0);
-    assertThat(busy.cpuNs() / (double) busy.elapsedNs())
-        .isGreaterThan(0.9 * busy.busiestThreadPct() / 100);
+    assertThat(busy.cpuNs()).isGreaterThanOrEqualTo(STRETCH_NS - 3 * TICK_NS);
+    assertThat(busy.busiestThreadPct() / 100 * busy.elapsedNs())
+        .isBetween(0.99 * STRETCH_NS, busy.cpuNs() + 3.0 * TICK_NS);
   }
 
   @Test

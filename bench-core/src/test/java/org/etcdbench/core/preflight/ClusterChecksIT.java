@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Real members, well and unwell. */
+@SystemTest
 class ClusterChecksIT {
   private static final Duration WATCH = Duration.ofSeconds(1);
   private static final long MIB = 1 << 20;
@@ -119,7 +120,6 @@ class ClusterChecksIT {
 
   /** One version will do: who is let into which is seen elsewhere. */
   @Test
-  @SystemTest
   void looksIntoASecuredClusterAndNamesWhatAUserMayNot() throws Exception {
     LocalSecurity security = new LocalSecurity(true, true, workRoot.resolve("tls"));
     try (LocalClusters clusters =
@@ -150,7 +150,6 @@ class ClusterChecksIT {
 
   /** One version will do: that no answer comes does not depend on it, and waiting takes long. */
   @Test
-  @SystemTest
   void isNotHinderedByAMemberThatWasKilledOrStopped() throws Exception {
     try (LocalClusters clusters = clusters("3.4");
         Cluster cluster = clusters.open(3, "hurt")) {
@@ -184,7 +183,6 @@ class ClusterChecksIT {
   }
 
   @Test
-  @SystemTest
   void failsAnAlarmAndADatabaseThatIsNearlyFull() throws Exception {
     try (LocalClusters clusters = clusters("3.4", "--quota-backend-bytes=" + 16 * MIB);
         Cluster cluster = clusters.open(1, "full");

@@ -18,6 +18,7 @@ import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Loads that imitate Kubernetes API servers, on a real member. */
 @Timeout(120)
+@SystemTest
 class ApiServersIT {
   private static final String PROFILE =
       """

@@ -278,6 +278,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @SystemTest
   void endsARunThatLosesAMemberAndNamesIt() throws Exception {
     BenchResult result = runThatLoses(Target.of("m1"), cluster -> "m3");
 
@@ -290,6 +291,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @SystemTest
   void voidsARunThatLosesItsLeader() throws Exception {
     BenchResult result =
         runThatLoses(Target.LEADER, cluster -> cluster.control().leadership().leader());

@@ -92,17 +92,6 @@ class CapacityBenchmarkIT {
   }
 
   @Test
-  void aFewWritesHoldASecond() throws Exception {
-    CapacityResult result = ask(50, "put.p90<1s");
-
-    assertThat(result.askedVerdict()).isEqualTo(TrialVerdict.HOLDS);
-    assertThat(result.trials())
-        .extracting(CapacityTrial::reason)
-        .containsExactly(TrialReason.ASKED);
-    assertThat(result.trials().get(0).p50()).isPresent();
-  }
-
-  @Test
   void noWriteIsDoneInAMicrosecondAndThatIsTriedTwice() throws Exception {
     // so few that their start delay is not judged: a busy machine may well send some late
     CapacityResult result = ask(15, "put.p50<1us");

@@ -20,6 +20,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Repeated and alternating runs of a script, on real members. */
 @Timeout(120)
+@SystemTest
 class DisturbRunsIT {
 
   @TempDir(factory = EtcdForTests.TempDirs.class)

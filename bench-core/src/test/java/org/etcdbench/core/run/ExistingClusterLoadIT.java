@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +37,7 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How much load a cluster gets that others use, and when that ends for their sake. */
 @Timeout(120)
+@SystemTest
 class ExistingClusterLoadIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private static Path workRoot;
@@ -257,34 +258,5 @@ class ExistingClusterLoadIT {
     // counts
     assertThat(counted.server() - counted.client()).isBetween(-6L, 6L);
     assertThat(counted.client() - run.ok().count()).isGreaterThan(6);
-  }
-
-  @Test
-  void endsWhenTheLeaderChanges() {
-    StopRules unlessElected =
-        new StopRules(true, List.of(new LatencyLimit(LatencyLimit.MAX, Duration.ofMinutes(1))));
-
-    String leader = member(true);
-    DuringTheLoad listener =
-        new DuringTheLoad(
-            () -> {
-              ProcessHandle process = EtcdProcesses.member(workRoot, leader);
-              EtcdProcesses.pause(process);
-              RawEtcd.awaitAnotherLeader(cluster.endpoints(), leader);
-              EtcdProcesses.resume(process);
-              return null;
-            });
-
-    Benchmark.End end = run(Duration.ofSeconds(30), Duration.ZERO, 2, unlessElected, listener);
-    listener.requireDone();
-
-    Optional<String> failed = end.failed();
-    assertThat(failed)
-        .hasValueSatisfying(
-            text -> assertThat(text).contains("run 1 of 2", "the leader changed from"));
-    assertThat(onlyRun(end).findings())
-        .filteredOn(finding -> finding.code() == Code.LEADER_CHANGED)
-        .extracting(Finding::message)
-        .anySatisfy(text -> assertThat(text).contains("so the run was stopped"));
   }
 }

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs whose members have little room for their data, or none. */
 @Timeout(180)
+@SystemTest
 class QuotaIT extends RunsOnExistingMembers {
   private static final long MIB = 1 << 20;
 
@@ -134,7 +135,6 @@ class QuotaIT extends RunsOnExistingMembers {
 
   @ParameterizedTest
   @CsvSource({"3.4, 1000, false", "3.5, 200, true", "3.5, 1000, true"})
-  @SystemTest
   void doesNotFillAVerySmallDatabase(String version, int valueBytes, boolean growth)
       throws Exception {
     try (LocalClusters local = local(version, QUOTA + 4 * MIB);

@@ -25,6 +25,7 @@ import org.etcdbench.core.result.member.DataHashes;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -106,6 +107,7 @@ class SafetyIT extends RunsOnExistingMembers {
   }
 
   @Test
+  @SystemTest
   void namesAMemberThatMissedOneStatusRequest() throws Exception {
     try (LocalClusters local = local("3.5");
         WatchedClusters clusters = new WatchedClusters(local, members -> {})) {

@@ -36,6 +36,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workers.Crew;
@@ -83,6 +84,7 @@ class SharedScheduleIT {
   }
 
   @Test
+  @SystemTest
   void twoWorkersSendTheRequestsOfOneSecondBySecond() throws Exception {
     Plan plan = plan(100);
 

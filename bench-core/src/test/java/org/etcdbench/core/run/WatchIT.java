@@ -23,6 +23,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.AfterAll;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Watchers, and the reads that Kubernetes fills its caches with, on real members. */
 @Timeout(120)
+@SystemTest
 class WatchIT {
   private static LocalClusters clusters;
   private static Cluster cluster;

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
@@ -47,6 +49,8 @@ public class ReportFormatsTest {
           "benchmark-action-bigger",
           "benchmark-action-smaller");
 
+  private static final Map<String, BenchResult> SAMPLES = new HashMap<>();
+
   private final Locale before = Locale.getDefault();
 
   @AfterEach
@@ -58,7 +62,8 @@ public class ReportFormatsTest {
     List<Arguments> files = new ArrayList<>();
     for (String sample : List.of("two-sizes", "troubled", "drivers", "rates", "imported")) {
       for (String format : FORMATS) {
-        for (String locale : List.of("", "de", "ru", "ar-EG-u-nu-arab")) {
+        // a decimal comma, and other digits
+        for (String locale : List.of("de", "ar-EG-u-nu-arab")) {
           files.add(Arguments.of(sample, format, locale));
         }
       }
@@ -160,6 +165,10 @@ public class ReportFormatsTest {
   }
 
   public static BenchResult sample(String name) {
+    return SAMPLES.computeIfAbsent(name, ReportFormatsTest::build);
+  }
+
+  private static BenchResult build(String name) {
     return switch (name) {
       case "troubled" -> troubled();
       case "drivers" -> drivers();

@@ -12,11 +12,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.etcdbench.core.Await;
+import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.affinity.GeneratorCpus;
 import org.etcdbench.core.observe.HostProbe;
 import org.etcdbench.core.result.CpuTopology;
 import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,7 @@ class CpuLimitsIT {
   }
 
   @Test
+  @SystemTest
   void holdsAProcessToItsShareAndLeavesNothing() throws Exception {
     try (CpuLimits limits = limits()) {
       assertThat(limits.memberCpus().equalShare()).contains(0.2);
@@ -67,6 +70,7 @@ class CpuLimitsIT {
   }
 
   @Test
+  @SystemTest
   void limitsAMemberThatJoinsAHeldClusterButNotOneOfAnotherCluster() throws Exception {
     try (CpuLimits limits = limits()) {
       limits.hold("a");
@@ -83,6 +87,7 @@ class CpuLimitsIT {
   }
 
   @Test
+  @SystemTest
   void keepsItsMembersWhenAnotherBenchmarkInThisProcessEnds() throws Exception {
     try (CpuLimits limits = limits()) {
       Process member = Sleeper.start(limits, "a", 0);
@@ -113,12 +118,10 @@ class CpuLimitsIT {
   }
 
   @Test
+  @SystemTest
   void leavesNothingWhenItsOwnerIsKilled() throws Exception {
     limits().close();
-    Process owner =
-        new ProcessBuilder(JavaProcess.command(CpuLimitsIT.class))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+    Process owner = ChildOutput.start(new ProcessBuilder(JavaProcess.command(CpuLimitsIT.class)));
     try (BufferedReader output = owner.inputReader()) {
       ProcessHandle member = ProcessHandle.of(Long.parseLong(output.readLine())).orElseThrow();
       assertThat(member.isAlive()).isTrue();

@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster.cpu;
 
 import java.io.IOException;
 import java.util.List;
+import org.etcdbench.core.ChildOutput;
 
 /** A process that stands in for a member. */
 final class Sleeper {
@@ -10,10 +11,7 @@ final class Sleeper {
   /** Returns once the commands that apply the limits have run. */
   static Process start(CpuLimits limits, String cluster, int slot) throws IOException {
     List<String> sleeps = List.of("sh", "-c", "echo; exec sleep 120");
-    Process process =
-        new ProcessBuilder(limits.within(cluster, slot, sleeps))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+    Process process = ChildOutput.start(new ProcessBuilder(limits.within(cluster, slot, sleeps)));
     if (process.getInputStream().read() < 0) {
       throw new IOException("the process did not start");
     }

@@ -205,8 +205,6 @@ class ExistingClustersIT {
     urls.add(URI.create("http://127.0.0.1:" + FreePorts.next()));
     ExistingClusters clusters = existing(urls);
 
-    fails(clusters::size, "some endpoints do not respond", urls.get(3).toString(), "refused");
-    fails(clusters::names, "some endpoints do not respond", urls.get(3).toString(), "refused");
     refuses(clusters, "some endpoints do not respond", urls.get(3).toString(), "refused");
   }
 

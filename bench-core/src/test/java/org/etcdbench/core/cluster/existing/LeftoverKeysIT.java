@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What becomes of our keys in members that go on. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTest
 class LeftoverKeysIT {
   private static final String NAME = "leftover-keys";
   private static final int WRITES = 100;
@@ -80,7 +81,6 @@ class LeftoverKeysIT {
 
   @ParameterizedTest
   @EnumSource(names = {"LEAN", "JETCD"})
-  @SystemTest
   void deletesWhatAPausedMemberWritesWhenItGoesOn(DriverKind kind) throws Exception {
     Endpoint follower = follower();
     ProcessHandle process = EtcdProcesses.member(EtcdForTests.workRoot(NAME), follower.member());

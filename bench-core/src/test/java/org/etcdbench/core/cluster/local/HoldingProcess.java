@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.cluster.EtcdForTests;
 
@@ -24,15 +25,14 @@ final class HoldingProcess implements AutoCloseable {
       throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(
-                JavaProcess.command(
-                    HoldsACluster.class,
-                    EtcdForTests.any().path().toString(),
-                    workRoot.toString(),
-                    guard.name(),
-                    Integer.toString(members)))
-            .redirectError(ProcessBuilder.Redirect.INHERIT);
+            JavaProcess.command(
+                HoldsACluster.class,
+                EtcdForTests.any().path().toString(),
+                workRoot.toString(),
+                guard.name(),
+                Integer.toString(members)));
     builder.environment().putAll(environment);
-    return new HoldingProcess(builder.start());
+    return new HoldingProcess(ChildOutput.start(builder));
   }
 
   /** Waits until the cluster serves; fails if the process ends before. */

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What becomes of members and their data when the process that started them is no more. */
+@SystemTest
 class KilledParentIT {
 
   @ParameterizedTest
@@ -37,7 +38,6 @@ class KilledParentIT {
 
   @ParameterizedTest
   @EnumSource
-  @SystemTest
   void endsGracefullyWithoutATrace(
       DeathGuard guard, @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot)
       throws Exception {
@@ -54,7 +54,6 @@ class KilledParentIT {
   }
 
   @Test
-  @SystemTest
   void leavesDataThatTheNextOneRemovesUnlessSomebodyHoldsIt(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     try (HoldingProcess killed = HoldingProcess.start(workRoot, DeathGuard.PIPE, 1, Map.of());
@@ -84,7 +83,6 @@ class KilledParentIT {
   }
 
   @Test
-  @SystemTest
   void keepsItsDataAlthoughItHoldsAnotherDirectoryUnderTheSameRoot(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     LocalSettings settings = EtcdForTests.settings(EtcdForTests.any(), workRoot);
@@ -99,7 +97,6 @@ class KilledParentIT {
   }
 
   @Test
-  @SystemTest
   void keepsItsEnvironmentFromTheMembers(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     // with any of these etcd would refuse to start

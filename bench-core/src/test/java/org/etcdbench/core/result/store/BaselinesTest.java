@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.JavaProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,9 +59,8 @@ class BaselinesTest {
   }
 
   private Process pinning(String prefix) throws IOException {
-    return new ProcessBuilder(JavaProcess.command(Pinning.class, folder.toString(), prefix))
-        .inheritIO()
-        .start();
+    return ChildOutput.start(
+        new ProcessBuilder(JavaProcess.command(Pinning.class, folder.toString(), prefix)));
   }
 
   /** A process that gives many names, one after the other. */
