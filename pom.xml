@@ -41,11 +41,13 @@
     <repository.url>https://example.org/etcd-bench</repository.url>
     <maven.compiler.release>17</maven.compiler.release>
     <skipTests>false</skipTests>
+    <!-- the profiles quick, system and release build the archives and the Debian packages -->
+    <packages.skip>true</packages.skip>
     <!-- the first tier; the profiles lint, system and timing select the others -->
     <tests.tier>first</tests.tier>
     <tests.tags>!system &amp; !timing &amp; !lint</tests.tags>
-    <!-- integration tests mostly wait, so each CPU gets three, each in its own process -->
-    <tests.forks>3C</tests.forks>
+    <!-- integration tests wait about half of the time, so each CPU gets two, each in its own process -->
+    <tests.forks>2C</tests.forks>
     <!-- unit tests mostly compute, and a few wait -->
     <tests.unitForks>1.5C</tests.unitForks>
     <surefire.runOrder>alphabetical</surefire.runOrder>
@@ -579,6 +581,9 @@
       <id>system</id>
       <properties>
         <tests.tier>system</tests.tier>
+        <!-- most of these tests wait for timeouts and trials -->
+        <tests.forks>3C</tests.forks>
+        <packages.skip>false</packages.skip>
         <!-- starts the longest classes, those of SSH, early -->
         <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
         <tests.tags>(system | versions) &amp; !timing</tests.tags>
@@ -649,6 +654,7 @@
       <!-- only builds the program: no tests, no dependency checks -->
       <id>quick</id>
       <properties>
+        <packages.skip>false</packages.skip>
         <skipTests>true</skipTests>
         <enforcer.skip>true</enforcer.skip>
       </properties>
@@ -672,6 +678,9 @@
     <profile>
       <!-- what Maven Central asks for beside the jars -->
       <id>release</id>
+      <properties>
+        <packages.skip>false</packages.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -1,4 +1,4 @@
-# After mvn package:  docker build -t etcd-bench bench-dist
+# After mvn -Pquick package:  docker build -t etcd-bench bench-dist
 ARG BASE=debian:trixie-slim
 FROM $BASE
 COPY target/etcd-bench_*.deb /tmp/

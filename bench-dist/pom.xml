@@ -15,6 +15,9 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <exec.skip>${packages.skip}</exec.skip>
+    <assembly.skipAssembly>${packages.skip}</assembly.skipAssembly>
+    <jdeb.skip>${packages.skip}</jdeb.skip>
     <!-- the Slurm test starts four generators, which need the whole machine -->
     <tests.forks>1</tests.forks>
   </properties>

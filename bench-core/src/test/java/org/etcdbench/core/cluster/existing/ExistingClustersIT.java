@@ -372,6 +372,7 @@ class ExistingClustersIT {
   }
 
   @Test
+  @SystemTest
   void refusesADatabaseThatIsNearlyFullAndAPlanThatWouldFillIt(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     long mib = 1 << 20;
