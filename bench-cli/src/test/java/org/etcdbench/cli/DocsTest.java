@@ -100,6 +100,9 @@ class DocsTest {
     table.addAll(BY_HAND);
     CliRun.runBare(table.toArray(String[]::new)).endsWith(ExitCode.OK);
     imported = Repo.list(kept).get(0);
+    CliRun.runBare(
+            "logs", resolved("docs/examples/large-lists.log"), "--profile", resolved("slow.yaml"))
+        .endsWith(ExitCode.OK);
   }
 
   private static Path withAnotherEtcd(Path result) throws IOException {
