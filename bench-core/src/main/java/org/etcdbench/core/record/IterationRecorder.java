@@ -20,7 +20,7 @@ public final class IterationRecorder {
   /** An open load's requests end in another order than they were due, after a stall or timeout. */
   private static final int FINISHED_AFTER = 20;
 
-  private static final long NS_PER_S = 1_000_000_000L;
+  private static final long NS_PER_TENTH = 100_000_000L;
 
   /**
    * A second this old is taken to be over; a thread that was stalled for longer adds to it later.
@@ -68,7 +68,7 @@ public final class IterationRecorder {
    */
   public void record(
       Outcome outcome, long sinceOpenedNs, long responseNs, long serviceNs, long startDelayNs) {
-    part.get().record(sinceOpenedNs / NS_PER_S, outcome, responseNs, serviceNs, startDelayNs);
+    part.get().record(sinceOpenedNs / NS_PER_TENTH, outcome, responseNs, serviceNs, startDelayNs);
   }
 
   /** Counts a failure's own words. */
@@ -114,7 +114,8 @@ public final class IterationRecorder {
                       outcome,
                       times.response.toLatency(),
                       times.service.toLatency(),
-                      times.startDelay.toLatency()));
+                      times.startDelay.toLatency(),
+                      outcome == Outcome.OK ? slice.okByTenth() : null));
             });
   }
 

@@ -1,19 +1,25 @@
 package org.etcdbench.core.record;
 
+import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.scenario.Outcome;
 
 /** What ended in one second of the window. Used by one thread at a time. */
 final class Slice {
   final long second;
+  private final long[] okByTenth = new long[IntervalRecording.TENTHS];
   private final Map<Outcome, Times> outcomes = new EnumMap<>(Outcome.class);
 
   Slice(long second) {
     this.second = second;
   }
 
-  void record(Outcome outcome, long responseNs, long serviceNs, long startDelayNs) {
+  void record(int tenth, Outcome outcome, long responseNs, long serviceNs, long startDelayNs) {
+    if (outcome == Outcome.OK) {
+      okByTenth[tenth]++;
+    }
     Times times = outcomes.get(outcome);
     if (times == null) {
       times = new Times();
@@ -23,6 +29,7 @@ final class Slice {
   }
 
   void add(Slice other) {
+    Arrays.setAll(okByTenth, tenth -> okByTenth[tenth] + other.okByTenth[tenth]);
     other.outcomes.forEach((outcome, times) -> of(outcome).add(times));
   }
 
@@ -32,5 +39,9 @@ final class Slice {
 
   Map<Outcome, Times> outcomes() {
     return outcomes;
+  }
+
+  List<Long> okByTenth() {
+    return Arrays.stream(okByTenth).boxed().toList();
   }
 }

@@ -44,12 +44,18 @@ final class ThreadRecorder {
     this.finishedAfter = finishedAfter;
   }
 
-  void record(long second, Outcome outcome, long responseNs, long serviceNs, long startDelayNs) {
+  void record(long tenths, Outcome outcome, long responseNs, long serviceNs, long startDelayNs) {
+    long second = tenths / IntervalRecording.TENTHS;
     Slice slice = open[(int) second & (OPEN_SECONDS - 1)];
     if (slice == null || slice.second != second) {
       slice = next(second);
     }
-    slice.record(outcome, responseNs, serviceNs, startDelayNs);
+    slice.record(
+        Math.floorMod(tenths, IntervalRecording.TENTHS),
+        outcome,
+        responseNs,
+        serviceNs,
+        startDelayNs);
   }
 
   private Slice next(long second) {

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param trimmedNs what was cut off the window's beginning because the cluster was not steady yet,
  *     at least 0
  * @param generator what the load generator did meanwhile; null where that was not recorded
+ * @param sliceOkPerSec the throughput in consecutive slices of the window, which JMH formats report
+ *     as iterations; null if the window was not divided
  */
 public record IterationResult(
     Kind kind,
@@ -30,7 +32,8 @@ public record IterationResult(
     List<OutcomeResult> outcomes,
     Map<String, Long> errorTexts,
     long trimmedNs,
-    @Nullable GeneratorResult generator) {
+    @Nullable GeneratorResult generator,
+    @Nullable List<Double> sliceOkPerSec) {
 
   private static final Latency NOTHING = Latency.merge(List.of());
   private static final double NS_PER_S = 1e9;
@@ -47,6 +50,21 @@ public record IterationResult(
     }
     outcomes = List.copyOf(outcomes);
     errorTexts = Map.copyOf(errorTexts);
+    sliceOkPerSec =
+        sliceOkPerSec == null || sliceOkPerSec.isEmpty() ? null : List.copyOf(sliceOkPerSec);
+  }
+
+  /** Without slices. */
+  public IterationResult(
+      Kind kind,
+      int index,
+      Instant startedAt,
+      long windowNs,
+      List<OutcomeResult> outcomes,
+      Map<String, Long> errorTexts,
+      long trimmedNs,
+      @Nullable GeneratorResult generator) {
+    this(kind, index, startedAt, windowNs, outcomes, errorTexts, trimmedNs, generator, null);
   }
 
   /** What an iteration is for. */

@@ -140,7 +140,8 @@ final class DisturbedLoads implements AutoCloseable {
             loop.recording().outcomes(),
             loop.recording().errorTexts(),
             0,
-            loop.generator());
+            loop.generator(),
+            null);
     row.iterations.add(iteration);
     row.series.addAll(LoadSeries.of(iteration, loop.recording().intervals()));
     row.findings.addAll(load.findings());

@@ -342,8 +342,7 @@ final class ScenarioRun {
     }
   }
 
-  private static IterationResult iteration(
-      Kind kind, int index, SteadyPart steady, LoopResult.Part part) {
+  private IterationResult iteration(Kind kind, int index, SteadyPart steady, LoopResult.Part part) {
     return new IterationResult(
         kind,
         index,
@@ -352,7 +351,10 @@ final class ScenarioRun {
         part.recording().outcomes(),
         part.recording().errorTexts(),
         steady.trimmedNs(),
-        part.generator());
+        part.generator(),
+        kind == Kind.MEASUREMENT && ThroughputSlices.applyTo(scenario)
+            ? ThroughputSlices.okPerSec(part.recording().intervals(), steady.result().windowNs())
+            : null);
   }
 
   private boolean goesOn(Step step, LoopResult result, ClusterWatch watch) {

@@ -79,7 +79,8 @@ final class SharedMachine {
         iteration.outcomes(),
         iteration.errorTexts(),
         iteration.trimmedNs(),
-        own);
+        own,
+        iteration.sliceOkPerSec());
   }
 
   private static Observations withOtherRuns(Observations seen, double otherRunsPct) {
