@@ -254,6 +254,13 @@ public final class Result {
         });
   }
 
+  /**
+   * Returns JMH's table: {@code thrpt} rows for throughput, and {@code sample} rows for latency.
+   */
+  public String jmhTable() {
+    return as("jmh-table");
+  }
+
   /** Returns the summary and its table, as the command line prints them. */
   @Override
   public String toString() {

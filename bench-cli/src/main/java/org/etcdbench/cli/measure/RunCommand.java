@@ -42,6 +42,7 @@ import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.report.format.KeptResultJson;
 import org.etcdbench.report.summary.Objective;
+import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -359,6 +360,13 @@ public final class RunCommand implements Callable<Integer> {
       err.println("# Result: " + directory.get());
       err.println("# Report: " + directory.get().resolve(ResultFiles.PAGE));
     }
+    directory.ifPresent(
+        saved ->
+            err.println(
+                "# JMH table: "
+                    + ResultCommand.quoted(surroundings.screen().program())
+                    + " report --format jmh-table "
+                    + ResultCommand.quoted(saved.toString())));
   }
 
   /** What a result comes to. */

@@ -60,7 +60,7 @@ public final class ReportCommand implements Callable<Integer> {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Output formats: summary, text (same as --full), md, html, jmh, json, csv, junit, perfdash, otava or benchmark-action. Several formats are printed one after another. Default: summary.")
+          "Output formats: summary, text (same as --full), md, html, jmh-table (JMH's table), jmh (JMH's JSON), json, csv, junit, perfdash, otava or benchmark-action. Several formats are printed one after another. Default: summary.")
   private List<String> formats = new ArrayList<>();
 
   @Option(names = SloOption.NAME, paramLabel = SloOption.LABEL, description = SloOption.DESCRIPTION)

@@ -20,7 +20,8 @@ public final class ReportFormats {
                   new CsvFormat(),
                   new JUnitFormat(),
                   new PerfdashFormat(),
-                  new OtavaFormat()),
+                  new OtavaFormat(),
+                  new JmhTableFormat()),
               BENCHMARK_ACTION.stream())
           .toList();
 

@@ -46,6 +46,7 @@ public class ReportFormatsTest {
           "junit",
           "perfdash",
           "otava",
+          "jmh-table",
           "benchmark-action-bigger",
           "benchmark-action-smaller");
 
@@ -90,7 +91,7 @@ public class ReportFormatsTest {
   void writesAResultOfNothing(String format) throws IOException {
     ReportFormat reportFormat = ReportFormats.byName(format);
     String ours = write(reportFormat, new ResultSamples().build());
-    if (List.of("md", "json", "junit", "perfdash").contains(format)) {
+    if (List.of("md", "json", "junit", "perfdash", "jmh-table").contains(format)) {
       Resources.assertIsGolden(ours, "nothing-" + reportFormat.fileName());
       return;
     }
@@ -129,6 +130,7 @@ public class ReportFormatsTest {
                 "junit",
                 "perfdash",
                 "otava",
+                "jmh-table",
                 "benchmark-action-bigger",
                 "benchmark-action-smaller",
                 "benchmark-action"));

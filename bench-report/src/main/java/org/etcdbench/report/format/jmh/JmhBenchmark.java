@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -18,10 +19,10 @@ import org.etcdbench.report.metric.Metrics;
 
 /**
  * A scenario as a benchmark of JMH, mode {@code thrpt}: clients are threads (an open load has one),
- * runs are forks, phases are iterations, keys are params. All other metrics that have a value are
- * secondary ones, whose scores are those of iterations, and their mean, like all of JMH's:
- * quantiles too, however few requests an iteration has. Tables and {@code results.csv} have the
- * quantiles of all requests, where they are supported.
+ * runs are forks, phases and slices are iterations, keys are params. All other metrics that have a
+ * value are secondary ones, whose scores are those of iterations, and their mean, like all of
+ * JMH's: quantiles too, however few requests an iteration has. Tables and {@code results.csv} have
+ * the quantiles of all requests, where they are supported.
  *
  * @param name {@code etcd.} and the operation
  * @param threads concurrent request slots of a closed load, 1 of an open one, 0 if not known
@@ -80,15 +81,35 @@ record JmhBenchmark(
           measured.stream().map(run -> Collections.nCopies(run.size(), 1.0)).toList();
       secondary.put("latency.throttled", new JmhScore(unit(Metric.Unit.COUNT), ones));
     }
+    List<List<Double>> slices = slices(row);
     return new JmhBenchmark(
-        "etcd." + scenario.operation().label(),
+        name(row),
         threads(row),
         jvm,
         row.importedRow().isPresent() ? JmhIterations.NONE : JmhIterations.of(scenario.warmup()),
-        row.importedRow().isPresent() ? JmhIterations.ONE : JmhIterations.measured(scenario),
+        row.importedRow().isPresent()
+            ? JmhIterations.ONE
+            : JmhIterations.measured(scenario, slices.isEmpty() ? 1 : slices.get(0).size()),
         params(row),
-        score(Metrics.QPS, measured),
+        slices.isEmpty()
+            ? score(Metrics.QPS, measured)
+            : new JmhScore(unit(Metrics.QPS.unit()), slices),
         secondary);
+  }
+
+  static String name(ScenarioResult row) {
+    return "etcd." + row.scenario().operation().label();
+  }
+
+  /**
+   * Throughput by run and slice; empty unless every run is divided, so that runs weigh the same.
+   */
+  private static List<List<Double>> slices(ScenarioResult row) {
+    List<List<Double>> slices =
+        row.measuredRuns().stream()
+            .flatMap(run -> Stream.ofNullable(run.measured().get(0).sliceOkPerSec()))
+            .toList();
+    return slices.size() == row.measuredRuns().size() ? slices : List.of();
   }
 
   private static boolean hasThroughput(ScenarioResult row) {
@@ -128,7 +149,7 @@ record JmhBenchmark(
         primary.unit());
   }
 
-  private static SortedMap<String, String> params(ScenarioResult row) {
+  static SortedMap<String, String> params(ScenarioResult row) {
     SortedMap<String, String> params = new TreeMap<>();
     for (ScenarioKey key : ScenarioKey.values()) {
       if (key != ScenarioKey.OPERATION) {

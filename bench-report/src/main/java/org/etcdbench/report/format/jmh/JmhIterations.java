@@ -33,8 +33,11 @@ record JmhIterations(int count, String time) {
     Objects.requireNonNull(time, "time is null");
   }
 
-  /** The iterations of a measurement; each phase of an open load is one. */
-  static JmhIterations measured(Scenario scenario) {
+  /** The iterations of a measurement; each slice, and each phase of an open load, is one. */
+  static JmhIterations measured(Scenario scenario, int slices) {
+    if (slices > 1 && scenario.measurement().length() instanceof IterationLength.Time length) {
+      return new JmhIterations(slices, time(length.duration().dividedBy(slices)));
+    }
     List<Duration> phases = scenario.phases().stream().map(Phase::length).toList();
     if (phases.isEmpty()) {
       return of(scenario.measurement());

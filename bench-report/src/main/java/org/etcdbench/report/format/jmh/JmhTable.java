@@ -2,6 +2,7 @@ package org.etcdbench.report.format.jmh;
 
 import com.google.common.base.Joiner;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ScenarioResult;
 
 /**
  * JMH's table of results, as JMH 1.37 prints it (its {@code TextResultFormat}), for any rows. Names
@@ -91,6 +93,20 @@ public final class JmhTable {
     if (!rows.isEmpty()) {
       writeNarrow(rows, out);
       out.append('\n');
+    }
+  }
+
+  /** Writes the rows for throughput, followed by the {@code sample} rows for latency. */
+  public static void writeWithLatency(BenchResult result, Appendable out) throws IOException {
+    List<Row> rows = new ArrayList<>();
+    JmhBenchmark.of(result).forEach(benchmark -> rows.add(benchmark.tableRow()));
+    for (ScenarioResult test : result.scenarios()) {
+      rows.addAll(JmhSampleRows.of(JmhBenchmark.name(test), JmhBenchmark.params(test), test.ok()));
+    }
+    if (rows.isEmpty()) {
+      out.append("# No throughput was measured.\n");
+    } else {
+      writeNarrow(rows, out);
     }
   }
 

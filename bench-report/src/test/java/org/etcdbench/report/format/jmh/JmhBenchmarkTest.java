@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -139,5 +141,59 @@ class JmhBenchmarkTest {
         .allSatisfy(
             benchmark ->
                 assertThat(benchmark.params().values()).allMatch(v -> v.matches("[^\\s=]+")));
+  }
+
+  @Test
+  void countsTheSlicesOfAllRunsUnlessOneRunHasNone() {
+    Scenario put = ResultSamples.put(3);
+    Scenario timed =
+        put.with(
+            put.load(),
+            put.warmup(),
+            new Iterations(1, new IterationLength.Time(Duration.ofSeconds(6))));
+    RunResult first = sliced(1, List.of(1.0, 2.0, 3.0, 4.0, 5.0));
+    RunResult second = sliced(2, List.of(6.0, 7.0, 8.0, 9.0, 10.0));
+
+    List<JmhBenchmark> benchmarks =
+        JmhBenchmark.of(
+            new ResultSamples()
+                .row(timed, List.of(first, second))
+                .row(timed, List.of(first, sliced(2, List.of())))
+                .build());
+
+    assertThat(benchmarks).extracting(one -> one.tableRow().count()).containsExactly(10L, 2L);
+    assertThat(benchmarks)
+        .extracting(JmhBenchmark::measurement)
+        .containsExactly(new JmhIterations(5, "1200 ms"), new JmhIterations(1, "6 s"));
+    assertThat(benchmarks.get(0).tableRow().score()).isEqualTo(5.5);
+    // t(9, 0.9995) = 4.781, and the standard error of 1 to 10 is 0.9574
+    assertThat(benchmarks.get(0).tableRow().error()).isCloseTo(4.577, within(0.001));
+  }
+
+  private static RunResult sliced(int run, List<Double> okPerSec) {
+    IterationResult whole =
+        new ResultSamples()
+            .row(ResultSamples.put(3), 1, 1.6)
+            .build()
+            .scenarios()
+            .get(0)
+            .runs()
+            .get(0)
+            .measured()
+            .get(0);
+    return new ResultSamples()
+        .run(
+            run,
+            List.of(
+                new IterationResult(
+                    whole.kind(),
+                    1,
+                    whole.startedAt(),
+                    whole.windowNs(),
+                    whole.outcomes(),
+                    whole.errorTexts(),
+                    0,
+                    null,
+                    okPerSec)));
   }
 }

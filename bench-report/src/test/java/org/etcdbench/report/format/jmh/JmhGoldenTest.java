@@ -1,6 +1,7 @@
 package org.etcdbench.report.format.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,10 +11,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.Resources;
@@ -196,5 +201,50 @@ class JmhGoldenTest {
               names.addAll(names(field.getValue()));
             });
     return names;
+  }
+
+  @Test
+  void sampleRowsHaveTheFiguresThatJmhComputedFromTheSameSamples() throws IOException {
+    JsonNode object = MAPPER.readTree(JSON).get(4);
+    JsonNode metric = object.get("primaryMetric");
+    Histogram histogram = Latency.newHistogram();
+    LongSummaryStatistics all = new LongSummaryStatistics();
+    metric
+        .get("rawDataHistogram")
+        .valueStream()
+        .flatMap(JsonNode::valueStream)
+        .flatMap(JsonNode::valueStream)
+        .flatMap(
+            bin ->
+                Collections.nCopies(bin.get(1).asInt(), Math.round(bin.get(0).asDouble() * 1e6))
+                    .stream())
+        .forEach(
+            ns -> {
+              histogram.recordValue(ns);
+              all.accept(ns);
+            });
+
+    List<JmhTable.Row> rows =
+        JmhSampleRows.of(
+            "", Map.of(), Latency.of(histogram, all.getSum(), all.getMin(), all.getMax()));
+
+    assertThat(rows.get(0).count()).isEqualTo(3393);
+    assertThat(rows.get(0).score())
+        .isCloseTo(metric.get("score").asDouble(), withinPercentage(0.001));
+    assertThat(rows.get(0).error())
+        .isCloseTo(metric.get("scoreError").asDouble(), withinPercentage(0.1));
+    JsonNode percentiles = object.get("secondaryMetrics");
+    assertThat(rows.stream().skip(1).map(row -> row.benchmark().substring(1)))
+        .containsExactlyElementsOf(
+            fieldNames(percentiles).stream().filter(name -> name.startsWith("p")).toList());
+    // further out, JMH interpolates between samples that are far apart
+    assertThat(List.of(1, 2, 3, 4, 8))
+        .map(rows::get)
+        .allSatisfy(
+            row ->
+                assertThat(row.score())
+                    .isCloseTo(
+                        percentiles.get(row.benchmark().substring(1)).get("score").asDouble(),
+                        withinPercentage(1)));
   }
 }

@@ -1,0 +1,54 @@
+package org.etcdbench.report.format;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.format.jmh.JmhTable;
+import org.etcdbench.report.format.terminal.Tint;
+import org.etcdbench.report.format.terminal.Wrap;
+import org.etcdbench.report.summary.Figures;
+import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.TestRow;
+
+/** JMH's table. It has no column for validity, so comment lines below it give that. */
+final class JmhTableFormat implements ReportFormat {
+  @Override
+  public String name() {
+    return "jmh-table";
+  }
+
+  @Override
+  public String fileName() {
+    return "jmh.txt";
+  }
+
+  @Override
+  public void write(BenchResult result, Appendable out) throws IOException {
+    JmhTable.writeWithLatency(result, out);
+    out.append('\n');
+    for (String note : notes(Summary.of(result))) {
+      for (String line : Wrap.at(Tint.plain(note), TextSummary.USUAL_WIDTH)) {
+        out.append("# ").append(line).append('\n');
+      }
+    }
+  }
+
+  private static List<String> notes(Summary summary) {
+    List<String> notes = new ArrayList<>();
+    notes.add(summary.standing().badge() + ": " + summary.standing().reason());
+    for (TestRow test : summary.tests()) {
+      for (Figures figures : test.figures()) {
+        if (!figures.usable()) {
+          String value = summary.key().label() + " = " + figures.value();
+          notes.add("Do not use: " + test.label() + ", " + value + " (" + figures.problem() + ").");
+        }
+      }
+    }
+    notes.addAll(MarkText.of(summary));
+    notes.addAll(summary.caveats());
+    notes.add(
+        "Error treats the samples of a run as independent, as JMH does. To compare tests, use the intervals in the summary.");
+    return notes;
+  }
+}
