@@ -128,6 +128,18 @@ public record Difference(
     return chance || Math.abs(ratio.ratio() - 1) < RESOLUTION ? Shown.NOTHING : Shown.DIFFERENT;
   }
 
+  /**
+   * Whether the interval excludes 1 although the difference is not significant. The interval is for
+   * this ratio alone, while significance accounts for all ratios of the comparison.
+   */
+  public boolean unconfirmed() {
+    return shown() == Shown.NOTHING
+        && estimate()
+            .flatMap(RatioEstimate::interval95)
+            .filter(range -> !range.contains(1))
+            .isPresent();
+  }
+
   private static Optional<String> missing(Metric metric, ScenarioResult row) {
     double[] scores = scores(metric, row);
     if (scores.length == 0) {

@@ -18,14 +18,15 @@ public final class DifferenceText {
   }
 
   /**
-   * The cell of a table: the ratio, {@code ~} where no difference can be shown, the ratio with
-   * {@code ?} behind it where there are too few runs, and nothing where none can be made.
+   * The cell of a table: the ratio, after {@code maybe} if it is unconfirmed, {@code ~} where no
+   * difference can be shown, the ratio with {@code ?} behind it where there are too few runs, and
+   * nothing where none can be made.
    */
   public static String cell(Difference difference) {
     Optional<String> ratio = difference.estimate().map(of -> of(of).ratio());
     return switch (difference.shown()) {
       case DIFFERENT -> ratio.orElse("");
-      case NOTHING -> "~";
+      case NOTHING -> difference.unconfirmed() ? "maybe " + ratio.orElseThrow() : "~";
       case TOO_FEW_RUNS -> ratio.map(text -> text + "?").orElse("");
       case NOT_MEASURED -> "";
     };

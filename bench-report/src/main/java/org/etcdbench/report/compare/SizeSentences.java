@@ -142,9 +142,10 @@ public final class SizeSentences {
       return name + " " + text.ratio() + " (preliminary)";
     }
     String behind = within.isEmpty() ? "" : ", from one run per side";
-    return difference.shown() == Difference.Shown.NOTHING
+    return difference.shown() == Difference.Shown.NOTHING && !difference.unconfirmed()
         ? "no significant difference in " + name + " (" + interval + behind + ")"
-        : (name.equals("qps") ? text.ratio() + " the qps" : name + " " + text.ratio())
+        : (difference.unconfirmed() ? "maybe " : "")
+            + (name.equals("qps") ? text.ratio() + " the qps" : name + " " + text.ratio())
             + " ("
             + interval
             + behind

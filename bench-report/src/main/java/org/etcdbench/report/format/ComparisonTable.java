@@ -112,7 +112,10 @@ final class ComparisonTable {
     boolean pairs = differences().anyMatch(of -> of.has(RatioEstimate.Design.PAIRED));
     return "; 0.50x: ratio of the two values above it, with its 95% confidence interval below"
         + (pairs ? " (runs are paired)" : "")
-        + "; ~: no significant difference after correcting for multiple comparisons (Benjamini-Hochberg)";
+        + "; ~: no significant difference"
+        + (differences().anyMatch(Difference::unconfirmed)
+            ? "; maybe: the interval excludes 1, but among this many comparisons that can be chance (Benjamini-Hochberg)"
+            : "");
   }
 
   private List<Column> columns() {

@@ -171,6 +171,7 @@ final class JsonFormat implements ReportFormat {
     put(node, "high", interval.map(Interval::high).orElse(Double.NaN));
     put(node, "p", estimate.get().p());
     put(node, "adjusted_p", difference.adjustedP());
+    node.put("unconfirmed", difference.unconfirmed());
     put(node, "superiority", estimate.get().superiority());
     node.put("effect", EffectSize.words(estimate.get().superiority()));
   }

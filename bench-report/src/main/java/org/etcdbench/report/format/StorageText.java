@@ -89,6 +89,7 @@ public final class StorageText {
   private static List<String> row(StorageComparison.Change change) {
     StorageFigure.Unit unit = change.figure().unit();
     Interval interval = change.interval();
+    String direction = change.ratio() < 1 ? "lower" : "higher";
     RatioText ratio =
         interval == null
             ? new RatioText(change.ratio())
@@ -99,7 +100,7 @@ public final class StorageText {
         unit.number(change.value()),
         ratio.ratio(),
         ratio.interval("-"),
-        change.differs() ? change.ratio() < 1 ? "lower" : "higher" : "");
+        change.differs() ? direction : interval == null || interval.contains(1) ? "" : "maybe");
   }
 
   private static TextGrid grid(List<List<String>> rows) {

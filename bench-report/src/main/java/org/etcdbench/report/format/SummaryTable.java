@@ -1,5 +1,6 @@
 package org.etcdbench.report.format;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -209,7 +210,9 @@ final class SummaryTable {
     if (!notes.isEmpty()) {
       page.paragraph(String.join(" ", notes));
     }
-    summary.marks().forEach(mark -> page.paragraph(mark.footnote()));
+    summary.marks().stream()
+        .filter(mark -> any(test -> marksOf(test).contains(mark)))
+        .forEach(mark -> page.paragraph(mark.footnote()));
     return page.lines();
   }
 
@@ -253,7 +256,12 @@ final class SummaryTable {
     heads.add(new TextGrid.Head(latencyName() + " (ms)", second.size()));
     marks.forEach(column -> heads.add(new TextGrid.Head("", 1)));
     grid.addHeads(heads);
-    write(grid, all, shown, layout == Layout.MINIMAL ? WRAPPED_NAME_WIDTH : Integer.MAX_VALUE);
+    write(
+        grid,
+        all,
+        shown,
+        test -> test,
+        layout == Layout.MINIMAL ? WRAPPED_NAME_WIDTH : Integer.MAX_VALUE);
     return grid;
   }
 
@@ -261,7 +269,7 @@ final class SummaryTable {
   private <T> List<Column<T>> marks(Function<T, TestRow> test) {
     return summary.marks().isEmpty()
         ? List.of()
-        : List.of(Column.text("", line -> Mark.symbols(test.apply(line).marks())));
+        : List.of(Column.text("", line -> Mark.symbols(marksOf(test.apply(line)))));
   }
 
   private String latencyName() {
@@ -378,7 +386,7 @@ final class SummaryTable {
           .forEach(column -> heads.add(new TextGrid.Head("", 1)));
       grid.addHeads(heads);
     }
-    write(grid, columns, lines, nameWidth);
+    write(grid, columns, lines, Line::test, nameWidth);
     return grid;
   }
 
@@ -470,9 +478,49 @@ final class SummaryTable {
     return new TextGrid(columns.size(), left);
   }
 
-  private static <T> void write(
-      TextGrid grid, List<Column<T>> columns, List<T> lines, int nameWidth) {
+  /** Rates with and without a quota cannot be compared, so each kind has its own heading. */
+  private <T> void write(
+      TextGrid grid,
+      List<Column<T>> columns,
+      List<T> lines,
+      Function<T, TestRow> test,
+      int nameWidth) {
     grid.addCells(columns.stream().map(Column::head).toList());
+    for (String quota :
+        lines.stream()
+            .map(test)
+            .map(TestRow::quota)
+            .distinct()
+            .sorted(Comparator.reverseOrder())
+            .toList()) {
+      if (groupsByQuota()) {
+        String heading =
+            quota.isEmpty()
+                ? "Without a CPU quota:"
+                : "With a quota of " + quota + " (latency includes its pauses):";
+        Wrap.at(heading, width).forEach(line -> grid.addText(Tint.STRONG.of(line, colours)));
+      }
+      addRows(
+          grid,
+          columns,
+          lines.stream().filter(line -> test.apply(line).quota().equals(quota)).toList(),
+          nameWidth);
+    }
+  }
+
+  private boolean groupsByQuota() {
+    return any(test -> test.quota().isEmpty()) && any(test -> !test.quota().isEmpty());
+  }
+
+  /** The marks that the heading of the test's group does not already explain. */
+  private Set<Mark> marksOf(TestRow test) {
+    return groupsByQuota() && !test.quota().isEmpty()
+        ? Sets.difference(test.marks(), Set.of(Mark.THROTTLED))
+        : test.marks();
+  }
+
+  private static <T> void addRows(
+      TextGrid grid, List<Column<T>> columns, List<T> lines, int nameWidth) {
     String operation = "";
     for (T line : lines) {
       List<String> cells =

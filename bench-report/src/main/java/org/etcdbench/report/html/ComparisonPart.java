@@ -117,7 +117,7 @@ final class ComparisonPart {
   private static String basis() {
     return "Each change is the ratio of the two values above it, with its 95% confidence interval from the individual runs. A change marked unclear is not statistically significant, but could exceed "
         + TOLERANCE_PCT
-        + "%.";
+        + "%. With maybe, the interval excludes zero, but among this many comparisons that can be chance.";
   }
 
   /** A drawing for each step and metric that has intervals at all. */

@@ -189,22 +189,32 @@ final class SheetPart {
         Stream.of(whole.name(), whole.load(), whole.details())
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(", "));
-    return picture(new Group(title, tests), test -> test.part() ? test.operation() : ALL);
+    return picture(
+        new Group(title + quota(whole), tests), test -> test.part() ? test.operation() : ALL);
   }
 
   /** Tests of one load share a scale, or else those of one name. */
   private List<Picture> ofOthers(List<TestRow> tests) {
     boolean byLoad = distinct(tests, TestRow::load) <= distinct(tests, TestRow::name);
-    Function<TestRow, String> title = byLoad ? TestRow::load : TestRow::name;
+    Function<TestRow, String> title = test -> (byLoad ? test.load() : test.name()) + quota(test);
     Function<TestRow, String> name = byLoad ? TestRow::name : TestRow::load;
     Map<String, List<TestRow>> groups =
         tests.stream()
             .collect(Collectors.groupingBy(title, LinkedHashMap::new, Collectors.toList()));
     return groups.entrySet().stream()
         .map(group -> new Group(group.getKey(), group.getValue()))
-        .sorted(Comparator.comparingDouble(Group::order))
+        .sorted(
+            Comparator.comparing((Group group) -> group.tests().get(0).quota().isEmpty())
+                .thenComparingDouble(Group::order))
         .map(group -> picture(group, name))
         .toList();
+  }
+
+  private String quota(TestRow test) {
+    if (!test.quota().isEmpty()) {
+      return ", quota of " + test.quota();
+    }
+    return distinct(summary.tests(), TestRow::quota) > 1 ? ", no CPU quota" : "";
   }
 
   private static long distinct(List<TestRow> tests, Function<TestRow, String> of) {

@@ -188,10 +188,7 @@ final class Caveats {
     boolean everyTest = tests().allMatch(share::appliesTo);
     String limited = everyTest ? "Tests" : "Throughput tests";
     return (share.throttles()
-            ? limited
-                + " were limited on purpose by a quota of "
-                + cpus
-                + " per member. All members"
+            ? limited + " had a quota of " + cpus + " per member. Members"
             : "Each member had " + cpus + ", and all")
         + " shared one disk"
         + DiskTimes.of(comparison)

@@ -36,7 +36,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
     WORSE,
     /** Not significant, and 5% at the most. */
     SAME,
-    /** Not significant, but it may be larger than 5%. */
+    /** Not significant, but it may be larger than 5%, or its interval excludes no change. */
     UNCLEAR,
     /** There are too few runs to tell. */
     PRELIMINARY,
@@ -64,7 +64,9 @@ public record Change(Kind kind, double ratio, double low, double high) {
     Kind kind =
         significant
             ? good(metric, ratio) ? Kind.BETTER : Kind.WORSE
-            : interval.inside(1 / TOLERANCE, TOLERANCE) ? Kind.SAME : Kind.UNCLEAR;
+            : interval.contains(1) && interval.inside(1 / TOLERANCE, TOLERANCE)
+                ? Kind.SAME
+                : Kind.UNCLEAR;
     return new Change(kind, ratio, interval.low(), interval.high());
   }
 
@@ -79,15 +81,23 @@ public record Change(Kind kind, double ratio, double low, double high) {
 
   /** Whether {@link #text} is a number, which a reader may want to check. */
   public boolean printedAsNumber() {
-    return significant() || kind == Kind.PRELIMINARY;
+    return significant() || unconfirmed() || kind == Kind.PRELIMINARY;
   }
 
-  /** Such as {@code -52%}, {@code no change}, {@code unclear}; empty where there is none. */
+  /** See {@link Difference#unconfirmed}. */
+  boolean unconfirmed() {
+    return kind == Kind.UNCLEAR && (low > 1 || high < 1);
+  }
+
+  /**
+   * Such as {@code -52%}, {@code maybe -4%}, {@code no change}, {@code unclear}; empty where there
+   * is none.
+   */
   public String text() {
     return switch (kind) {
       case BETTER, WORSE, PRELIMINARY -> Amounts.change(ratio);
       case SAME -> "no change";
-      case UNCLEAR -> "unclear";
+      case UNCLEAR -> unconfirmed() ? "maybe " + Amounts.change(ratio) : "unclear";
       case UNKNOWN -> "";
     };
   }

@@ -17,19 +17,17 @@ final class ChangeWords {
    */
   static String of(Change change, String what) {
     return switch (change.kind()) {
-      case BETTER, WORSE -> significant(change, what);
-      case SAME, UNCLEAR -> insignificant(change) + " (" + change.interval() + ")";
+      case BETTER, WORSE -> withDirection(change, what);
+      case SAME, UNCLEAR ->
+          change.unconfirmed()
+              ? "maybe " + withDirection(change, what)
+              : "no significant change (" + change.interval() + ")";
       case PRELIMINARY, UNKNOWN ->
           what + " " + Amounts.change(change.ratio()) + " (one run; may be noise)";
     };
   }
 
-  /** An interval can exclude 1 and still fail the adjustment for multiple comparisons. */
-  private static String insignificant(Change change) {
-    return change.low() <= 1 && change.high() >= 1 ? "no significant change" : "no clear change";
-  }
-
-  private static String significant(Change change, String what) {
+  private static String withDirection(Change change, String what) {
     if (change.ratio() >= MANY_TIMES) {
       return times(change.ratio())
           + " the "
@@ -52,7 +50,7 @@ final class ChangeWords {
   }
 
   private static String times(double ratio) {
-    return Decimals.format(ratio, ratio < 9.95 ? 1 : 0) + "x";
+    return Decimals.format(ratio, ratio < 1.05 ? 3 : ratio < 9.95 ? 1 : 0) + "x";
   }
 
   private static String percent(double ratio) {

@@ -2,15 +2,20 @@ package org.etcdbench.report.summary;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.Sample;
@@ -19,6 +24,9 @@ import org.etcdbench.report.stats.Sample;
 final class Headlines {
   /** More lines would push the table off the screen. */
   private static final int MAX_LINES = 6;
+
+  /** Four tests at two larger sizes, whose table has no room for changes. */
+  private static final int MAX_LINES_BY_SIZE = 8;
 
   private final Comparison comparison;
   private final MachineEffects effects;
@@ -57,8 +65,10 @@ final class Headlines {
     List<Headline.Line> shown =
         IntStream.range(0, all.size())
             .boxed()
-            .sorted(Comparator.comparing(i -> !all.get(i).change().significant()))
-            .limit(MAX_LINES)
+            .sorted(
+                Comparator.comparing((Integer i) -> !isCostOfSize(figures.get(i)))
+                    .thenComparing(i -> !all.get(i).change().significant()))
+            .limit(effects.comparesSizes() ? MAX_LINES_BY_SIZE : MAX_LINES)
             .sorted()
             .map(all::get)
             .toList();
@@ -71,22 +81,53 @@ final class Headlines {
         Stream.concat(Stream.of(rest), more.stream()).filter(text -> !text.isEmpty()).toList());
   }
 
-  /** What the intervals are, and which tests they describe; empty without intervals. */
+  private boolean isCostOfSize(KeyFigure figure) {
+    return effects.comparesSizes() && scenario(figure).writes();
+  }
+
+  private static Scenario scenario(KeyFigure figure) {
+    return figure.source().row().result().scenario();
+  }
+
+  /** What the intervals are, and the conditions of their tests; may be empty. */
   String certainty() {
-    if (figures.stream().allMatch(one -> one.interval95().isEmpty())) {
-      return "";
-    }
+    boolean intervals =
+        figures.stream().anyMatch(one -> one.interval95().isPresent() && !showsContention(one));
     boolean allMembers =
         common(TestRow::target).equals("all") && figures.stream().anyMatch(this::hasOtherTargets);
-    return "95% confidence intervals" + (allMembers ? "; load on all members." : ".");
+    String text =
+        joined(
+            "; ",
+            intervals ? "95% confidence intervals" : "",
+            cpus(),
+            allMembers ? "load on all members" : "");
+    return text.isEmpty() ? "" : RowWords.sentence(text);
   }
 
   private String heading() {
     String context =
-        Stream.of(common(TestRow::load), cpus())
-            .filter(part -> !part.isEmpty())
-            .collect(Collectors.joining(", "));
+        joined(", ", allModeled() ? "estimate" : "", common(TestRow::load), valueSize());
     return Title.compared(comparison) + (context.isEmpty() ? "" : " (" + context + ")");
+  }
+
+  /** The cost of more members depends on it, because the leader sends each value to all of them. */
+  private String valueSize() {
+    List<String> sizes =
+        figures.stream()
+            .filter(this::isCostOfSize)
+            .map(one -> one.source().row().result())
+            .map(
+                row ->
+                    row.scenario().mixed().isPresent()
+                        ? ""
+                        : row.key(ScenarioKey.VALUE_SIZE).orElse(""))
+            .distinct()
+            .toList();
+    return sizes.size() == 1 && !sizes.get(0).isEmpty() ? sizes.get(0) + "-byte values" : "";
+  }
+
+  private static String joined(String separator, String... parts) {
+    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(separator));
   }
 
   private String cpus() {
@@ -108,7 +149,7 @@ final class Headlines {
   }
 
   private boolean hasOtherTargets(KeyFigure figure) {
-    Scenario own = figure.source().row().result().scenario();
+    Scenario own = scenario(figure);
     return comparison.groups().stream()
         .map(group -> group.rows().get(0).result().scenario())
         .anyMatch(
@@ -121,23 +162,47 @@ final class Headlines {
   private Headline.Line line(KeyFigure figure) {
     KeyFigure.Source source = figure.source();
     TestRow test = tests.apply(figure);
-    boolean byTarget = hasOtherTargets(figure) && !common(TestRow::target).equals("all");
+    // reads are on all members unless the line names another target
+    boolean implied =
+        common(TestRow::target).equals("all")
+            || (test.target().equals("all") && !scenario(figure).writes());
     String operation =
-        Stream.of(
-                byTarget ? test.name() : test.operation(),
-                common(TestRow::load).isEmpty() ? test.load() : "",
-                test.details())
-            .filter(part -> !part.isEmpty())
-            .collect(Collectors.joining(", "));
+        joined(
+            ", ",
+            hasOtherTargets(figure) && !implied ? test.name() : test.operation(),
+            common(TestRow::load).isEmpty() ? test.load() : "",
+            test.details());
     boolean throughput = source.metric().equals(Metrics.QPS);
     String what =
         throughput ? "throughput" : source.metric().name().replace("latency.", "") + " latency";
-    Change change = change(figure);
+    Change change = showsContention(figure) ? Change.NONE : change(figure);
+    String text =
+        showsContention(figure) ? measurements(source, what) : ChangeWords.of(change, what);
     return new Headline.Line(
         operation,
         comparison.values().size() > 2 ? source.row().value() : "",
-        (ChangeWords.of(change, what) + " " + label(figure, test, throughput)).strip(),
+        (text + " " + label(figure, test, throughput)).strip(),
         change);
+  }
+
+  private boolean showsContention(KeyFigure figure) {
+    return !figure.source().modeled() && effects.showsContention(figure.source().group());
+  }
+
+  /** Such as {@code 578/s with 3, 256/s with 7}. */
+  private static String measurements(KeyFigure.Source source, String what) {
+    boolean throughput = source.metric().equals(Metrics.QPS);
+    return Stream.of(Objects.requireNonNull(source.base()), source.row())
+        .map(
+            row -> {
+              double value = source.metric().of(Measured.of(row.result()));
+              return (throughput
+                      ? Amounts.number(value) + "/s"
+                      : Amounts.time(value / Decimals.NS_PER_MS))
+                  + " with "
+                  + row.value();
+            })
+        .collect(Collectors.joining(", ", throughput ? "" : what + " ", ""));
   }
 
   private String label(KeyFigure figure, TestRow test, boolean throughput) {
@@ -145,7 +210,7 @@ final class Headlines {
       return allModeled() ? "" : "(estimate)";
     }
     // a quota is how throughput tests are made comparable
-    boolean saturates = figure.source().row().result().scenario().saturates();
+    boolean saturates = scenario(figure).saturates();
     return Mark.symbols(
         test.marks().stream()
             .filter(mark -> mark != Mark.THROTTLED || !(throughput && saturates))

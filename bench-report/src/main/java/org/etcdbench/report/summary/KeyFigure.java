@@ -93,6 +93,20 @@ public final class KeyFigure {
         .findFirst();
   }
 
+  KeyFigure named(String operation) {
+    return new KeyFigure(
+        new Source(
+            operation,
+            source.group(),
+            source.row(),
+            source.base(),
+            source.metric(),
+            source.modeled()),
+        runs,
+        estimate,
+        spread);
+  }
+
   Optional<Interval> interval95() {
     double margin = modelErrorPct() / 100;
     return spread()

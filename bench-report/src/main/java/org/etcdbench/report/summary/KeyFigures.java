@@ -83,7 +83,10 @@ final class KeyFigures {
     return test.load() instanceof OpenLoad || !RowWords.times(test).isEmpty();
   }
 
-  /** By operation in the order of the profile, then by compared value. */
+  /**
+   * Additional writes to the leader first, then by operation in the order of the profile, then by
+   * compared value.
+   */
   List<KeyFigure> all() {
     List<KeyFigure> candidates =
         comparison.groups().stream()
@@ -103,7 +106,28 @@ final class KeyFigures {
         .filter(one -> !(throughputTests && distorted(one)))
         .forEach(one -> chosen.merge(one.name(), one, BinaryOperator.maxBy(preference)));
     List<String> order = candidates.stream().map(KeyFigure::name).distinct().toList();
-    return order.stream().flatMap(name -> Stream.ofNullable(chosen.get(name))).toList();
+    List<KeyFigure> figures =
+        order.stream().flatMap(name -> Stream.ofNullable(chosen.get(name))).toList();
+    return Stream.concat(
+            figures.stream().flatMap(figure -> toLeader(figure, candidates).stream()),
+            figures.stream())
+        .toList();
+  }
+
+  /**
+   * The same writes, sent only to the leader. A size comparison shows both, because a larger
+   * cluster takes connections off the leader, which hides part of the cost of replication.
+   */
+  private Optional<KeyFigure> toLeader(KeyFigure spread, List<KeyFigure> candidates) {
+    Scenario test = test(spread);
+    if (!effects.comparesSizes() || !test.writes() || test.target().equals(Target.LEADER)) {
+      return Optional.empty();
+    }
+    return candidates.stream()
+        .filter(one -> one.name().equals(spread.name()) && test(one).load().equals(test.load()))
+        .filter(one -> test(one).target().equals(Target.LEADER))
+        .findFirst()
+        .map(one -> one.named(one.source().operation() + " to the leader"));
   }
 
   private static Scenario test(KeyFigure figure) {

@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.MemberCpus;
@@ -42,6 +43,30 @@ final class MachineEffects {
       marks.add(Mark.SHARED_CPUS);
     }
     return marks;
+  }
+
+  /**
+   * Whether a change in this group mostly shows that members queue for the same CPUs. A simulated
+   * slow disk or distance is the subject of its experiment, so such a change is still reported.
+   */
+  boolean showsContention(Comparison.Group group) {
+    return marks(group).contains(Mark.SHARED_CPUS)
+        && group.rows().stream()
+            .map(this::environment)
+            .allMatch(setup -> setup.whatIf() == null && setup.peerDelay() == null);
+  }
+
+  /** Such as {@code 0.12 CPU per member}; empty unless etcd-bench set a quota for these rows. */
+  String quota(Comparison.Group group) {
+    String cpus =
+        group.rows().stream()
+            .filter(this::hadShare)
+            .flatMap(row -> environment(row).sharesOfMembers().stream())
+            .filter(MemberCpus::throttles)
+            .map(MemberCpus::label)
+            .distinct()
+            .collect(Collectors.joining(" or "));
+    return cpus.isEmpty() ? "" : cpus + " CPU per member";
   }
 
   /** Whether the row's members had a CPU share that does not depend on the cluster size. */

@@ -192,7 +192,7 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
       return found;
     }
     return List.of(
-        "No difference was found in "
+        "No difference above 10% was confirmed in "
             + Decimals.count(pairs(), "pair")
             + " of runs. "
             + (pairs() < PAIRS_ADVISED

@@ -154,8 +154,9 @@ final class Summarizer {
         KeyFigures.timed(first.scenario()),
         words.isPart(first),
         RowWords.times(first.scenario()),
-        group.rows().stream().map(row -> figures(row, group.rows().get(0))).toList(),
-        effects.marks(group));
+        group.rows().stream().map(row -> figures(row, group)).toList(),
+        effects.marks(group),
+        effects.quota(group));
   }
 
   /** Other tools do not count what was due, so an imported row was offered its rate. */
@@ -165,9 +166,12 @@ final class Summarizer {
         : Metrics.OFFERED.of(measured);
   }
 
-  private Figures figures(Comparison.Row row, Comparison.Row base) {
+  private Figures figures(Comparison.Row row, Comparison.Group group) {
     ScenarioResult result = row.result();
-    boolean valid = result.verdict().valid() && base.result().verdict().valid();
+    boolean comparable =
+        result.verdict().valid()
+            && group.rows().get(0).result().verdict().valid()
+            && !effects.showsContention(group);
     Measured measured = Measured.of(result);
     return new Figures(
         row.value(),
@@ -178,8 +182,8 @@ final class Summarizer {
         ms(Metrics.LATENCY_P50, measured),
         ms(Metrics.LATENCY_MAX, measured),
         ms(latency, measured),
-        valid ? change(row, Metrics.QPS) : Change.NONE,
-        valid ? change(row, latency) : Change.NONE,
+        comparable ? change(row, Metrics.QPS) : Change.NONE,
+        comparable ? change(row, latency) : Change.NONE,
         problem(result),
         result.foundCause().map(Summarizer::bottlenecks).orElse(List.of()),
         phases(result),

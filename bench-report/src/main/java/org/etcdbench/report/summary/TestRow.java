@@ -25,6 +25,8 @@ import org.etcdbench.report.digits.ComparedFigures;
  *     empty where the rate says more
  * @param figures in the order of the summary's values; of some there may be none
  * @param marks effects of the test machine on these figures
+ * @param quota the CPU quota that etcd-bench set, such as {@code 0.12 CPU per member}; empty
+ *     without one
  */
 public record TestRow(
     String name,
@@ -36,7 +38,8 @@ public record TestRow(
     boolean part,
     String times,
     List<Figures> figures,
-    Set<Mark> marks) {
+    Set<Mark> marks,
+    String quota) {
 
   /** Copies the list. */
   public TestRow {
@@ -48,6 +51,21 @@ public record TestRow(
     Objects.requireNonNull(times, "times is null");
     figures = List.copyOf(figures);
     marks = Set.copyOf(marks);
+  }
+
+  /** Without a quota. */
+  public TestRow(
+      String name,
+      String operation,
+      String target,
+      String load,
+      String details,
+      boolean open,
+      boolean part,
+      String times,
+      List<Figures> figures,
+      Set<Mark> marks) {
+    this(name, operation, target, load, details, open, part, times, figures, marks, "");
   }
 
   /** Without marks. */

@@ -34,7 +34,7 @@ class MarkdownFormatTest {
   @Test
   void theHeadlineSaysWhatMayBeChance() throws IOException {
     assertThat(write(ReportFormatsTest.sample("drivers")))
-        .containsPattern("(?m)^- \\*\\*Writes\\*\\*: no clear change \\(-\\d+% to -\\d+%\\)$");
+        .containsPattern("(?m)^- \\*\\*Writes\\*\\*: maybe 8% .*\\(3% to 13%\\)$");
   }
 
   @Test

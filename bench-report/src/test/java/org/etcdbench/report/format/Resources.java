@@ -16,7 +16,7 @@ public final class Resources {
   private Resources() {}
 
   /** Asserts that this is what the file holds. */
-  static void assertIsGolden(String ours, String name) {
+  public static void assertIsGolden(String ours, String name) {
     if (System.getProperty("golden.write") != null) {
       try {
         Files.writeString(SOURCES.resolve(name), ours);

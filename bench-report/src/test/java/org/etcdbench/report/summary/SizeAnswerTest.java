@@ -12,6 +12,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.format.Resources;
 import org.etcdbench.report.format.TextSummary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,28 +25,13 @@ class SizeAnswerTest {
   private static final MemberCpus WITHOUT_METHOD = new MemberCpus(0.2, "by a control group");
 
   @Test
-  void theHeadlineHasOneFigureForEachOperationFromTheLoadOnAllMembers() throws IOException {
-    assertThat(terminal(Summary.of(UNDER_QUOTA)).lines().skip(2).limit(6).map(String::strip))
-        .satisfiesExactly(
-            line ->
-                assertThat(line)
-                    .isEqualTo(
-                        "RESULT        7 members compared with 3 (100 clients, equal CPU per member)"),
-            line ->
-                assertThat(line)
-                    .matches("Writes +(19|20|21)% lower throughput \\(1\\d% to 2\\d%\\)"),
-            line ->
-                assertThat(line)
-                    .matches(
-                        "Linearizable reads +no significant change \\(-[\\d.]+% to \\+[\\d.]+%\\)"),
-            line ->
-                assertThat(line)
-                    .matches(
-                        "Serializable reads +2\\.5x the throughput \\(2\\.[45]x to 2\\.[56]x\\)"),
-            line -> assertThat(line).isEqualTo("Tolerates 3 member failures instead of 1."),
-            line ->
-                assertThat(line)
-                    .isEqualTo("5 runs per test. 95% confidence intervals; load on all members."));
+  void theHeadlineHasWritesToTheLeaderThenEachOperationOnAllMembers() {
+    Headline headline = Summary.of(UNDER_QUOTA).headline();
+
+    assertThat(headline.heading()).contains("256-byte");
+    assertThat(headline.lines().stream().mapToDouble(line -> line.change().ratio()).toArray())
+        .containsExactly(new double[] {0.6, 0.8, 1, 2.5}, within(0.03));
+    assertThat(headline.lines()).extracting(Headline.Line::label).doesNotHaveDuplicates();
   }
 
   @Test
@@ -58,12 +44,15 @@ class SizeAnswerTest {
     assertThat(figures)
         .extracting(KeyFigure::name)
         .containsExactly(
-            "Writes, 7 vs 3", "Linearizable reads, 7 vs 3", "Serializable reads, 7 vs 3");
-    assertThat(figures.get(0).estimate())
+            "Writes to the leader, 7 vs 3",
+            "Writes, 7 vs 3",
+            "Linearizable reads, 7 vs 3",
+            "Serializable reads, 7 vs 3");
+    assertThat(figures.get(1).estimate())
         .isEqualTo(change.ratio())
         .isEqualTo(seven.perSec() / writes.of("3").orElseThrow().perSec());
-    assertThat(figures.get(0).degreesOfFreedom()).isEqualTo(4);
-    assertThat(figures.get(0).halfWidthPct())
+    assertThat(figures.get(1).degreesOfFreedom()).isEqualTo(4);
+    assertThat(figures.get(1).halfWidthPct())
         .hasValueCloseTo(50 * (change.high() - change.low()) / change.ratio(), within(1e-9));
   }
 
@@ -71,23 +60,25 @@ class SizeAnswerTest {
   void aSingleRunHasNoIntervalAndClaimsNoDifference() {
     BenchResult result = SizeSamples.of(SizeSamples.QUOTA, 1);
 
-    assertThat(KeyFigure.of(result)).hasSize(3).allMatch(figure -> figure.halfWidthPct().isEmpty());
+    assertThat(KeyFigure.of(result)).hasSize(4).allMatch(figure -> figure.halfWidthPct().isEmpty());
     assertThat(Summary.of(result).answer())
         .contains("(one run; may be noise)")
         .doesNotContain("lower", "higher");
   }
 
   @Test
-  void everyRowHasBothRatesBothMeansAndItsMark() throws IOException {
-    String text = terminal(Summary.of(UNDER_QUOTA));
+  void theTableSeparatesTestsWithAQuotaFromTheOthers() throws IOException {
+    Resources.assertIsGolden(terminal(Summary.of(UNDER_QUOTA)), "quota-summary.txt");
+    assertThat(write("html"))
+        .containsSubsequence("100 clients, quota of 0.1 CPU", "1 client, no CPU quota");
+  }
 
-    assertThat(text.lines()).hasSizeLessThanOrEqualTo(25).allMatch(line -> line.length() <= 80);
-    assertThat(text)
-        .contains("mean (ms)", Mark.THROTTLED.footnote(), Mark.SHARED_CPUS.footnote())
-        .containsPattern(
-            "Writes +leader +1 +[\\d.]+ +[\\d.]+ +-\\d\\d% +2\\.0 +4\\.\\d +\\(2\\)\\n")
-        .containsPattern(" all +100 +[\\d,.]+ +[\\d,.]+ +-\\d\\d% +[\\d.]+ +[\\d.]+ +\\(1\\)\\n")
-        .containsPattern("Serializable reads +leader +1 .*\\d\\n");
+  @Test
+  void membersThatQueueForCpusHaveLatenciesButNoChange() {
+    Figures seven = Summary.of(UNDER_QUOTA).tests().get(0).of("7").orElseThrow();
+
+    assertThat(seven.meanMs()).isCloseTo(4, within(0.1));
+    assertThat(List.of(seven.throughput(), seven.latency())).containsOnly(Change.NONE);
   }
 
   @Test
@@ -168,20 +159,19 @@ class SizeAnswerTest {
   void withoutLimitsTheHeadlineIsALabeledEstimateFromTheBusiestMember() {
     BenchResult result = SizeSamples.of(SizeSamples.UNAVAILABLE, 5);
     Summary summary = Summary.of(result);
-    KeyFigure writes = KeyFigure.of(result).get(0);
+    KeyFigure writes = KeyFigure.of(result).get(1);
 
     assertThat(writes.estimate()).isCloseTo(0.8 * 2, within(0.05));
     assertThat(writes.halfWidthPct().orElseThrow()).isBetween(15.0, 20.0);
-    assertThat(summary.headline().heading()).endsWith("(100 clients, estimated from CPU time)");
-    assertThat(summary.headline().lines().get(0).change().ratio()).isEqualTo(writes.estimate());
-    assertThat(summary.tests().get(2).of("7").orElseThrow().throughput().ratio())
-        .isCloseTo(0.8, within(0.03));
+    assertThat(summary.headline().heading()).contains("estimate");
+    assertThat(summary.headline().lines().get(1).change().ratio()).isEqualTo(writes.estimate());
+    assertThat(summary.tests().get(2).of("7").orElseThrow().throughput()).isEqualTo(Change.NONE);
     assertThat(summary.tests().get(2).marks()).containsExactly(Mark.SHARED_CPUS);
   }
 
   @Test
   void serializableReadsAreEstimatedToScaleWithTheMembersThatServeThem() {
-    KeyFigure reads = KeyFigure.of(SizeSamples.of(SizeSamples.UNAVAILABLE, 5)).get(2);
+    KeyFigure reads = KeyFigure.of(SizeSamples.of(SizeSamples.UNAVAILABLE, 5)).get(3);
 
     assertThat(reads.name()).startsWith("Serializable reads");
     assertThat(reads.estimate()).isCloseTo(7.0 / 3, within(1e-9));
@@ -192,7 +182,8 @@ class SizeAnswerTest {
     Summary summary = Summary.of(SizeSamples.of(MemberCpus.SHARED_ON_REQUEST, 5));
 
     assertThat(summary.headline().lines().get(0).text())
-        .contains("lower throughput")
+        .contains("5,004/s", "3,086/s")
+        .doesNotContain("%")
         .endsWith("(2)");
     assertThat(summary.caveats())
         .anyMatch(text -> text.startsWith("Estimated change on separate machines"));
@@ -205,8 +196,8 @@ class SizeAnswerTest {
 
     assertThat(summary.headline().lines())
         .extracting(Headline.Line::label)
-        .hasSize(6)
-        .startsWith("Writes (5)", "Writes (7)");
+        .hasSize(8)
+        .startsWith("Writes to the leader (5)", "Writes to the leader (7)");
     assertThat(text)
         .contains("Tolerates 2 member failures with 5 and 3 with 7, instead of 1.")
         .doesNotContain("more row");

@@ -144,6 +144,6 @@ class StorageAnswerTest {
   @Test
   void claimsNothingFromOnePairOfRuns() {
     assertThat(compare(new SplittableRandom(1), 1, 0.1).sentences().get(0))
-        .contains("No difference was found in 1 pair", "too few");
+        .contains("in 1 pair", "too few");
   }
 }
