@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.digits.Decimals;
@@ -87,11 +88,28 @@ public final class SizeSentences {
     if (base.result().throttled() || other.result().throttled()) {
       parts.add("latency is throttled");
     }
+    beyondCpuShares(base, other).ifPresent(parts::add);
     new CauseWords(other.result()).text().ifPresent(parts::add);
     Growth.of(base.result(), other.result()).ifPresent(parts::add);
     Stream.of(base, other).flatMap(row -> doubt(row).stream()).forEach(parts::add);
     return new SizeSentence(
         base.value(), other.value(), words.of(other.result()), String.join("; ", parts));
+  }
+
+  /** A gain above the ratio of the sizes looks like an error. The page has the measurements. */
+  private Optional<String> beyondCpuShares(Comparison.Row base, Comparison.Row other) {
+    double shares =
+        (double) other.result().scenario().members() / base.result().scenario().members();
+    return differences
+        .of(other, Metrics.QPS)
+        .flatMap(Difference::estimate)
+        .filter(estimate -> other.result().throttled() && shares > 1 && estimate.ratio() > shares)
+        .filter(estimate -> other.result().scenario().consistency() == Consistency.SERIALIZABLE)
+        .map(
+            estimate ->
+                "the CPU shares explain "
+                    + new RatioText(shares).ratio()
+                    + " (for the rest, see docs/reference/reference-results.md)");
   }
 
   private String figures(Comparison.Row base, Comparison.Row other) {

@@ -28,7 +28,7 @@ final class JmhTableFormat implements ReportFormat {
     JmhTable.writeWithLatency(result, out);
     out.append('\n');
     for (String note : notes(Summary.of(result))) {
-      for (String line : Wrap.at(Tint.plain(note), TextSummary.USUAL_WIDTH)) {
+      for (String line : Wrap.at(Tint.plain(note), TextSummary.USUAL_WIDTH - 2)) {
         out.append("# ").append(line).append('\n');
       }
     }

@@ -18,10 +18,12 @@ final class ChangeWords {
   static String of(Change change, String what) {
     return switch (change.kind()) {
       case BETTER, WORSE -> withDirection(change, what);
-      case SAME, UNCLEAR ->
+      case SAME -> "no significant change (" + change.interval() + ")";
+      // without the estimate, a wide interval would read as if nothing had changed
+      case UNCLEAR ->
           change.unconfirmed()
               ? "maybe " + withDirection(change, what)
-              : "no significant change (" + change.interval() + ")";
+              : Amounts.change(change.ratio()) + ", not significant (" + change.interval() + ")";
       case PRELIMINARY, UNKNOWN ->
           what + " " + Amounts.change(change.ratio()) + " (one run; may be noise)";
     };

@@ -28,7 +28,7 @@ class WordsAndIntervalsTest {
       Pattern.compile("no significant difference in \\S+ \\(([\\d.]+) to ([\\d.]+)");
   private static final Pattern DENIED_CHANGE =
       Pattern.compile(
-          "(?:no significant change|no change|unclear) \\(?([-+]?[\\d.]+)% to ([-+]?[\\d.]+)%");
+          "(?:no significant change|not significant|no change|unclear) \\(?([-+]?[\\d.]+)% to ([-+]?[\\d.]+)%");
 
   private final Random random = new Random(1);
 
@@ -49,7 +49,7 @@ class WordsAndIntervalsTest {
               change.text(),
               ChangeWords.of(change, "throughput"),
               DifferenceText.cell(difference))) {
-        assertThat(words.matches("no .*|unclear|~"))
+        assertThat(words.matches("no .*|.*not significant.*|unclear|~"))
             .as("%s: %s", words, change)
             .isEqualTo(containsOne);
         assertThat(words.startsWith("maybe "))
