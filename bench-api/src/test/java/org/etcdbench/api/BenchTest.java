@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BenchTest {
   private static final Result REFERENCE =
-      EtcdBench.load(Path.of("../results/reference/20261220T081150Z-cluster-size"));
+      EtcdBench.load(Path.of("../bench-core/src/test/results/20261220T081150Z-cluster-size"));
 
   private static Row puts(int members) {
     return REFERENCE.row("put", Map.of("members", members, "clients", 1));
@@ -32,10 +32,10 @@ class BenchTest {
 
   @Test
   void hasTheLatencyOfOneClientThatRanWithoutAQuota() {
-    Result result = EtcdBench.load(Path.of("../results/reference/20261226T023413Z-cluster-size"));
+    Result result = EtcdBench.load(Path.of("../results/reference/20261227T051019Z-cluster-size"));
 
     assertThat(result.row("put", Map.of("members", 7, "clients", 1)).p99().toNanos() / 1e6)
-        .isCloseTo(9.675, within(0.005));
+        .isCloseTo(4.301, within(0.005));
   }
 
   @Test

@@ -27,7 +27,8 @@ class GateExampleTest {
   /** The rows of the reference result that have enough requests for a p99 in every run. */
   private static Result startedDaysAgo(int days) {
     BenchResult all =
-        EtcdBench.load(Path.of("../results/reference/20261220T081150Z-cluster-size")).details();
+        EtcdBench.load(Path.of("../bench-core/src/test/results/20261220T081150Z-cluster-size"))
+            .details();
     Duration ago = Duration.ofDays(days);
     List<ScenarioResult> rows =
         all.scenarios().stream().filter(row -> row.scenario().load().conns() > 1).toList();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class PredictionTest {
   private final Result reference =
-      EtcdBench.load(Path.of("..", "results", "reference", "20261226T023413Z-cluster-size"));
+      EtcdBench.load(Path.of("..", "results", "reference", "20261227T051019Z-cluster-size"));
 
   @Test
   void predictsEachTestOfWritesToTheLeaderAtEachSize() {

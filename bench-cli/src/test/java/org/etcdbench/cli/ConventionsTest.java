@@ -18,7 +18,8 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** What all commands have in common. */
 class ConventionsTest {
-  private static final String REFERENCE = "../results/reference/20261220T081150Z-cluster-size";
+  private static final String REFERENCE =
+      "../bench-core/src/test/results/20261220T081150Z-cluster-size";
 
   @TempDir private Path directory;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PredictCommandTest {
   private static final String REFERENCE =
-      Repo.root().resolve("results/reference/20261226T023413Z-cluster-size").toString();
+      Repo.root().resolve("results/reference/20261227T051019Z-cluster-size").toString();
 
   @TempDir private Path directory;
 
@@ -37,7 +37,7 @@ class PredictCommandTest {
         new ObjectMapper().readTree(run.endsWith(ExitCode.OK).out()).at("/tests/1/predictions/0");
     // measured with 7 members in the same result
     assertThat(saturated.at("/predicted_qps/value").asDouble())
-        .isCloseTo(385, withinPercentage(20));
+        .isCloseTo(648, withinPercentage(20));
     assertThat(saturated.at("/predicted_bottleneck").asText()).isEqualTo("leader CPU");
     assertThat(directory.resolve("out.md")).content().contains("PREDICTED");
   }

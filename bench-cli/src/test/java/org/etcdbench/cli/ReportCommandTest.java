@@ -9,10 +9,10 @@ import org.etcdbench.cli.console.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reports of the reference result: in other formats, and as files. */
+/** Reports of a stored result: in other formats, and as files. */
 class ReportCommandTest {
   private static final String ID = "20261128T074505Z-cluster-size";
-  private static final Path REFERENCE = Repo.root().resolve("results").resolve("reference");
+  private static final Path REFERENCE = Repo.root().resolve("bench-core/src/test/results");
 
   @TempDir private Path directory;
 

@@ -34,6 +34,7 @@ class SummarySizeTest {
     return Stream.of(
             "bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c",
             "bench-core/src/test/resources/org/etcdbench/core/result/store/8f97aa79",
+            "bench-core/src/test/results",
             "results/reference")
         .flatMap(directory -> Repo.list(Repo.root().resolve(directory)).stream())
         .filter(result -> result.resolve("run.json").toFile().exists());

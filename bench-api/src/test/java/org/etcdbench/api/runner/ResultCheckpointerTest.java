@@ -54,7 +54,8 @@ class ResultCheckpointerTest {
   @Test
   void checkpointsThatTakeLongAreMadeLessOftenButAlwaysAtAnInterruption() throws Exception {
     BenchResult sample =
-        ResultStore.load(Path.of("..").resolve("results/reference/20261220T081150Z-cluster-size"));
+        ResultStore.load(
+            Path.of("..").resolve("bench-core/src/test/results/20261220T081150Z-cluster-size"));
     RunResult run = sample.scenarios().get(0).runs().get(0);
     // each reading is a second later, so a checkpoint takes one
     AtomicLong clock = new AtomicLong();

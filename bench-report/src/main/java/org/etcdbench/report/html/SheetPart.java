@@ -212,7 +212,7 @@ final class SheetPart {
 
   private String quota(TestRow test) {
     if (!test.quota().isEmpty()) {
-      return ", quota of " + test.quota();
+      return ", " + test.quota();
     }
     return distinct(summary.tests(), TestRow::quota) > 1 ? ", no CPU quota" : "";
   }

@@ -138,7 +138,7 @@ public class ReportFormatsTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
             "unknown format 'xml'; available formats: summary, text, md, html, jmh, json, csv, junit, perfdash,"
-                + " otava, benchmark-action-bigger, benchmark-action-smaller, benchmark-action");
+                + " otava, jmh-table, benchmark-action-bigger, benchmark-action-smaller, benchmark-action");
   }
 
   @Test

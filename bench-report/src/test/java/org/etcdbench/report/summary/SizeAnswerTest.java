@@ -69,8 +69,7 @@ class SizeAnswerTest {
   @Test
   void theTableSeparatesTestsWithAQuotaFromTheOthers() throws IOException {
     Resources.assertIsGolden(terminal(Summary.of(UNDER_QUOTA)), "quota-summary.txt");
-    assertThat(write("html"))
-        .containsSubsequence("100 clients, quota of 0.1 CPU", "1 client, no CPU quota");
+    assertThat(write("html")).containsSubsequence("100 clients, 0.1 CPU", "1 client, no CPU quota");
   }
 
   @Test

@@ -21,7 +21,7 @@ class SummariesTest {
   void loadOnce() throws IOException {
     json =
         Files.copy(
-            Path.of("../results/reference/20261220T081150Z-cluster-size/run.json"),
+            Path.of("../bench-core/src/test/results/20261220T081150Z-cluster-size/run.json"),
             directory.resolve("run.json"));
     first = new Summaries().load(directory);
   }
