@@ -70,6 +70,7 @@ final class DocLines {
       files.add(readme);
     }
     Path docs = Repo.root().resolve("docs");
+    files.add(docs.resolve("README.md"));
     Stream.of("guides", "reference", "design")
         .map(docs::resolve)
         .flatMap(folder -> Repo.list(folder).stream())

@@ -2,6 +2,7 @@ package org.etcdbench.junit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcd.jetcd.ByteSequence;
@@ -15,12 +16,13 @@ import java.util.regex.Pattern;
 import org.etcdbench.api.Bench;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Members;
+import org.etcdbench.api.Ratio;
 import org.etcdbench.api.Result;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of {@code docs/guides/library.md}. */
+/** The examples of the README and {@code docs/guides/library.md}. */
 @org.etcdbench.junit.EtcdBench(members = 3)
 class ExamplesIT {
   @TempDir private Path folder;
@@ -64,6 +66,27 @@ class ExamplesIT {
     assertThat(kept.resolve("report.html")).content().contains("3 members compared with 1");
   }
 
+  @SystemTest
+  @Test
+  void theReadmeComparesTwoSizes() {
+    Result result =
+        EtcdBench.local(3, 7)
+            .measure("put")
+            .clients(100)
+            .warmup(ofMillis(500))
+            .time(ofSeconds(1))
+            .runs(2)
+            .run();
+
+    System.out.println(result.jmhTable());
+    Ratio cost = result.row("put", 7).against(result.row("put", 3)).throughput();
+
+    assertThat(cost.value()).isBetween(cost.low(), cost.high());
+    assertThat(result.jmhTable())
+        .containsPattern(" 7 +thrpt +10 ")
+        .containsPattern(":p0.99 +7 +sample ");
+  }
+
   @Test
   void theDocumentShowsThese() throws IOException {
     StringBuilder sources =
@@ -80,9 +103,11 @@ class ExamplesIT {
 
     assertThat(
             Pattern.compile("(?s)```java(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/guides/library.md")))
+                .matcher(
+                    Files.readString(Path.of("../docs/guides/library.md"))
+                        + Files.readString(Path.of("../README.md")))
                 .results())
-        .hasSize(8)
+        .hasSize(9)
         .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
   }
 }
