@@ -131,7 +131,15 @@ final class Cli {
 
   private IExecutionExceptionHandler handler() {
     return (Exception e, CommandLine command, ParseResult result) -> {
-      if (e instanceof UsageException || e instanceof RunRefusedException) {
+      boolean refused = e instanceof UsageException || e instanceof RunRefusedException;
+      // an interrupted read of an input file is reported as a file that cannot be read
+      if (e instanceof InterruptedException
+          || e instanceof PromptInterruptedException
+          || (refused && Thread.currentThread().isInterrupted())) {
+        err.println("interrupted");
+        return ExitCode.INTERRUPTED;
+      }
+      if (refused) {
         err.println(e.getMessage());
         return ExitCode.USAGE;
       }
@@ -142,10 +150,6 @@ final class Cli {
               .forEach(cause -> err.println("  caused by " + cause));
         }
         return ExitCode.FAILED;
-      }
-      if (e instanceof InterruptedException || e instanceof PromptInterruptedException) {
-        err.println("interrupted");
-        return ExitCode.INTERRUPTED;
       }
       err.println("This is a bug in etcd-bench; please report it with the stack trace below.");
       e.printStackTrace(err);

@@ -51,7 +51,7 @@ class InterruptionIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"logs, INT", "logs, TERM", "import, TERM"})
+  @CsvSource({"logs, INT", "import, TERM", "run, TERM"})
   void aCommandWithNothingToCleanUpEndsWhileItWaitsForInput(String command, String signal)
       throws Exception {
     Path pipe = directory.resolve("pipe");
@@ -64,7 +64,7 @@ class InterruptionIT {
       child.signal(signal);
 
       assertThat(child.exitWithin(Interruption.LIMIT.dividedBy(2))).isEqualTo(ExitCode.INTERRUPTED);
-      assertThat(child.err()).isEmpty();
+      assertThat(child.err().lines()).isSubsetOf("interrupted");
     }
   }
 }

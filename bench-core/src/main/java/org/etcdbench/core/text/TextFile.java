@@ -4,6 +4,8 @@ import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,8 +53,12 @@ public final class TextFile {
     if (Files.isDirectory(file)) {
       throw new NoTextException("is a directory, not a text file");
     }
-    // a pipe has no size before it is read
-    try (InputStream in = Files.newInputStream(file)) {
+    // a pipe can block forever, and Files.newInputStream ignores Ctrl-C
+    try (InputStream in =
+        Files.isRegularFile(file)
+            ? Files.newInputStream(file)
+            : Channels.newInputStream(FileChannel.open(file))) {
+      // a pipe has no size before it is read
       if (Files.size(file) > mostBytes) {
         throw tooLong(mostBytes);
       }
