@@ -110,6 +110,16 @@ class ClusterIT {
     assertThat(cluster("health").endsWith(ExitCode.OK).out()).hasLineCount(7);
     assertThat(cluster("hashkv").endsWith(ExitCode.OK).out()).contains("\nequal: all members");
     assertThat(cluster("alarms").endsWith(ExitCode.OK).out()).isEqualTo("no active alarms\n");
+    namesAndDisarmsACorruptAlarm(first);
+  }
+
+  private void namesAndDisarmsACorruptAlarm(String url) {
+    try (RawEtcd raw = new RawEtcd(Endpoint.of(URI.create(url)))) {
+      raw.raiseCorrupt();
+    }
+    assertThat(cluster("alarms").endsWith(ExitCode.FAILED).out()).contains("CORRUPT");
+    assertThat(cluster("alarms", "--disarm").endsWith(ExitCode.OK).out()).contains("CORRUPT");
+    cluster("alarms").endsWith(ExitCode.OK);
   }
 
   private void refusesASecondOne() throws Exception {

@@ -257,12 +257,12 @@ public final class RawEtcd implements AutoCloseable {
 
   /** Raises the alarm of a full disk for this member. */
   public void raiseNoSpace() {
-    noSpace(AlarmRequest.AlarmAction.ACTIVATE);
+    alarm(AlarmType.NOSPACE_VALUE, AlarmRequest.AlarmAction.ACTIVATE);
   }
 
   /** Takes the alarm of a full disk back. */
   public void clearNoSpace() {
-    noSpace(AlarmRequest.AlarmAction.DEACTIVATE);
+    alarm(AlarmType.NOSPACE_VALUE, AlarmRequest.AlarmAction.DEACTIVATE);
   }
 
   /** Whether the member takes any member for the leader. */
@@ -276,13 +276,18 @@ public final class RawEtcd implements AutoCloseable {
     return status.getLeader() == status.getHeader().getMemberId();
   }
 
-  private void noSpace(AlarmRequest.AlarmAction action) {
+  /** Raises the alarm CORRUPT, for which jetcd has no constant. */
+  public void raiseCorrupt() {
+    alarm(2, AlarmRequest.AlarmAction.ACTIVATE);
+  }
+
+  private void alarm(int type, AlarmRequest.AlarmAction action) {
     StatusResponse status = maintenance().status(StatusRequest.getDefaultInstance());
     maintenance()
         .alarm(
             AlarmRequest.newBuilder()
                 .setAction(action)
-                .setAlarm(AlarmType.NOSPACE)
+                .setAlarmValue(type)
                 .setMemberID(status.getHeader().getMemberId())
                 .build());
   }

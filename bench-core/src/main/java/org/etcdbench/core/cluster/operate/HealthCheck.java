@@ -71,7 +71,7 @@ record HealthCheck(MemberLinks members) {
         .map(
             alarm ->
                 "active alarm "
-                    + alarm.getAlarm().name()
+                    + Operator.kindOf(alarm)
                     + " on member "
                     + Long.toHexString(alarm.getMemberID()))
         .collect(Collectors.joining("; "));

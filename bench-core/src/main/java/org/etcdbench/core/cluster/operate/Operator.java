@@ -243,10 +243,10 @@ public final class Operator implements AutoCloseable {
       AlarmRequest request =
           AlarmRequest.newBuilder()
               .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-              .setAlarm(alarm.getAlarm())
+              .setAlarmValue(alarm.getAlarmValue())
               .setMemberID(alarm.getMemberID())
               .build();
-      members.first("disarm " + alarm.getAlarm().name(), link -> link.alarm(request));
+      members.first("disarm " + kindOf(alarm), link -> link.alarm(request));
       disarmed.add(alarm(alarm));
     }
     return List.copyOf(disarmed);
@@ -257,8 +257,18 @@ public final class Operator implements AutoCloseable {
     return members.first("list the alarms", link -> link.alarm(all)).getAlarmsList();
   }
 
+  /** The names in etcd's {@code rpc.proto}; jetcd's copy of it lacks CORRUPT. */
+  static String kindOf(AlarmMember alarm) {
+    return switch (alarm.getAlarmValue()) {
+      case 0 -> "NONE";
+      case 1 -> "NOSPACE";
+      case 2 -> "CORRUPT";
+      default -> "UNKNOWN_" + alarm.getAlarmValue();
+    };
+  }
+
   private static ActiveAlarm alarm(AlarmMember alarm) {
-    return new ActiveAlarm(Long.toHexString(alarm.getMemberID()), alarm.getAlarm().name());
+    return new ActiveAlarm(Long.toHexString(alarm.getMemberID()), kindOf(alarm));
   }
 
   /**
