@@ -1,5 +1,6 @@
 package org.etcdbench.api;
 
+import com.google.common.primitives.Doubles;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -217,8 +218,9 @@ public final class Bench {
 
   /**
    * On an existing cluster: replaces the profile's load with 50 requests per second, as the command
-   * line does for built-in profiles. It has no effect together with {@link #rate} or {@link
-   * #clients}.
+   * line does for built-in profiles. The benchmark is refused if it also sets {@link #clients} or a
+   * higher {@link #rate}, and for {@link #capacity} and {@link #observe}, which choose their own
+   * load.
    */
   public Bench gentle() {
     return at(placement.protecting(true, placement.allowGrowth(), placement.quotaBytes()));
@@ -406,6 +408,12 @@ public final class Bench {
       throw new IllegalArgumentException(
           "precisionPct and maxTime apply only to run() and resume()");
     }
+    if (placement.gentle() && (!(experiment instanceof Experiment.Run) || setsHeavierLoad())) {
+      throw new IllegalArgumentException(
+          "gentle() limits run() to "
+              + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC
+              + " requests/s, so it cannot be combined with clients, load, a higher rate, capacity() or observe(); remove one of them");
+    }
     RunOptions options =
         new RunOptions(
             runProfile(),
@@ -418,6 +426,14 @@ public final class Bench {
             Time.SYSTEM,
             Optional.empty());
     return Runner.prepare(options, experiment, new LogListener()::progress);
+  }
+
+  private boolean setsHeavierLoad() {
+    return settings.containsKey("clients")
+        || settings.containsKey("load")
+        || settings.getOrDefault("rate", List.of()).stream()
+            .map(Doubles::tryParse)
+            .anyMatch(perSec -> perSec == null || perSec > BuiltInProfiles.GENTLE_REQUESTS_PER_SEC);
   }
 
   private RunProfile runProfile() {

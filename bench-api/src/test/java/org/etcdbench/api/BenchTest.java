@@ -1,13 +1,16 @@
 package org.etcdbench.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -127,5 +130,20 @@ class BenchTest {
     assertThatThrownBy(() -> EtcdBench.local(3).measure("put").precisionPct(5).disturb())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("apply only to run() and resume()");
+  }
+
+  @Test
+  void refusesALoadThatWouldOverrideGentleBeforeItConnects() throws Exception {
+    Bench gentle =
+        EtcdBench.existing("http://127.0.0.1:" + FreePorts.next()).measure("put").gentle();
+
+    for (Bench heavier : List.of(gentle.clients(20), gentle.rate(51), gentle.set("load", "1/1"))) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(heavier::run)
+          .withMessageContaining("gentle()");
+    }
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> gentle.capacity(CapacitySearch.meeting("p99<1s").atLeast(500)))
+        .withMessageContaining("gentle()");
   }
 }
