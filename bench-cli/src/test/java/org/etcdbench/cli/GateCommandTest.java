@@ -162,7 +162,8 @@ class GateCommandTest {
             .row(ResultSamples.put(3), 1, 1.6)
             .build());
 
-    assertThat(gate(results, latest).endsWith(ExitCode.OK).err())
+    gate(results, latest).endsWith(ExitCode.INVALID);
+    assertThat(gate(results, latest.toRealPath()).endsWith(ExitCode.OK).err())
         .contains(
             "latest is 20260102T000000Z-quick, but 20260103T000000Z-quick is newer and did not complete");
   }
@@ -436,5 +437,27 @@ class GateCommandTest {
     args.addAll(List.of(options));
     args.add(result.toString());
     return CliRun.runBare(args.toArray(String[]::new));
+  }
+
+  @Test
+  void doesNotPassThePreviousNightWhenTheNewestRunWasKilled() throws IOException {
+    Path before = keep(1, put(5, 1.6));
+    Path previous = keep(2, put(5, 1.6));
+    LatestLink.pointTo(previous);
+    Path latest = results.resolve(LatestLink.NAME);
+    Files.createDirectory(results.resolve("20260101T120000Z-quick"));
+    Files.createDirectory(results.resolve("20260103T000000Z-other"));
+    gate(before, latest).endsWith(ExitCode.OK);
+
+    Path killed = Files.createDirectory(results.resolve("20260103T000000Z-quick"));
+
+    gate(before, latest).endsWith(ExitCode.INVALID);
+    gate(before, latest.resolve("run.json")).endsWith(ExitCode.INVALID);
+    gate(before, previous).endsWith(ExitCode.OK);
+
+    String checkpoint =
+        Files.readString(previous.resolve("run.json")).replace("\"complete\"", "\"partial\"");
+    Files.writeString(killed.resolve("run.json"), checkpoint);
+    gate(before, latest).endsWith(ExitCode.INVALID);
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.api.runner.ResultFiles;
@@ -104,6 +105,11 @@ public final class GateCommand implements Callable<Integer> {
     }
     Path path = paths.get(0);
     BenchResult result = ResultFiles.load(path);
+    SideFiles side = new SideFiles(spec.commandLine().getErr());
+    Optional<GateRefusal> stale = UnfinishedRun.refusal(path, result);
+    if (stale.isPresent()) {
+      return side.code(refuse(stale.get(), result, side));
+    }
     GateRunner.Answer answer =
         new GateRunner(asked, spreads, patterns, last, ignoreFingerprint)
             .judge(
@@ -111,7 +117,6 @@ public final class GateCommand implements Callable<Integer> {
                 String.valueOf(baseline),
                 ResultPlace.of(path).folder(),
                 line -> err("# excluded from the baseline: " + line));
-    SideFiles side = new SideFiles(spec.commandLine().getErr());
     if (answer instanceof GateRunner.Answer.Decided decided) {
       decided.warnings().forEach(this::warn);
       return side.code(decide(decided.report(), result, side));
