@@ -36,7 +36,7 @@ record KubernetesAnswer(ScenarioResult row) {
   /** etcd's alert {@code etcdHighNumberOfFailedGRPCRequests} warns above this. */
   private static final double ERRORS_PCT = 1;
 
-  private static final double QUOTA_PCT = 80;
+  private static final double QUOTA_PCT = RequiredQuota.MAX_USED_PCT;
   private static final int P99_PERMILLE = 990;
 
   /** A run that ended for one of these reasons shows that the cluster cannot sustain the load. */
@@ -106,7 +106,18 @@ record KubernetesAnswer(ScenarioResult row) {
                                     + loads.get(i).value()
                                     + " with "
                                     + answers.get(i).members()))
-            .collect(Collectors.joining(", ", "Sufficient: ", "."));
+            .collect(Collectors.joining(", ", "Sufficient: ", "." + requiredQuota(answers)));
+  }
+
+  /** For the largest database, with a leading space; may be empty. */
+  private static String requiredQuota(List<KubernetesAnswer> answers) {
+    return answers.stream()
+        .flatMap(answer -> answer.largest().stream())
+        .map(MemberStatus::dbSizeBytes)
+        .max(Long::compare)
+        .flatMap(RequiredQuota::sentence)
+        .map(" "::concat)
+        .orElse("");
   }
 
   private static boolean applies(Scenario test) {
@@ -121,6 +132,7 @@ record KubernetesAnswer(ScenarioResult row) {
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; "));
     return verdict()
+        + requiredQuota(List.of(this))
         + (details.isEmpty() ? "" : " " + RowWords.capitalized(details) + ".")
         + String.format(
             Locale.ROOT,

@@ -41,7 +41,9 @@ public record StorageAnswer(
     List<String> sentences = new ArrayList<>(problems(result, events));
     sentences.addAll(targets(result));
     if (!sizes.isEmpty()) {
-      sentences.addAll(largest(sizes.get(sizes.size() - 1)));
+      StorageSize largest = sizes.get(sizes.size() - 1);
+      sentences.addAll(largest(largest));
+      RequiredQuota.sentence(largest.database().sizeBytes()).ifPresent(sentences::add);
     }
     if (sentences.isEmpty()) {
       sentences.add("The run stopped before the first event.");
