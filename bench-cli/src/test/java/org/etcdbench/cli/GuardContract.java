@@ -210,6 +210,7 @@ abstract class GuardContract {
       EntryPoint.Outcome outcome = call("operation: put, target: all", 50, length);
 
       if (observes) {
+        assertThat(outcome.codes()).contains(Finding.Code.LOAD_PAUSED);
         assertThat(outcome.saved().orElseThrow().scenarios().get(0).runs().get(0).measured())
             .as("the load via %s was paused", link.url())
             .singleElement()

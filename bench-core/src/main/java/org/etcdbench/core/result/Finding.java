@@ -161,7 +161,11 @@ public record Finding(Code code, String message) {
     /** What the imitated API servers did besides the load: lists, compaction and retries. */
     API_SERVERS(Severity.NOTE),
     /** An imitated API server could not list its keys or compact the history. */
-    API_SERVER_FAILED(Severity.NOTE);
+    API_SERVER_FAILED(Severity.NOTE),
+    /**
+     * An observation paused its load for other clients, so outages in that time were not measured.
+     */
+    LOAD_PAUSED(Severity.NOTE);
 
     private final Severity severity;
 

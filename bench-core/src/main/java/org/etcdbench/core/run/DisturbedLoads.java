@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,6 +50,7 @@ final class DisturbedLoads implements AutoCloseable {
   private final Map<Scenario, Row> rows = new LinkedHashMap<>();
   private final Deque<DisturbedLoad> running = new ArrayDeque<>();
   private int begins;
+  private long pausedNs;
   private long auditedWrites;
 
   /** What one load has measured so far. */
@@ -170,6 +172,7 @@ final class DisturbedLoads implements AutoCloseable {
           List<Finding> findings =
               new ArrayList<>(Caveats.of(session.clusters(), cluster, scenario));
           findings.addAll(ofCluster);
+          pauseFinding().ifPresent(findings::add);
           LearnerChecks.leftOut(scenario.target(), monitor.guards().learners())
               .ifPresent(findings::add);
           findings.addAll(row.findings);
@@ -212,7 +215,20 @@ final class DisturbedLoads implements AutoCloseable {
 
   /** Marks a time without load, so that it does not count as an outage. */
   void paused(long fromNs, long toNs) {
+    pausedNs += toNs - fromNs;
     logs.values().forEach(log -> log.paused(fromNs - originNs, toNs - originNs));
+  }
+
+  private Optional<Finding> pauseFinding() {
+    return pausedNs == 0
+        ? Optional.empty()
+        : Optional.of(
+            new Finding(
+                Finding.Code.LOAD_PAUSED,
+                String.format(
+                    Locale.ROOT,
+                    "The load was paused for %.1f s because other clients were slow. Outages in that time were not measured; to measure them, use --stop-if never",
+                    pausedNs / 1e9)));
   }
 
   /** The requests of each operation. */

@@ -42,7 +42,8 @@ public record DisturbAnswer(
     String title, Standing standing, List<String> sentences, List<DisturbStep> steps) {
   private static final int SECONDS_PER_MINUTE = 60;
   private static final Set<Finding.Code> LIMITS =
-      EnumSet.of(Finding.Code.MEMBER_UNOBSERVED, Finding.Code.LEARNER_LEFT_OUT);
+      EnumSet.of(
+          Finding.Code.MEMBER_UNOBSERVED, Finding.Code.LEARNER_LEFT_OUT, Finding.Code.LOAD_PAUSED);
 
   private static final Set<Finding.Code> WARNINGS =
       EnumSet.of(Finding.Code.COMPACTION_BUG, Finding.Code.DB_SIZE_DIFFERS);
@@ -224,6 +225,12 @@ public record DisturbAnswer(
     return effects(result, disturbed).tooNoisy() ? Standing.NOISY : Standing.RESULT;
   }
 
+  private static boolean wasPaused(BenchResult result) {
+    return result.scenarios().stream()
+        .flatMap(row -> row.verdict().findings().stream())
+        .anyMatch(finding -> finding.code() == Finding.Code.LOAD_PAUSED);
+  }
+
   private static boolean lacksAudit(BenchResult result, DisturbResult disturbed) {
     return disturbed.audited().isEmpty()
         && result.scenarios().stream().anyMatch(row -> row.scenario().writes());
@@ -264,7 +271,10 @@ public record DisturbAnswer(
     }
     sentences.addAll(findings(result));
     boolean noisy = standing(result, disturbed) == Standing.NOISY;
-    sentences.addAll(noisy ? 0 : sentences.size(), effects(result, disturbed).sentences());
+    // a pause starts when the cluster is slow, so it hides the longest outages
+    if (!wasPaused(result)) {
+      sentences.addAll(noisy ? 0 : sentences.size(), effects(result, disturbed).sentences());
+    }
     for (DisturbedEvent event : DisturbedEvent.of(disturbed.steps())) {
       join(event, disturbed.steps()).ifPresent(sentences::add);
     }
