@@ -147,7 +147,7 @@ class CaptureRunIT {
             "-p",
             "measurement.iterations=1",
             "-p",
-            "measurement.time=3s",
+            "measurement.time=1s",
             "--out",
             results.toString())
         .measures(results);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
+import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class InterruptionIT {
   }
 
   @Test
+  @SystemTest
   void saysWhatACommandMayLeaveThatDoesNotEndInTime() throws Exception {
     try (Child child = start("keys may be left under /etcd-bench/x/")) {
       child.signal("INT");
@@ -41,6 +43,7 @@ class InterruptionIT {
   }
 
   @Test
+  @SystemTest
   void givesUpACommandThatLeavesNothingToo() throws Exception {
     try (Child child = start()) {
       child.signal("TERM");

@@ -217,6 +217,7 @@ class LauncherIT {
     "ETCD_BENCH_JAVA_OPTS, -XX:+UseG1GC, --version, G1",
     "JAVA_TOOL_OPTIONS, -Xms600m -XX:+UseGCOverheadLimit, --version, Serial"
   })
+  @SystemTest
   void startsWithTheCollectorAndHeapThatTheUserSelects(
       String variable, String options, String args, String collector) throws Exception {
     Map<String, String> environment =

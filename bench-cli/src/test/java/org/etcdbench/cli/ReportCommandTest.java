@@ -11,8 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reports of a stored result: in other formats, and as files. */
 class ReportCommandTest {
-  private static final String ID = "20261128T074505Z-cluster-size";
-  private static final Path REFERENCE = Repo.root().resolve("bench-core/src/test/results");
+  private static final String ID = "20261225T181700Z-workers";
+  private static final Path REFERENCE =
+      Repo.root()
+          .resolve("bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c/workers");
 
   @TempDir private Path directory;
 
@@ -111,13 +113,13 @@ class ReportCommandTest {
   }
 
   private Path copyWithId(String id) throws IOException {
-    String json = Files.readString(REFERENCE.resolve(ID).resolve("run.json"));
+    String json = Files.readString(REFERENCE.resolve("run.json"));
     return Files.writeString(
         directory.resolve("copy.json"), json.replaceFirst('"' + ID + '"', '"' + id + '"'));
   }
 
   private static String reference() {
-    return REFERENCE.resolve(ID).toString();
+    return REFERENCE.toString();
   }
 
   private static CliRun report(String result, String... more) {

@@ -11,6 +11,7 @@ import org.etcdbench.core.coordination.CoordinatedLoad.Measured;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.tier.TimingTest;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * and some reads however many wait: the rate of one lock follows from that. That holds of a line
  * that takes longer than the 100 ms after which members turn to a new watcher of a past revision.
  */
+@SystemTest
 class ContendedLockIT {
   private static final IterationLength LENGTH = new IterationLength.Time(Duration.ofSeconds(3));
 

@@ -51,6 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real members that join, change places and die while writes go on. */
 @Timeout(180)
+@SystemTest
 class DisturbBenchmarkIT {
   private static final IterationLength SECOND = new IterationLength.Time(Duration.ofSeconds(1));
 
@@ -91,7 +92,6 @@ class DisturbBenchmarkIT {
   }
 
   @Test
-  @SystemTest
   void aMemberJoinsAndTheLeaderIsKilledWithoutALostWrite() throws Exception {
     try (LocalClusters clusters = clusters("--snapshot-count=100")) {
       BenchResult result =
@@ -122,7 +122,6 @@ class DisturbBenchmarkIT {
   }
 
   @Test
-  @SystemTest
   void doesNotCallLostWhatAMemberThatIsCutOffHasYetToHearOf() throws Exception {
     PeerDelay least = new PeerDelay(Duration.ofNanos(100_000), Duration.ZERO);
     try (LocalClusters clusters =

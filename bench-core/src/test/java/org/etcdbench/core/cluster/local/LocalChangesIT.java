@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What whoever runs a cluster does to it, done to real members on loopback. */
 @Timeout(120)
+@SystemTest
 class LocalChangesIT {
 
   @TempDir(factory = EtcdForTests.TempDirs.class)
@@ -41,7 +42,6 @@ class LocalChangesIT {
   }
 
   @Test
-  @SystemTest
   void stopsAndStartsAMemberHandsOverAndTakesOneOut() throws Exception {
     try (LocalClusters clusters =
             LocalClusters.prepare(

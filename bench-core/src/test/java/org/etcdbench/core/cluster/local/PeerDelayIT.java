@@ -13,12 +13,14 @@ import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.PeerDelayResult;
 import org.etcdbench.core.scenario.PeerDelay;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What members that are kept apart take longer for, against others that are side by side. */
+@SystemTest
 class PeerDelayIT {
   private static final double TEN_MS = 10e6;
   private static final int REQUESTS = 150;
