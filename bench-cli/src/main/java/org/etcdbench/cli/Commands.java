@@ -44,7 +44,6 @@ final class Commands {
       Set.of(
           ReportCommand.class,
           CompareCommand.class,
-          PredictCommand.class,
           GateCommand.class,
           TrendCommand.class,
           ImportCommand.class,

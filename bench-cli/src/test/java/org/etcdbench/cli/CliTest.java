@@ -110,4 +110,13 @@ class CliTest {
     assertThat(run.out()).isEmpty();
     assertThat(run.err()).contains(words);
   }
+
+  @Test
+  void aSignalWaitsForPredictBecauseItCanStartProbesOnHosts() {
+    assertThat(
+            Commands.needsCleanup(
+                DocsTest.commandLine().parseArgs("predict", "result", "--hosts", "h1")))
+        .isTrue();
+    assertThat(Commands.needsCleanup(DocsTest.commandLine().parseArgs("logs"))).isFalse();
+  }
 }

@@ -88,7 +88,9 @@ public final class SizeSentences {
     if (base.result().throttled() || other.result().throttled()) {
       parts.add("latency is throttled");
     }
-    beyondCpuShares(base, other).ifPresent(parts::add);
+    if (base.result().verdict().valid() && other.result().verdict().valid()) {
+      beyondCpuShares(base, other).ifPresent(parts::add);
+    }
     new CauseWords(other.result()).text().ifPresent(parts::add);
     Growth.of(base.result(), other.result()).ifPresent(parts::add);
     Stream.of(base, other).flatMap(row -> doubt(row).stream()).forEach(parts::add);

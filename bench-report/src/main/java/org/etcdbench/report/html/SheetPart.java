@@ -190,13 +190,13 @@ final class SheetPart {
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(", "));
     return picture(
-        new Group(title + quota(whole), tests), test -> test.part() ? test.operation() : ALL);
+        new Group(withQuota(title, whole), tests), test -> test.part() ? test.operation() : ALL);
   }
 
   /** Tests of one load share a scale, or else those of one name. */
   private List<Picture> ofOthers(List<TestRow> tests) {
     boolean byLoad = distinct(tests, TestRow::load) <= distinct(tests, TestRow::name);
-    Function<TestRow, String> title = test -> (byLoad ? test.load() : test.name()) + quota(test);
+    Function<TestRow, String> title = test -> withQuota(byLoad ? test.load() : test.name(), test);
     Function<TestRow, String> name = byLoad ? TestRow::name : TestRow::load;
     Map<String, List<TestRow>> groups =
         tests.stream()
@@ -210,11 +210,12 @@ final class SheetPart {
         .toList();
   }
 
-  private String quota(TestRow test) {
-    if (!test.quota().isEmpty()) {
-      return ", " + test.quota();
-    }
-    return distinct(summary.tests(), TestRow::quota) > 1 ? ", no CPU quota" : "";
+  private String withQuota(String title, TestRow test) {
+    boolean onlyOthersHaveOne =
+        test.quota().isEmpty() && distinct(summary.tests(), TestRow::quota) > 1;
+    return Stream.of(title, onlyOthersHaveOne ? "no CPU quota" : test.quota())
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(", "));
   }
 
   private static long distinct(List<TestRow> tests, Function<TestRow, String> of) {

@@ -36,7 +36,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
     WORSE,
     /** Not significant, and 5% at the most. */
     SAME,
-    /** Not significant, but it may be larger than 5%, or its interval excludes no change. */
+    /** Not significant, but it may be larger than 5%, or its interval excludes a ratio of 1. */
     UNCLEAR,
     /** There are too few runs to tell. */
     PRELIMINARY,

@@ -89,7 +89,7 @@ final class Headlines {
     return figure.source().row().result().scenario();
   }
 
-  /** What the intervals are, and the conditions of their tests; may be empty. */
+  /** The confidence level and the test conditions, as a sentence; may be empty. */
   String certainty() {
     boolean intervals =
         figures.stream().anyMatch(one -> one.interval95().isPresent() && !showsContention(one));
