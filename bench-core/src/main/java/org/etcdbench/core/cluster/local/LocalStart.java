@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.cluster.relay.Relay;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +115,32 @@ final class LocalStart {
   private void awaitReady(LocalAccess as, GrpcControlPlane control)
       throws ClusterException, IOException, InterruptedException {
     new Readiness(endpoints(), as, time, restore.map(Restore::patience).orElse(Duration.ZERO))
-        .await(control, this::requireAll);
+        .await(control, this::requireAll, members -> members.healthy() && areOwn(members));
+  }
+
+  /**
+   * Whether each client port is served by the member with the matching peer URL. Another etcd that
+   * took the port responds even before the new member has failed to listen on it.
+   */
+  private boolean areOwn(GrpcControlPlane control) {
+    Map<String, List<String>> peerUrlsById = new HashMap<>();
+    try {
+      control
+          .members()
+          .forEach(
+              member ->
+                  peerUrlsById.put(Long.toHexString(member.getID()), member.getPeerURLsList()));
+    } catch (ClusterException e) {
+      // another etcd may refuse to list its members
+      return false;
+    }
+    List<MemberStatus> statuses = control.statuses();
+    return places.stream()
+        .allMatch(
+            place ->
+                peerUrlsById
+                    .getOrDefault(statuses.get(place.index()).id(), List.of())
+                    .contains(launcher.peerUrl(place)));
   }
 
   private void copyDatabase() throws IOException {

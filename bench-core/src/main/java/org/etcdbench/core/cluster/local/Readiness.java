@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.GrpcControlPlane;
@@ -52,21 +53,28 @@ public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time,
    */
   public void await(GrpcControlPlane control, Watch watch)
       throws ClusterException, IOException, InterruptedException {
+    await(control, watch, GrpcControlPlane::healthy);
+  }
+
+  /** The same with a stricter health check, which passes before anything is written. */
+  void await(GrpcControlPlane control, Watch watch, Predicate<GrpcControlPlane> healthy)
+      throws ClusterException, IOException, InterruptedException {
     Optional<Credentials> root = access.root();
     if (root.isPresent()) {
       try (GrpcControlPlane nobody = new GrpcControlPlane(endpoints, access.beforeUsers(), time)) {
-        awaitHealthy(nobody, watch);
+        awaitHealthy(nobody, watch, healthy);
         nobody.enableAuth(root.get());
       }
       control.authenticate();
     }
-    awaitHealthy(control, watch);
+    awaitHealthy(control, watch, healthy);
   }
 
-  private void awaitHealthy(GrpcControlPlane control, Watch watch)
+  private void awaitHealthy(
+      GrpcControlPlane control, Watch watch, Predicate<GrpcControlPlane> healthy)
       throws ClusterException, IOException, InterruptedException {
     long startedNs = time.nanoTime();
-    while (!control.healthy()) {
+    while (!healthy.test(control)) {
       watch.requireAll();
       if (time.nanoTime() - startedNs > LIMIT.plus(loading).toNanos()) {
         throw new NotReadyException(
@@ -77,5 +85,6 @@ public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time,
       }
       time.sleep(POLL);
     }
+    watch.requireAll();
   }
 }

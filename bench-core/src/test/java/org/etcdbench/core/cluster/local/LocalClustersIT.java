@@ -130,6 +130,22 @@ class LocalClustersIT {
 
   @Test
   @SystemTest
+  void doesNotMistakeAnotherEtcdOnItsPortForItsMember() throws Exception {
+    Deque<List<Integer>> picks = new ArrayDeque<>();
+    Ports ports = count -> picks.isEmpty() ? Ports.FREE.pick(count) : picks.remove();
+    try (LocalClusters clusters = prepare(ports, DeathGuard.best());
+        Cluster other = clusters.open(1, "other")) {
+      picks.add(List.of(other.endpoints().get(0).uri().getPort(), Ports.FREE.pick(1).get(0)));
+
+      try (Cluster cluster = clusters.open(1, "own")) {
+        assertThat(cluster.endpoints()).doesNotContainAnyElementsOf(other.endpoints());
+        assertThat(cluster.gone()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  @SystemTest
   void givesUpAfterThreeTriesAndLeavesNothing() throws Exception {
     try (ServerSocket taken = occupy()) {
       List<Integer> counts = new ArrayList<>();
