@@ -118,7 +118,8 @@ final class ClusterFactory {
         new DatabaseCache(
             cache.get().directory(),
             cache.get().limitBytes(),
-            new DatabaseBuilder(etcd, result.directory().resolve(FAILED_LOGS), options.time())));
+            new DatabaseBuilder(etcd, result.directory().resolve(FAILED_LOGS), options.time()),
+            listener::warning));
   }
 
   private SshMembers members(

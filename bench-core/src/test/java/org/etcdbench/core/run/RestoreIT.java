@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,6 +50,7 @@ class RestoreIT {
   private Path directory;
 
   private final AtomicInteger builds = new AtomicInteger();
+  private final List<String> warnings = new ArrayList<>();
 
   private static InitialData data(Database database) throws ProfileException {
     Scenario reads =
@@ -65,7 +68,8 @@ class RestoreIT {
     return new DatabaseCache(
         directory.resolve("databases"),
         1L << 30,
-        new DatabaseBuilder(etcd, directory.resolve("failed"), Time.SYSTEM));
+        new DatabaseBuilder(etcd, directory.resolve("failed"), Time.SYSTEM),
+        warnings::add);
   }
 
   private LocalClusters clusters(EtcdBinary etcd) throws Exception {
@@ -177,12 +181,16 @@ class RestoreIT {
               FileChannel.open(
                   files.filter(one -> one.toString().endsWith(".db")).findFirst().orElseThrow(),
                   StandardOpenOption.WRITE)) {
-        file.truncate(1 << 20);
+        file.write(StandardCharsets.UTF_8.encode("damaged"), file.size() / 2);
       }
       try (DatabaseCache cache = cache(etcd)) {
         open(clusters, Optional.of(cache), 1, false, small).close();
       }
       assertThat(builds).hasValue(2);
+      assertThat(warnings)
+          .singleElement()
+          .asString()
+          .contains(directory.resolve("databases").toString());
     }
   }
 

@@ -32,7 +32,6 @@ final class BoltFile {
   private static final int VERSION_AT = 20;
   private static final int PAGE_SIZE_AT = 24;
   private static final int ROOT_AT = 32;
-  private static final int HIGH_WATER_AT = 56;
   private static final int TRANSACTION_AT = 64;
   private static final int META_BYTES = 80;
 
@@ -61,16 +60,6 @@ final class BoltFile {
         channel.write(root, rootAt + root.position());
       }
       channel.force(true);
-    }
-  }
-
-  /** Whether the file is a database, and has all the pages that it refers to. */
-  static boolean isComplete(Path file) {
-    try (FileChannel channel = FileChannel.open(file)) {
-      ByteBuffer meta = newestMeta(channel);
-      return channel.size() >= meta.getLong(HIGH_WATER_AT) * meta.getInt(PAGE_SIZE_AT);
-    } catch (IOException e) {
-      return false;
     }
   }
 

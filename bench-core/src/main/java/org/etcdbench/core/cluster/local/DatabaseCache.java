@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster.local;
 
 import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.DatabaseImages;
@@ -21,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * Keeps built databases between invocations, and deletes the least recently used ones above a
  * limit. A file that is in use has a hard link in this process's own directory, so deleting it from
  * the cache never disturbs a run.
+ *
+ * <p>bbolt has no checksums for data pages, so each file's name ends with a checksum of its
+ * contents.
  */
 public final class DatabaseCache implements DatabaseImages {
   private static final Logger log = LoggerFactory.getLogger(DatabaseCache.class);
@@ -30,10 +35,18 @@ public final class DatabaseCache implements DatabaseImages {
   private final Path root;
   private final long limitBytes;
   private final DatabaseBuilder builder;
+  private final Consumer<String> warnings;
   private @Nullable WorkDirectory own;
 
   /** A cache in a directory that is created when it is first needed. */
   public DatabaseCache(Path root, long limitBytes, DatabaseBuilder builder) {
+    this(root, limitBytes, builder, log::warn);
+  }
+
+  /** The same, with a receiver for warnings about damaged files. */
+  public DatabaseCache(
+      Path root, long limitBytes, DatabaseBuilder builder, Consumer<String> warnings) {
+    this.warnings = warnings;
     this.root = root;
     this.limitBytes = limitBytes;
     this.builder = builder;
@@ -43,16 +56,16 @@ public final class DatabaseCache implements DatabaseImages {
   public synchronized Path get(String contents, long expectedBytes, Filler filler)
       throws ClusterException, InterruptedException {
     String hash = Hashing.sha256().hashString(contents, StandardCharsets.UTF_8).toString();
-    String name = builder.etcd().version() + "-" + hash.substring(0, NAME_CHARS) + SUFFIX;
+    String name = builder.etcd().version() + "-" + hash.substring(0, NAME_CHARS);
     try {
       if (own == null) {
         own = WorkDirectory.create(root);
       }
-      Path held = own.path().resolve(name);
+      Path held = own.path().resolve(name + SUFFIX);
       if (!Files.exists(held)) {
-        if (!take(root.resolve(name), held)) {
+        if (!take(name, held)) {
           builder.build(held, own.path().resolve("build"), expectedBytes, filler);
-          publish(held, root.resolve(name));
+          publish(name, held);
         }
         Files.setLastModifiedTime(held, FileTime.from(builder.time().now()));
         evict(root, limitBytes);
@@ -69,23 +82,44 @@ public final class DatabaseCache implements DatabaseImages {
     }
   }
 
-  private static boolean take(Path cached, Path held) throws IOException {
-    try {
-      Files.createLink(held, cached);
-    } catch (NoSuchFileException e) {
-      return false;
+  private boolean take(String name, Path held) throws IOException {
+    for (Path cached : filesOf(name)) {
+      try {
+        Files.createLink(held, cached);
+      } catch (NoSuchFileException e) {
+        // another process has just evicted it
+        continue;
+      }
+      if (cached.equals(pathWithChecksum(name, held))) {
+        return true;
+      }
+      warnings.accept(
+          "the cached database " + cached + " is damaged (checksum mismatch); rebuilding it");
+      Files.delete(held);
+      Files.deleteIfExists(cached);
     }
-    if (BoltFile.isComplete(held)) {
-      return true;
-    }
-    Files.delete(held);
-    Files.deleteIfExists(cached);
     return false;
   }
 
-  private static void publish(Path held, Path cached) throws IOException {
+  private List<Path> filesOf(String name) throws IOException {
+    try (Stream<Path> files = Files.list(root)) {
+      return files
+          .filter(file -> String.valueOf(file.getFileName()).startsWith(name + "-"))
+          .toList();
+    }
+  }
+
+  private Path pathWithChecksum(String name, Path database) throws IOException {
+    return root.resolve(
+        name + "-" + MoreFiles.asByteSource(database).hash(Hashing.crc32()) + SUFFIX);
+  }
+
+  private void publish(String name, Path held) throws IOException {
+    Path cached = pathWithChecksum(name, held);
     try {
-      Files.createLink(cached, held);
+      if (filesOf(name).isEmpty()) {
+        Files.createLink(cached, held);
+      }
     } catch (FileAlreadyExistsException e) {
       log.debug("another process has built {} meanwhile", cached, e);
     }

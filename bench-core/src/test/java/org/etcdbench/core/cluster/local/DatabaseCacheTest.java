@@ -36,7 +36,6 @@ class DatabaseCacheTest {
   void changesNothingInAFileThatIsNotADatabase() throws IOException {
     file("other.db", 8192, 1);
 
-    assertThat(BoltFile.isComplete(root.resolve("other.db"))).isFalse();
     assertThatThrownBy(() -> BoltFile.detach(root.resolve("other.db")))
         .hasMessageContaining("not a bbolt database");
     assertThat(root.resolve("other.db")).hasBinaryContent(new byte[8192]);
