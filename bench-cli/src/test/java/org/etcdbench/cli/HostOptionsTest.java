@@ -27,6 +27,8 @@ class HostOptionsTest {
           run quick --no-tls                                            | --no-tls requires --hosts
           run quick --placement fixed                                   | --placement requires --hosts
           run quick --hosts h1,h2,h3                                    | 7 members need 7 hosts, but only 3 are listed (h1, h2, h3); add hosts, or choose smaller sizes, as in --cluster ssh:1,3
+          run quick --cluster ssh:3,7 --hosts h1,h2,h3,h4,h5            | as in --cluster ssh:3,5
+          run quick --cluster ssh:7 --hosts h1,h2,h3,h4,h5,h6           | as in --cluster ssh:5
           run quick --hosts @missing.txt                                | missing.txt: no such file
           run quick --hosts h1 --ssh-config missing                     | --ssh-config: missing is not a readable file
           run quick --hosts h1 --ports 80,81                            | --ports must be different numbers in 1024..65535

@@ -283,6 +283,7 @@ class ArchitectureTest {
             "access..",
             "driver",
             "result",
+            "result.member..",
             "scenario..",
             "text..",
             "time.."));

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ssh.SshSettings;
@@ -59,10 +61,27 @@ record HostPlanner(Site.Hosts site) {
               + (listed == 1 ? " is" : " are")
               + " listed ("
               + site.ssh().names()
-              + "); add hosts, or choose smaller sizes, as in --cluster ssh:"
-              + (listed == 1 ? "1" : "1," + listed));
+              + "); add hosts"
+              + smallerSizesAdvice(plan.sizes(), needed - listed));
     }
     return plan.onHosts(site.security());
+  }
+
+  /** Keeps the sizes that fit, and replaces the others with the largest odd size that does. */
+  private static String smallerSizesAdvice(List<Integer> sizes, int missingHosts) {
+    int limit = Collections.max(sizes) - missingHosts;
+    if (limit < 1) {
+      return "";
+    }
+    int largestOdd = limit % 2 == 0 ? limit - 1 : limit;
+    SortedSet<Integer> fitting = new TreeSet<>();
+    sizes.forEach(size -> fitting.add(size <= limit ? size : largestOdd));
+    if (sizes.size() > 1 && fitting.size() == 1) {
+      // a comparison needs a second size
+      fitting.add(Math.max(1, largestOdd - 2));
+    }
+    return ", or choose smaller sizes, as in --cluster ssh:"
+        + fitting.stream().map(String::valueOf).collect(Collectors.joining(","));
   }
 
   static Stream<DisturbEvent> events(Plan plan) {

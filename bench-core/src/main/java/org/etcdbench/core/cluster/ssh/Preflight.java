@@ -74,16 +74,16 @@ record Preflight(
             },
             problems::add);
     LifetimeReader metrics = new LifetimeReader(deployment.access().access(), deployment.time());
-    List<Timings> timings =
-        Parallel.collect(
-            reached,
-            probe ->
-                new Timings(
-                    probe.host(),
-                    syncMs(probe, metrics),
-                    Objects.requireNonNull(fromHere.get(probe.host().name())),
-                    Objects.requireNonNull(roundTrips.get(probe.host().name()))),
-            problems::add);
+    List<Timings> timings = new ArrayList<>();
+    SyncTimes.measureMs(reached, probe -> syncMs(probe, metrics), problems::add)
+        .forEach(
+            (probe, syncMs) ->
+                timings.add(
+                    new Timings(
+                        probe.host(),
+                        syncMs,
+                        Objects.requireNonNull(fromHere.get(probe.host().name())),
+                        Objects.requireNonNull(roundTrips.get(probe.host().name())))));
     Parallel.collect(probes, this::stop, problems::add);
     return timings;
   }
