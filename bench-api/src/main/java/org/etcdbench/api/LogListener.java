@@ -1,7 +1,9 @@
 package org.etcdbench.api;
 
 import org.etcdbench.api.runner.RunnerListener;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Scenario;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,5 +30,10 @@ final class LogListener implements RunnerListener, RunListener {
   @Override
   public void aftermath(String sentence) {
     warning(sentence);
+  }
+
+  @Override
+  public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
+    progress("Replacing a run of " + scenario.id() + ": " + spoiled.reason().message());
   }
 }

@@ -1,8 +1,18 @@
 package org.etcdbench.api.runner;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.run.Benchmark;
+import org.etcdbench.core.run.Forks;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.Session;
 
 /**
  * That this process measures one repetition for another, which puts them together. The environment
@@ -22,6 +32,22 @@ public record Fork(int repetition, Path folder) {
     return repetition == null || folder == null
         ? Optional.empty()
         : Optional.of(new Fork(Integer.parseInt(repetition), Path.of(folder)));
+  }
+
+  /**
+   * Its benchmark. The parent's checkpoint is two levels above the folder; see {@link ForkRunner}.
+   */
+  Benchmark benchmark(Plan plan, Session session) {
+    Path checkpoint = folder.resolve("../..").resolve(ResultStore.RUN_JSON);
+    try {
+      List<BenchResult> earlier =
+          plan.maxReplacements() > 0 && Files.exists(checkpoint)
+              ? List.of(ResultStore.load(checkpoint))
+              : List.of();
+      return Forks.benchmark(plan, session, repetition, earlier);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Has this thread interrupted, as by Ctrl-C, when nobody is left who wants the result. */

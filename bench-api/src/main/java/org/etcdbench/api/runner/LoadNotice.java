@@ -32,7 +32,17 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
   /** For tests that run one after the other. */
   List<String> ofRuns() {
     int tests = plan.scenarios().size();
-    return lines(
+    Plan most = plan.withAllReplacements();
+    LoadNotice worstCase = new LoadNotice(cluster, most, LoadFootprint.of(most));
+    String replacing =
+        plan.maxReplacements() == 0
+            ? ""
+            : ", or "
+                + worstCase.time()
+                + " if "
+                + Decimals.count(plan.maxReplacements(), "spoiled run")
+                + " of every test must be replaced";
+    return worstCase.lines(
         Decimals.count(tests, "test")
             + " x "
             + Decimals.count(plan.runs(), "run")
@@ -40,7 +50,8 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             + rate()
             + "; about "
             + time()
-            + " in total",
+            + " in total"
+            + replacing,
         stops());
   }
 

@@ -109,12 +109,18 @@ record Planner(
       throw new RunRefusedException(
           "forks are available only on the command line; set runs instead");
     }
-    Integer repetition = Fork.of(options.environment()).map(Fork::repetition).orElse(null);
+
     return announced(
-        new Job(plan.source().name(), plan, options.site()),
+        new Job(plan.source().name(), plan, plan.withAllReplacements(), options.site()),
         gentle,
         List.of(),
-        (sessions, listener) -> List.of(new Benchmark(plan, sessions.get(0), repetition).run()));
+        (sessions, listener) -> List.of(benchmark(plan, sessions.get(0)).run()));
+  }
+
+  private Benchmark benchmark(Plan plan, Session session) {
+    return Fork.of(options.environment())
+        .map(fork -> fork.benchmark(plan, session))
+        .orElseGet(() -> new Benchmark(plan, session, null));
   }
 
   /** A resumed result has the gentle load among its overrides, where it looks like the user's. */
@@ -160,7 +166,12 @@ record Planner(
     warnings.addAll(planner.warnings());
     Plan added = planner.added();
     return announced(
-        new Job(plan.source().name(), added, added, options.site(), asked.resumed()),
+        new Job(
+            plan.source().name(),
+            added,
+            added.withAllReplacements(),
+            options.site(),
+            asked.resumed()),
         gentle,
         warnings,
         (sessions, listener) -> List.of(planner.run(sessions.get(0), listener)));

@@ -136,14 +136,24 @@ final class RepetitionPlanner {
                 session.ownDrivers(),
                 session.crew(),
                 session.images()),
-            asked.resumed().map(resumed -> resumed.stored().withFirstRuns(bounds.before())))
-        .run(
-            bounds.before(),
-            (soFar, done) -> {
-              int expected = schedule.expectedRuns(soFar, done);
-              listener.runsExpected(bounds.before(), expected);
-              return expected;
-            });
+            asked.resumed().map(Resumption::stored))
+        .run(bounds.before(), reporting(schedule, listener));
+  }
+
+  private RepeatedBenchmark.Schedule reporting(RunSchedule schedule, RunnerListener listener) {
+    return new RepeatedBenchmark.Schedule() {
+      @Override
+      public int expectedRuns(BenchResult soFar, int done) {
+        int expected = schedule.expectedRuns(soFar, done);
+        listener.runsExpected(bounds.before(), expected);
+        return expected;
+      }
+
+      @Override
+      public boolean hasTimeForReplacements() {
+        return schedule.hasTimeForReplacements();
+      }
+    };
   }
 
   private List<String> introduction() {

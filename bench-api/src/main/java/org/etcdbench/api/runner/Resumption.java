@@ -163,7 +163,10 @@ public final class Resumption {
         : new LocalEtcd(null, version, asked.workDir());
   }
 
-  /** How many repetitions, counted from the first, have an uninterrupted run of every test. */
+  /**
+   * How many repetitions, counted from the first, ran every test without an interruption or a lost
+   * host.
+   */
   int finishedRuns(Plan plan) {
     int finished = 0;
     while (isFinished(plan, finished + 1)) {
@@ -175,14 +178,14 @@ public final class Resumption {
   private boolean isFinished(Plan plan, int repetition) {
     return stored.scenarios().stream()
         .filter(
-            row ->
-                row.runs().stream().anyMatch(run -> run.run() == repetition && !interrupted(run)))
+            row -> row.runs().stream().anyMatch(run -> run.run() == repetition && !cutShort(run)))
         .map(ScenarioResult::scenario)
         .toList()
         .containsAll(plan.scenarios());
   }
 
-  private static boolean interrupted(RunResult run) {
-    return run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED);
+  private static boolean cutShort(RunResult run) {
+    return !run.lostHosts().isEmpty()
+        || run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED);
   }
 }

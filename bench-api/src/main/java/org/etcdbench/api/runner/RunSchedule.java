@@ -50,6 +50,12 @@ final class RunSchedule implements RepeatedBenchmark.Schedule, RunListener {
             PrecisionStatus.of(soFar).map(status -> wanted(status, done)).orElse(bounds.most()));
   }
 
+  @Override
+  public boolean hasTimeForReplacements() {
+    long neededNs = time.nanoTime() - startNs + 2 * longestNs;
+    return goal.map(limited -> neededNs <= limited.maxTime().toNanos()).orElse(true);
+  }
+
   /** The generator's warm-up uses up time, but is not part of a repetition. */
   @Override
   public void runStarted(Scenario scenario, int run, int position, int total) {

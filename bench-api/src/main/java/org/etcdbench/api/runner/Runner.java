@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -69,11 +70,12 @@ public final class Runner {
                     disturb.variants(),
                     new Experiment.Disturb(disturb.allowQuorumLoss(), List.of()))
             : new Planner(options, existing, clusters, progress).plan(experiment);
-    return new Runner(options, withHostNotice(planned, options), clusters);
+    return new Runner(options, withHostNotice(planned, experiment, options), clusters);
   }
 
   /** Only the process that the user started asks before it logs in to hosts. */
-  private static Planner.Planned withHostNotice(Planner.Planned planned, RunOptions options) {
+  private static Planner.Planned withHostNotice(
+      Planner.Planned planned, Experiment experiment, RunOptions options) {
     boolean first =
         Fork.of(options.environment()).isEmpty()
             && options.worker().filter(seat -> seat.share().index() > 0).isEmpty();
@@ -81,13 +83,18 @@ public final class Runner {
       return planned;
     }
     RunPreview preview = planned.preview();
+    Plan plan = preview.plan();
+    boolean replaces =
+        !(experiment instanceof Experiment.Capacity) && plan.source().script().isEmpty();
+    List<String> notice = new ArrayList<>(new HostPlanner(hosts).notice(preview.expected()));
+    if (replaces && plan.maxReplacements() > 0) {
+      Duration extra =
+          preview.expected().multipliedBy(plan.maxReplacements()).dividedBy(plan.runs());
+      notice.add("Replacing spoiled runs can add up to " + (extra.toMinutes() + 1) + " min.");
+    }
     return new Planner.Planned(
         planned.jobs(),
-        new RunPreview(
-            preview.plans(),
-            preview.expected(),
-            new HostPlanner(hosts).notice(preview.expected()),
-            preview.warnings()),
+        new RunPreview(preview.plans(), preview.expected(), notice, preview.warnings()),
         planned.body());
   }
 

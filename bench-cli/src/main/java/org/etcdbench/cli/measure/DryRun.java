@@ -133,6 +133,14 @@ final class DryRun {
 
   private static void printAssumptions(Plan plan, PrintWriter out) {
     List<String> lines = new ArrayList<>();
+    if (plan.maxReplacements() > 0) {
+      lines.add(
+          "Replacing spoiled runs, at most "
+              + plan.maxReplacements()
+              + " per test, can add "
+              + Clock.text(Estimate.ofRuns(plan.withAllReplacements()).minus(Estimate.ofRuns(plan)))
+              + ".");
+    }
     if (plan.forked()) {
       lines.add(
           "Each repetition runs in a separate process with its own warm-up; use --runs N to run them all in one process.");

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
@@ -167,5 +168,11 @@ final class Progress implements RunListener {
         err.println("# INVALID " + finding.code() + ": " + finding.message());
       }
     }
+  }
+
+  @Override
+  public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
+    timeLeft.runReplaced(scenario);
+    err.println("# Replacing this run: " + spoiled.reason().message());
   }
 }

@@ -10,6 +10,7 @@ import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
@@ -188,6 +189,12 @@ final class ProgressLine implements RunListener {
         say("INVALID " + finding.code() + ": " + finding.message());
       }
     }
+  }
+
+  @Override
+  public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
+    timeLeft.runReplaced(scenario);
+    say(run + ": replacing this run: " + spoiled.reason().message());
   }
 
   @Override

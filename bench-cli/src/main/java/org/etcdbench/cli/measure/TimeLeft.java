@@ -17,6 +17,8 @@ final class TimeLeft {
   private int repetitions;
   private long firstRunNs;
   private int runsBefore;
+  private int replaced;
+  private Duration expectedOfReplaced = Duration.ZERO;
   private Duration expectedOfDone = Duration.ZERO;
 
   /**
@@ -50,7 +52,7 @@ final class TimeLeft {
 
   /** How many there are in all. */
   int total() {
-    return repetitions * plan.scenarios().size();
+    return repetitions * plan.scenarios().size() + replaced;
   }
 
   /** How many repetitions are expected in all. */
@@ -70,9 +72,16 @@ final class TimeLeft {
     expectedOfDone = expectedOfDone.plus(Estimate.ofRun(plan, scenario));
   }
 
+  /** A run of this scenario is over, and will be measured again. */
+  void runReplaced(Scenario scenario) {
+    replaced++;
+    expectedOfReplaced = expectedOfReplaced.plus(Estimate.ofRun(plan, scenario));
+    runEnded(scenario);
+  }
+
   /** What the plan expects of the runs left, as much longer as those that are over took. */
   Duration get() {
-    Duration left = expectedOfRuns.minus(expectedOfDone);
+    Duration left = expectedOfRuns.plus(expectedOfReplaced).minus(expectedOfDone);
     if (left.isNegative()) {
       return Duration.ZERO;
     }

@@ -11,6 +11,11 @@ public interface MemberHosts {
   /** Starts observing the hosts. Call it while no load runs. */
   Watch watch();
 
+  /** Whether the connection to a member's host is lost. Waits for a response or a timeout. */
+  default boolean isLost(String member) throws InterruptedException {
+    return false;
+  }
+
   /** An observation of all hosts. */
   interface Watch extends AutoCloseable {
     /** Ends it, and returns the placement with what was observed. Call it while no load runs. */

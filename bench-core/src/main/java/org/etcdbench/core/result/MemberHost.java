@@ -9,8 +9,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host its name in {@link HostSetup}
  * @param use during the measured part of the run; null if the host was not observed
+ * @param lost true if the member stopped responding and the SSH connection was lost; otherwise null
  */
-public record MemberHost(String member, String host, @Nullable HostUse use) {
+public record MemberHost(
+    String member, String host, @Nullable HostUse use, @Nullable Boolean lost) {
+
+  /** Of a host that was not lost. */
+  public MemberHost(String member, String host, @Nullable HostUse use) {
+    this(member, host, use, null);
+  }
+
   /** Checks that nothing is missing. */
   public MemberHost {
     Objects.requireNonNull(member, "member is null");

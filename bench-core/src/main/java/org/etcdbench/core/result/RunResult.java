@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     its own, or those that were there before
  * @param workers what each of them measured; null if one process sent all
  * @param hosts where each member ran; null unless the members were started over SSH
+ * @param replaced spoiled runs that this one replaces, oldest first; null if there are none
  */
 public record RunResult(
     int run,
@@ -38,7 +39,41 @@ public record RunResult(
     List<Finding> findings,
     @Nullable SharedCluster sharedCluster,
     @Nullable WorkerResults workers,
-    @Nullable List<MemberHost> hosts) {
+    @Nullable List<MemberHost> hosts,
+    @Nullable List<ReplacedRun> replaced) {
+
+  /** Of a run that replaces no other. */
+  public RunResult(
+      int run,
+      int position,
+      Instant startedAt,
+      String keyPrefix,
+      List<String> pinned,
+      ClusterSnapshot before,
+      ClusterSnapshot after,
+      List<IterationResult> iterations,
+      @Nullable Observations observed,
+      List<Finding> findings,
+      @Nullable SharedCluster sharedCluster,
+      @Nullable WorkerResults workers,
+      @Nullable List<MemberHost> hosts) {
+    this(
+        run,
+        position,
+        startedAt,
+        keyPrefix,
+        pinned,
+        before,
+        after,
+        iterations,
+        observed,
+        findings,
+        sharedCluster,
+        workers,
+        hosts,
+        null);
+  }
+
   /** Of a run whose members were not started over SSH. */
   public RunResult(
       int run,
@@ -138,6 +173,7 @@ public record RunResult(
     iterations = List.copyOf(iterations);
     findings = List.copyOf(findings);
     hosts = hosts == null ? null : List.copyOf(hosts);
+    replaced = replaced == null || replaced.isEmpty() ? null : List.copyOf(replaced);
   }
 
   /** The same run with one more finding. */
@@ -157,7 +193,8 @@ public record RunResult(
         more,
         sharedCluster,
         workers,
-        hosts);
+        hosts,
+        replaced);
   }
 
   /** The same run, on a cluster that several runs share. */
@@ -175,7 +212,8 @@ public record RunResult(
         findings,
         shared,
         workers,
-        hosts);
+        hosts,
+        replaced);
   }
 
   /** The same run, as these sent it; empty for one process. */
@@ -193,7 +231,8 @@ public record RunResult(
         findings,
         sharedCluster,
         senders.orElse(null),
-        hosts);
+        hosts,
+        replaced);
   }
 
   /** The same run, with its members on these hosts; an empty list records none. */
@@ -211,7 +250,40 @@ public record RunResult(
         findings,
         sharedCluster,
         workers,
-        placement.isEmpty() ? null : placement);
+        placement.isEmpty() ? null : placement,
+        replaced);
+  }
+
+  /** The same run as the replacement of these. */
+  public RunResult replacing(List<ReplacedRun> spoiled) {
+    return new RunResult(
+        run,
+        position,
+        startedAt,
+        keyPrefix,
+        pinned,
+        before,
+        after,
+        iterations,
+        observed,
+        findings,
+        sharedCluster,
+        workers,
+        hosts,
+        spoiled);
+  }
+
+  /** The spoiled runs that this one replaces, oldest first; may be empty. */
+  public List<ReplacedRun> replacedRuns() {
+    return replaced == null ? List.of() : replaced;
+  }
+
+  /** The names of the hosts that became unreachable during this run; may be empty. */
+  public List<String> lostHosts() {
+    return placement().stream()
+        .filter(host -> Boolean.TRUE.equals(host.lost()))
+        .map(MemberHost::host)
+        .toList();
   }
 
   /** Where each member ran; empty unless the members were started over SSH. */

@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
@@ -39,6 +42,7 @@ public final class Benchmark {
   private final RunListener listener;
   private final MeasuredRows rows;
   private final Sharing sharing;
+  private final Replacements replacements;
   private final @Nullable Integer repetition;
 
   /**
@@ -68,6 +72,15 @@ public final class Benchmark {
    * @see Forks
    */
   public Benchmark(Plan plan, Session session, @Nullable Integer repetition) {
+    this(
+        plan,
+        session,
+        repetition,
+        Replacements.of(plan, test -> repetition == null ? plan.maxReplacements() : 0));
+  }
+
+  Benchmark(Plan plan, Session session, @Nullable Integer repetition, Replacements replacements) {
+    this.replacements = replacements;
     this.plan = plan;
     this.session = session;
     this.repetition = repetition;
@@ -111,7 +124,7 @@ public final class Benchmark {
   final class Course {
     private final Instant startedAt;
     private final List<RunOrder.Turn> order;
-    private final int totalRuns;
+    private int totalRuns;
     private int done;
     private int position;
     private @Nullable End end;
@@ -212,13 +225,19 @@ public final class Benchmark {
                           entry,
                           next.flatMap(then -> then.onClusterOf(entry))))
               .toList();
-      Duet duet = new Duet(attempts, listener);
+      boolean replaceable = replacements.availableFor(turn);
+      HeldSeries series = new HeldSeries(listener);
+      Duet duet = new Duet(attempts, replaceable ? series : listener);
       duet.measure(position + 1, totalRuns);
       position += attempts.size();
       List<RunResult> runs = new ArrayList<>();
       try {
+        if (replaceable && setAsideIfSpoiled(duet, attempts)) {
+          return carryOut(turn, next);
+        }
         for (Attempt attempt : attempts) {
           duet.report(attempt);
+          series.release();
           RunResult run = record(attempt, startedAt);
           listener.runEnded(attempt.entry().scenario(), run, result(startedAt, Status.PARTIAL));
           runs.add(run);
@@ -231,6 +250,31 @@ public final class Benchmark {
         // the interruption of the first run is what made a simultaneous one fail
       }
       return runs;
+    }
+
+    /** Returns whether the turn must be measured again. A shared cluster is kept for that. */
+    private boolean setAsideIfSpoiled(Duet duet, List<Attempt> attempts)
+        throws ClusterException, InterruptedException {
+      Map<Attempt, Finding> reasons = replacements.reasons(attempts);
+      boolean ending =
+          Thread.currentThread().isInterrupted() || session.crew().flatMap(Crew::lost).isPresent();
+      if (reasons.isEmpty() || ending) {
+        return false;
+      }
+      for (Attempt attempt : attempts) {
+        duet.report(attempt);
+        MeasuredRun run = attempt.result();
+        Sharing.Lent lent = attempt.releaseCluster();
+        if (!sharing.keep(attempt.entry(), lent, run.run(), true)) {
+          run = tidied(run, lent.held());
+        }
+        ReplacedRun spoiled =
+            new ReplacedRun(Objects.requireNonNull(reasons.get(attempt)), run.run());
+        replacements.replace(attempt.entry().scenario(), spoiled);
+        listener.runReplaced(attempt.entry().scenario(), spoiled);
+        totalRuns++;
+      }
+      return true;
     }
 
     /** Ends the benchmark if these runs were the last, or if no other may follow them. */
@@ -247,6 +291,10 @@ public final class Benchmark {
       Optional<String> lost = session.crew().flatMap(Crew::lost);
       if (lost.isPresent() && (next.isPresent() || has(run, Code.WORKER_LOST))) {
         end = new End(result(startedAt, Status.FAILED), lost.get());
+        return;
+      }
+      if (!run.lostHosts().isEmpty()) {
+        end = after(new ClusterException(Replacements.lostHosts(run)));
         return;
       }
       Optional<String> suffered = RunGuards.harmToOtherClients(run, plan.stopRules());
@@ -327,7 +375,7 @@ public final class Benchmark {
   private RunResult record(Attempt attempt, Instant startedAt)
       throws ClusterException, InterruptedException {
     Scenario scenario = attempt.entry().scenario();
-    MeasuredRun run = attempt.result();
+    MeasuredRun run = replacements.attachTo(scenario, attempt.result());
     rows.add(scenario, run);
     differing(run.run());
     listener.runMeasured(scenario, run.run(), result(startedAt, Status.PARTIAL));

@@ -7,6 +7,7 @@ import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Scenario;
@@ -101,5 +102,11 @@ record BothListeners(RunListener first, RunListener second) implements RunListen
   public void prefilling(long doneBytes, long totalBytes) {
     first.prefilling(doneBytes, totalBytes);
     second.prefilling(doneBytes, totalBytes);
+  }
+
+  @Override
+  public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
+    first.runReplaced(scenario, spoiled);
+    second.runReplaced(scenario, spoiled);
   }
 }

@@ -8,6 +8,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SharedCluster;
@@ -32,6 +33,21 @@ public final class Forks {
     this.plan = plan;
     this.id = id;
     this.startedAt = startedAt;
+  }
+
+  /**
+   * The benchmark of one process.
+   *
+   * @param repetition its number, from 1
+   * @param earlier what the processes before it measured; all share one limit of replaced runs
+   */
+  public static Benchmark benchmark(
+      Plan plan, Session session, int repetition, List<BenchResult> earlier) {
+    return new Benchmark(
+        plan,
+        session,
+        repetition,
+        Replacements.of(plan, test -> plan.maxReplacements() - Replacements.usedIn(earlier, test)));
   }
 
   /** Adds what a process has measured. */
@@ -78,7 +94,7 @@ public final class Forks {
           rows.add(row.scenario(), placed(run, position, clusters));
         }
       }
-      position += runs(repetition).size();
+      position += runs(repetition).stream().mapToInt(RunResult::position).max().orElse(0);
       clusters +=
           runs(repetition).stream()
               .flatMap(run -> run.sharing().stream())
@@ -115,6 +131,16 @@ public final class Forks {
         run.findings(),
         shared,
         run.workers(),
-        run.hosts());
+        run.hosts(),
+        run.replacedRuns().stream()
+            .map(spoiled -> placed(spoiled, runsBefore, clustersBefore))
+            .toList());
+  }
+
+  /** A run that lost a host keeps its place in the result that was resumed. */
+  private static ReplacedRun placed(ReplacedRun spoiled, int runsBefore, int clustersBefore) {
+    return spoiled.run().lostHosts().isEmpty()
+        ? new ReplacedRun(spoiled.reason(), placed(spoiled.run(), runsBefore, clustersBefore))
+        : spoiled;
   }
 }

@@ -16,6 +16,7 @@ import org.etcdbench.core.observe.RunObserver.Observed;
 import org.etcdbench.core.observe.metrics.LifetimeReader;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberCpus;
@@ -139,6 +140,23 @@ final class Observing implements AutoCloseable {
   /** Where the members ran, and how their hosts were used if anything was measured. */
   List<MemberHost> hosts() {
     return hosts.isEmpty() ? cluster.hosts().map(MemberHosts::placement).orElse(hosts) : hosts;
+  }
+
+  /** Marks the hosts of unresponsive members that cannot be reached either. */
+  void findLostHosts(ClusterSnapshot after) {
+    List<MemberHost> checked = new ArrayList<>();
+    try {
+      for (MemberHost host : hosts()) {
+        boolean silent =
+            after.members().stream()
+                .anyMatch(member -> member.name().equals(host.member()) && !member.answered());
+        boolean lost = silent && cluster.hosts().orElseThrow().isLost(host.member());
+        checked.add(lost ? new MemberHost(host.member(), host.host(), host.use(), true) : host);
+      }
+      hosts = checked;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** What must be known of the members. */

@@ -281,6 +281,31 @@ public record Plan(
         forked);
   }
 
+  /** How many runs of each test may be measured again because the environment spoiled them. */
+  public int maxReplacements() {
+    return Replacements.limit(this, runs);
+  }
+
+  /** The same with a further run for each possible replacement: the most that it can cost. */
+  public Plan withAllReplacements() {
+    return new Plan(
+        source,
+        scenarios,
+        runs + maxReplacements(),
+        etcdVersion,
+        etcdArgs,
+        maxErrorPct,
+        generatorWarmup,
+        iterationLimit,
+        security,
+        observe,
+        stopRules,
+        machine,
+        freshMembers,
+        warmUntilSteady,
+        forked);
+  }
+
   /** What the plan needs of the machine's CPUs. */
   public CpuDemand cpuDemand() {
     List<Scenario> saturating = scenarios.stream().filter(Scenario::saturates).toList();

@@ -22,6 +22,7 @@ public final class RepeatedBenchmark {
   private final ProfileSource source;
   private final Session session;
   private final Instant startedAt;
+  private final Optional<BenchResult> earlier;
   private final List<BenchResult> parts = new ArrayList<>();
 
   /** Decides how many repetitions there will be. */
@@ -33,6 +34,11 @@ public final class RepeatedBenchmark {
      * @param done how many repetitions {@code soFar} has
      */
     int expectedRuns(BenchResult soFar, int done);
+
+    /** Whether the next repetition may take up to twice as long, to replace spoiled runs. */
+    default boolean hasTimeForReplacements() {
+      return true;
+    }
   }
 
   /**
@@ -41,7 +47,7 @@ public final class RepeatedBenchmark {
    * @param first for the first repetition in this process; its runs must cover every repetition
    * @param later the same without the generator's warm-up
    * @param source to record in the result
-   * @param earlier whole repetitions from an earlier invocation
+   * @param earlier the result of an earlier invocation
    */
   public RepeatedBenchmark(
       Plan first,
@@ -54,7 +60,7 @@ public final class RepeatedBenchmark {
     this.source = source;
     this.session = session;
     this.startedAt = earlier.map(BenchResult::startedAt).orElseGet(session.time()::now);
-    earlier.ifPresent(parts::add);
+    this.earlier = earlier;
   }
 
   /** How a result's environment differs from the one in which a session would measure a plan. */
@@ -68,9 +74,10 @@ public final class RepeatedBenchmark {
   /**
    * Measures. Interrupting the thread ends it with what was measured.
    *
-   * @param before how many repetitions the earlier result has
+   * @param before how many repetitions of the earlier result are kept
    */
   public Benchmark.End run(int before, Schedule schedule) {
+    earlier.map(stored -> stored.withFirstRuns(before)).ifPresent(parts::add);
     int done = before;
     int expected = schedule.expectedRuns(result(parts, Status.PARTIAL), done);
     Optional<String> harm = Optional.empty();
@@ -82,8 +89,7 @@ public final class RepeatedBenchmark {
       if (Thread.interrupted()) {
         return new Benchmark.End(result(parts, Status.INTERRUPTED), null);
       }
-      Benchmark.End end =
-          measure(done == before ? first : later, done + 1, done - before, expected - before);
+      Benchmark.End end = measure(done + 1, done - before, expected - before, schedule);
       parts.add(end.result());
       if (end.result().status() != Status.COMPLETE) {
         return new Benchmark.End(result(parts, end.result().status()), end.failure());
@@ -97,16 +103,31 @@ public final class RepeatedBenchmark {
     return new Benchmark.End(result(parts, Status.COMPLETE), null);
   }
 
-  private Benchmark.End measure(Plan plan, int repetition, int doneHere, int expectedHere) {
+  private Benchmark.End measure(int repetition, int doneHere, int expectedHere, Schedule schedule) {
+    Plan plan = doneHere == 0 ? first : later;
+    List<BenchResult> own = List.copyOf(parts.subList(parts.size() - doneHere, parts.size()));
+    int limit =
+        schedule.hasTimeForReplacements() ? replacementLimit(doneHere + 1, expectedHere) : 0;
+    Replacements replacements =
+        Replacements.of(plan, test -> Math.min(1, limit - Replacements.usedIn(own, test)));
+    earlier.ifPresent(stored -> replacements.replaceLostHosts(stored, repetition));
     int tests = plan.scenarios().size();
+    int replaced = plan.scenarios().stream().mapToInt(test -> Replacements.usedIn(own, test)).sum();
     RunListener listener =
         new RepetitionListener(
             session.listener(),
-            doneHere * tests,
-            expectedHere * tests,
+            doneHere * tests + replaced,
+            (expectedHere - doneHere - 1) * tests,
             part ->
                 result(Stream.concat(parts.stream(), Stream.of(part)).toList(), Status.PARTIAL));
-    return new Benchmark(plan, session.reportingTo(listener), repetition).run();
+    return new Benchmark(plan, session.reportingTo(listener), repetition, replacements).run();
+  }
+
+  /**
+   * The limit grows with the runs that were started, because the expected number may still fall.
+   */
+  private int replacementLimit(int started, int expected) {
+    return Replacements.limit(first, Math.min(expected, Math.max(Replacements.MIN_RUNS, started)));
   }
 
   /** A benchmark does not apply this guard after its last run, which here is not the last. */

@@ -1,100 +1,48 @@
 package org.etcdbench.core.run;
 
-import java.time.Duration;
-import java.util.List;
 import java.util.function.UnaryOperator;
-import org.etcdbench.core.cluster.Cluster;
-import org.etcdbench.core.record.IntervalRecording;
-import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Scenario;
 
-/**
- * Reports one repetition as part of a longer benchmark.
- *
- * @param runsBefore how many runs this process measured before the repetition
- * @param expectedRuns how many it is expected to measure in all
- * @param whole adds the earlier repetitions to a result of this one
- */
-record RepetitionListener(
-    RunListener target, int runsBefore, int expectedRuns, UnaryOperator<BenchResult> whole)
-    implements RunListener {
-  @Override
-  public void generatorWarmup(Duration duration) {
-    target.generatorWarmup(duration);
+/** Reports one repetition as part of a longer benchmark. */
+final class RepetitionListener extends ForwardingListener {
+  private final int runsBefore;
+  private final int runsAfter;
+  private final UnaryOperator<BenchResult> whole;
+
+  /**
+   * Wraps the listener of the whole benchmark.
+   *
+   * @param runsBefore how many runs this process measured before the repetition
+   * @param runsAfter how many it is expected to measure afterwards
+   * @param whole adds the earlier repetitions to a result of this one
+   */
+  RepetitionListener(
+      RunListener target, int runsBefore, int runsAfter, UnaryOperator<BenchResult> whole) {
+    super(target);
+    this.runsBefore = runsBefore;
+    this.runsAfter = runsAfter;
+    this.whole = whole;
   }
 
   @Override
   public void runStarted(Scenario scenario, int run, int position, int total) {
-    target.runStarted(scenario, run, runsBefore + position, expectedRuns);
-  }
-
-  @Override
-  public void connected(List<String> pinned) {
-    target.connected(pinned);
-  }
-
-  @Override
-  public void iterationStarted(Scenario scenario, IterationResult.Kind kind, int index) {
-    target.iterationStarted(scenario, kind, index);
-  }
-
-  @Override
-  public void iterationEnded(Scenario scenario, IterationResult iteration) {
-    target.iterationEnded(scenario, iteration);
-  }
-
-  @Override
-  public void intervals(
-      Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> intervals) {
-    target.intervals(scenario, run, iteration, intervals);
-  }
-
-  @Override
-  public void observed(Scenario scenario, int run, List<SeriesPoint> points) {
-    target.observed(scenario, run, points);
-  }
-
-  @Override
-  public void otherClients(String waited) {
-    target.otherClients(waited);
-  }
-
-  @Override
-  public void aftermath(String sentence) {
-    target.aftermath(sentence);
-  }
-
-  @Override
-  public void runWentWrong(Scenario scenario, int run, Cluster cluster) {
-    target.runWentWrong(scenario, run, cluster);
+    super.runStarted(scenario, run, runsBefore + position, runsBefore + total + runsAfter);
   }
 
   @Override
   public void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {
-    target.runMeasured(scenario, run, whole.apply(soFar));
+    super.runMeasured(scenario, run, whole.apply(soFar));
   }
 
   @Override
   public void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {
-    target.runEnded(scenario, run, whole.apply(soFar));
+    super.runEnded(scenario, run, whole.apply(soFar));
   }
 
   @Override
   public void repetitionEnded(int repetition, BenchResult soFar) {
     // RepeatedBenchmark reports this once it knows whether another repetition follows
-  }
-
-  @Override
-  public RequestListener requests(Scenario scenario, IterationResult.Kind kind) {
-    return target.requests(scenario, kind);
-  }
-
-  @Override
-  public void prefilling(long doneBytes, long totalBytes) {
-    target.prefilling(doneBytes, totalBytes);
   }
 }

@@ -7,6 +7,7 @@ import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Scenario;
@@ -84,6 +85,12 @@ public interface RunListener {
    * time or be cut short; all that has been measured so far is a result already.
    */
   default void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {}
+
+  /**
+   * A run was spoiled and is measured again, which adds one to the total. It has no intervals, no
+   * observations and no {@link #runEnded} event.
+   */
+  default void runReplaced(Scenario scenario, ReplacedRun spoiled) {}
 
   /** A run is over; all that has been measured so far is a result already. */
   default void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {}

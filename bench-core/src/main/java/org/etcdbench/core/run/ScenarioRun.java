@@ -138,6 +138,9 @@ final class ScenarioRun {
     findings.addAll(observing.findings(findings));
     listener.observed(scenario, run, observing.points());
     ClusterSnapshot after = edges.after(iterations, findings);
+    if (findings.stream().noneMatch(finding -> finding.code() == Code.INTERRUPTED)) {
+      observing.findLostHosts(after);
+    }
     Observations observed = observing.observations().orElse(null);
     if (observed != null && DatabaseChecks.compacted(observed.members())) {
       findings.addAll(DatabaseChecks.compaction(before));
@@ -171,6 +174,7 @@ final class ScenarioRun {
             measured,
             observed,
             findings,
+            null,
             null,
             null,
             null)

@@ -54,7 +54,8 @@ final class SharedMachine {
         run.findings(),
         run.sharedCluster(),
         run.workers(),
-        run.hosts());
+        run.hosts(),
+        run.replaced());
   }
 
   private static IterationResult apportioned(IterationResult iteration, double share) {

@@ -131,7 +131,7 @@ class DuetTest {
   }
 
   /** Fake clusters whose members have quotas in throughput tests. */
-  private static final class QuotaClusters implements ClusterProvider {
+  static final class QuotaClusters implements ClusterProvider {
     private final Map<String, FakeCluster> opened = new ConcurrentHashMap<>();
     private volatile Set<Integer> broken = Set.of();
 

@@ -7,15 +7,18 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.digits.Decimals;
 
 /**
  * What figures are not good for, a sentence each. What a machine gave to each member belongs here,
@@ -104,12 +107,35 @@ final class Caveats {
       caveats.add("The machine was nearly saturated, so the clusters may have slowed each other.");
     }
     otherPrograms().ifPresent(caveats::add);
+    replaced().ifPresent(caveats::add);
     caveats.addAll(workers());
     warnings.forEach(warning -> caveats.add(RowWords.sentence(warning)));
     if (codes.contains(Finding.Code.DATA_IN_MEMORY)) {
       caveats.add("Data was stored in memory; writes to a disk would be slower.");
     }
     return caveats;
+  }
+
+  private Optional<String> replaced() {
+    List<ReplacedRun> runs =
+        results.stream()
+            .flatMap(result -> result.scenarios().stream())
+            .flatMap(row -> row.runs().stream())
+            .flatMap(run -> run.replacedRuns().stream())
+            .toList();
+    String reasons =
+        runs.stream()
+            .map(
+                spoiled ->
+                    spoiled.run().lostHosts().isEmpty()
+                        ? "the load generator was delayed"
+                        : spoiled.reason().message())
+            .distinct()
+            .collect(Collectors.joining(" or "));
+    return runs.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Replaced " + Decimals.count(runs.size(), "run") + " in which " + reasons + ".");
   }
 
   /** Each worker's latency where there are few tests, and in any case those that are far off. */

@@ -96,7 +96,8 @@ final class HostWatch implements MemberHosts.Watch {
             new MemberHost(
                 one.place().name(),
                 one.place().host().name(),
-                one.usage().of(one.samples()).orElse(null)));
+                one.usage().of(one.samples()).orElse(null),
+                null));
       }
     }
     return hosts;

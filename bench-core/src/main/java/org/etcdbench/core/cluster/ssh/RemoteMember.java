@@ -81,6 +81,16 @@ final class RemoteMember implements OwnMember {
             : "its process on " + host.name() + " ended with exit code " + code.getAsInt());
   }
 
+  /** Sends a command, because ssh notices a silent host later than requests to the member do. */
+  boolean isHostLost() throws InterruptedException {
+    try {
+      signal("check", "0");
+      return false;
+    } catch (HostException e) {
+      return host.ssh().lost().isPresent();
+    }
+  }
+
   /** Throws if it has ended while its cluster was starting. */
   void requireRunning() throws NotReadyException {
     Optional<String> gone = gone();

@@ -196,8 +196,18 @@ final class SshCluster extends OwnCluster<RemoteMember> implements MemberHosts {
   @Override
   public List<MemberHost> placement() {
     return changes.used().stream()
-        .map(place -> new MemberHost(place.name(), place.host().name(), null))
+        .map(place -> new MemberHost(place.name(), place.host().name(), null, null))
         .toList();
+  }
+
+  @Override
+  public boolean isLost(String member) throws InterruptedException {
+    for (RemoteMember remote : members()) {
+      if (remote.endpoint().member().equals(member)) {
+        return remote.isHostLost();
+      }
+    }
+    return false;
   }
 
   @Override

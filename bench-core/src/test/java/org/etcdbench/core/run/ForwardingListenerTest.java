@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class RepetitionListenerTest {
+class ForwardingListenerTest {
 
   @Test
   void forwardsEveryEventThatListenersHave() {
-    assertThat(names(RepetitionListener.class))
+    assertThat(names(ForwardingListener.class))
         .containsAll(
             names(RunListener.class).stream()
                 .filter(name -> !List.of("both", "generatorWarmupCut").contains(name))

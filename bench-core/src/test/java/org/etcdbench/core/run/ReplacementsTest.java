@@ -1,0 +1,132 @@
+package org.etcdbench.core.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.NoClusters;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.Finding.Code;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ReplacementsTest {
+  private static final int REQUESTS = 100;
+  private static final List<Code> DELAYED = List.of(Code.GENERATOR_LIMITED);
+
+  private final Listening listening = new Listening();
+
+  private static Scenario test(int members) {
+    return Scenarios.put(
+        members, Target.ALL, new ClosedLoad(1, 32), 0, 1, new IterationLength.Requests(REQUESTS));
+  }
+
+  /** Allows one replacement per test. Findings are given by the position of their run. */
+  private BenchResult run(Plan plan, ClusterProvider clusters, Map<Integer, List<Code>> findings) {
+    Replacements replacements =
+        new Replacements(
+            test -> 1,
+            (test, run) ->
+                findings.getOrDefault(run.position(), List.of()).stream()
+                    .map(code -> new Finding(code, "evidence"))
+                    .toList());
+    Session session =
+        new Session(ResultStore.id(Instant.EPOCH, "test"), clusters, "0", Time.SYSTEM, listening);
+    return new Benchmark(plan, session, null, replacements).run().result();
+  }
+
+  private BenchResult run(Map<Integer, List<Code>> findings) {
+    return run(Plans.of(3, test(3)), new NoClusters(), findings);
+  }
+
+  private static List<Integer> positions(ScenarioResult row) {
+    return row.runs().stream().map(RunResult::position).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,0", "2,0", "3,1", "5,1", "6,2", "11,3", "1000,0"})
+  void allowsOneReplacementPerFiveRuns(int runs, int replacements) {
+    assertThat(Plans.of(runs, ResultSamples.put(3)).withAllReplacements().runs())
+        .isEqualTo(runs + replacements);
+  }
+
+  @Test
+  void keepsASpoiledRunOutOfTheFiguresAndTimeSeries() {
+    ScenarioResult row = run(Map.of(2, DELAYED)).scenarios().get(0);
+
+    assertThat(row.runs()).extracting(RunResult::run).containsExactly(1, 2, 3);
+    assertThat(positions(row)).containsExactly(1, 3, 4);
+    assertThat(row.requests()).isEqualTo(3 * REQUESTS);
+    assertThat(listening.lines()).filteredOn(line -> line.startsWith("intervals")).hasSize(3);
+    assertThat(listening.lines()).contains("run 2/3: m3 r2", "run 3/4: m3 r2");
+  }
+
+  @Test
+  void savesASpoiledRunWithItsReason(@TempDir Path folder) throws IOException {
+    try (ResultStore store = ResultStore.create(folder, Instant.EPOCH, "test")) {
+      store.finish(run(Map.of(1, DELAYED)));
+
+      assertThat(
+              ResultStore.load(store.directory()).scenarios().get(0).runs().get(0).replacedRuns())
+          .singleElement()
+          .satisfies(
+              spoiled -> {
+                assertThat(spoiled.reason().code()).isEqualTo(Code.GENERATOR_LIMITED);
+                assertThat(spoiled.run().ok().count()).isEqualTo(REQUESTS);
+              });
+    }
+  }
+
+  @Test
+  void keepsSpoiledRunsBeyondTheLimit() {
+    BenchResult result = run(Map.of(1, DELAYED, 2, DELAYED, 3, DELAYED));
+
+    assertThat(positions(result.scenarios().get(0))).containsExactly(2, 3, 4);
+    assertThat(Replacements.usedIn(List.of(result), test(3))).isOne();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LEADER_CHANGED", "OVERLOADED", "MEMBER_LOST", "ERRORS"})
+  void neverReplacesARunWithAFindingAboutTheCluster(Code code) {
+    BenchResult result = run(Map.of(1, List.of(code), 2, List.of(Code.GENERATOR_LIMITED, code)));
+
+    assertThat(positions(result.scenarios().get(0))).containsExactly(1, 2, 3);
+  }
+
+  @Test
+  void replacesSimultaneousRunsTogether() {
+    BenchResult result =
+        run(Plans.of(1, test(3), test(7)), new DuetTest.QuotaClusters(), Map.of(2, DELAYED));
+
+    assertThat(result.scenarios()).flatMap(ReplacementsTest::positions).containsExactly(3, 4);
+  }
+
+  @Test
+  void countsReplacedRunsInThePositionsOfLaterProcesses() {
+    Plan plan = Plans.of(1, test(3));
+    BenchResult one = run(plan, new NoClusters(), Map.of(1, DELAYED));
+
+    ScenarioResult row = Forks.merged(plan, one.environment(), List.of(one, one)).get(0);
+
+    assertThat(positions(row)).containsExactly(2, 4);
+    assertThat(row.runs().get(1).replacedRuns().get(0).run().position()).isEqualTo(3);
+  }
+}
