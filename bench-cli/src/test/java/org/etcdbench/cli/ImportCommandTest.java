@@ -166,4 +166,25 @@ class ImportCommandTest {
     assertThat(run.endsWith(ExitCode.USAGE).err())
         .contains("--driver: unknown driver 'other'; available drivers: lean, jetcd, loopback");
   }
+
+  @Test
+  void savesReportsWithoutTerminalEscapes() throws IOException {
+    imports(
+            file(
+                "members,operation,conns,clients,qps,latency_mean_ms,etcd_version\n3,put,1,1,500,2,v\033c\007\233x\n"))
+        .endsWith(ExitCode.OK);
+    Path saved = Repo.list(results()).get(0);
+    Path regenerated = directory.resolve("regenerated");
+    CliRun.runBare(
+            "report", saved.toString(), "--format", "csv,md,html", "--out", regenerated.toString())
+        .endsWith(ExitCode.OK);
+
+    for (Path folder : List.of(saved, regenerated)) {
+      for (String name : List.of("results.csv", "report.md", "report.html")) {
+        assertThat(Files.readString(folder.resolve(name)))
+            .contains("v?c??x")
+            .doesNotContain("\033", "\007", "\233");
+      }
+    }
+  }
 }

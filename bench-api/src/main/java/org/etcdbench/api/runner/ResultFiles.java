@@ -12,6 +12,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.result.store.Summaries;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.text.internal.Printable;
 
 /** Writes and reads the files of a result directory. */
 public final class ResultFiles {
@@ -84,7 +85,7 @@ public final class ResultFiles {
     for (ReportFormat format : formats) {
       StringBuilder text = new StringBuilder();
       format.write(result, series, beside, text);
-      store.writeFile(format.fileName(), text.toString());
+      store.writeFile(format.fileName(), Printable.of(text));
     }
   }
 }

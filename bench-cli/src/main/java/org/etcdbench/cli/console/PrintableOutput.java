@@ -6,22 +6,16 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.etcdbench.report.text.internal.Printable;
 
 /**
  * Passes on text in UTF-8 by whole lines, or as far as it goes when it is flushed. What would play
  * with a terminal, as a member's name may, is a question mark. Safe for use by several threads.
  */
 final class PrintableOutput extends OutputStream {
-  /**
-   * Control characters but for tabs and ends of lines, and those that turn the direction of text
-   * round.
-   */
-  private static final Pattern NOT_PRINTABLE =
-      Pattern.compile("(?!\\r\\n)[\\p{gc=Cc}&&[^\\n\\t]]|[\\u202A-\\u202E\\u2066-\\u2069]");
-
-  /** The same but for colours, and for what begins a line anew. */
+  /** Unsafe characters, except in the sequences that set a color or erase a line. */
   private static final Pattern NOT_STYLED =
-      Pattern.compile("(?!\\r?\u001b\\[(?:\\d*m|K))" + NOT_PRINTABLE.pattern());
+      Pattern.compile("(?!\\r?\u001b\\[(?:\\d*m|K))" + Printable.UNSAFE.pattern());
 
   private final OutputStream out;
   private final UnaryOperator<String> shown;
@@ -34,7 +28,7 @@ final class PrintableOutput extends OutputStream {
    * @param shown what is to be shown of some lines
    */
   PrintableOutput(OutputStream out, UnaryOperator<String> shown) {
-    this(out, shown, NOT_PRINTABLE);
+    this(out, shown, Printable.UNSAFE);
   }
 
   private PrintableOutput(OutputStream out, UnaryOperator<String> shown, Pattern replaced) {

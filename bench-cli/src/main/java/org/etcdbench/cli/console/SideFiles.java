@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.etcdbench.core.result.store.AtomicFile;
 import org.etcdbench.core.result.store.IoErrors;
+import org.etcdbench.report.text.internal.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +113,7 @@ public final class SideFiles {
   private static byte[] bytes(Content content) throws IOException {
     StringBuilder text = new StringBuilder();
     content.write(text);
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+    return Printable.of(text).getBytes(StandardCharsets.UTF_8);
   }
 
   private interface Writing {

@@ -17,6 +17,7 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.AtomicFile;
 import org.etcdbench.report.format.ReportFormat;
+import org.etcdbench.report.text.internal.Printable;
 
 /**
  * Reports as files. All of them exist in memory before the first is written, and each appears as a
@@ -87,7 +88,7 @@ final class ReportFiles {
     } catch (IOException e) {
       throw new FailedException("cannot write " + format.name() + ": " + e.getMessage(), e);
     }
-    return text.toString();
+    return Printable.of(text);
   }
 
   /** The files, in the order in which they are written. */
