@@ -19,6 +19,7 @@ import org.etcdbench.core.run.WriteForecast;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.digits.Decimals;
 
@@ -190,6 +191,11 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
   }
 
   private String writes() {
+    if (plan.scenarios().stream().anyMatch(test -> test.operation() == Operation.CALL)) {
+      return "Writes: unknown, because custom code can write any amount to any key; keys that it writes are not deleted; the load stops before a database reaches "
+          + QuotaLimits.STOP_PCT
+          + "% of its quota";
+    }
     WriteForecast forecast = WriteForecast.of(plan);
     String growth = ByteSizes.format(forecast.bytes()) + " in each member's database";
     return footprint.raftEntries().isPresent()

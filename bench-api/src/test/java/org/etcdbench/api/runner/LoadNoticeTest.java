@@ -11,6 +11,7 @@ import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 
@@ -85,5 +86,15 @@ class LoadNoticeTest {
             "Writes: as many as the cluster accepts",
             "the keys are kept")
         .endsWith("Does not stop when other clients are slow: --stop-if never");
+  }
+
+  @Test
+  void promisesNoBoundForCustomCode() {
+    Plan plan =
+        TestProfiles.plan("scenarios: [{ operation: put }]").with(List.of(Scenarios.custom()));
+
+    assertThat(String.join("\n", notice(plan, 3, false)))
+        .contains("Writes: unknown")
+        .doesNotContain("at most");
   }
 }

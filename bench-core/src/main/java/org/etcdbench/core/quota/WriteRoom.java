@@ -12,6 +12,7 @@ import org.etcdbench.core.observe.Room;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
@@ -24,6 +25,8 @@ public final class WriteRoom {
   /** A member commits every 100 ms, and may be late with that. */
   private static final Duration UNCOMMITTED = Duration.ofMillis(250);
 
+  private static final Duration LONGEST_CHECK_INTERVAL = Duration.ofMillis(100);
+
   /** Fewer writes than this may be sent before anybody looks. */
   private static final long UNSEEN_WRITES = 1000;
 
@@ -35,6 +38,8 @@ public final class WriteRoom {
   private final ClusterWatch watch;
   private final LongSupplier sent;
   private final Deque<Sent> history = new ArrayDeque<>();
+
+  private final ObservedGrowth growth = new ObservedGrowth();
 
   private record Sent(long atNs, long count) {}
 
@@ -59,9 +64,12 @@ public final class WriteRoom {
    */
   public static void require(Scenario scenario, long freeBytes) throws ClusterException {
     double keys = ScenarioWrites.before(scenario);
+    boolean custom = scenario.operation() == Operation.CALL;
     double first =
-        Math.min(unseenWrites(scenario), ScenarioWrites.most(scenario) - keys)
-            * ScenarioWrites.bytesPerRequest(scenario);
+        custom
+            ? UNSEEN_BYTES
+            : Math.min(unseenWrites(scenario), ScenarioWrites.most(scenario) - keys)
+                * ScenarioWrites.bytesPerRequest(scenario);
     double before = ScenarioWrites.bytesBefore(scenario) + Math.min(UNSEEN_BYTES, first);
     if (before > freeBytes) {
       throw new ClusterException(
@@ -69,11 +77,13 @@ public final class WriteRoom {
               + ByteSizes.format(freeBytes)
               + " before it reaches its size limit, but "
               + (keys == 0
-                  ? "the first writes"
+                  ? "the first writes" + (custom ? " of custom code, whose size is unknown," : "")
                   : "the " + (long) keys + " prefilled keys for " + scenario.operation().noun())
               + " may need "
               + ByteSizes.format((long) before)
-              + "; compact and defragment it, write less, or raise its quota");
+              + "; compact and defragment it, "
+              + (custom ? "" : "write less, ")
+              + "or raise its quota");
     }
   }
 
@@ -106,6 +116,11 @@ public final class WriteRoom {
   }
 
   private double pendingBytes(Room room) {
+    if (scenario.operation() == Operation.CALL) {
+      growth.record(room);
+      return growth.bytesWithin(
+          UNCOMMITTED.plus(LONGEST_CHECK_INTERVAL).plusNanos(time.nanoTime() - room.askedNs()));
+    }
     if (!scenario.writes()) {
       return 0;
     }

@@ -13,6 +13,7 @@ import org.etcdbench.core.quota.WriteRoom;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.LearnerChecks;
@@ -65,8 +66,11 @@ record RunGuards(
   /** Refuses a scenario whose prefill and first writes could fill a database. */
   void requireRoom(Scenario scenario) throws ClusterException {
     OptionalLong free = Headroom.freeBytes(before, stopAtBytes());
+    // the allowance for an unknown quota is below the reserve for custom code, which may only read
+    boolean exempt =
+        scenario.operation() == Operation.CALL && !cluster.limitsWithoutQuota().isEmpty();
     try {
-      if (free.isPresent()) {
+      if (free.isPresent() && !exempt) {
         WriteRoom.require(scenario, free.getAsLong());
       }
     } catch (ClusterException e) {

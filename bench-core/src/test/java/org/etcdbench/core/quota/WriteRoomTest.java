@@ -117,4 +117,32 @@ class WriteRoomTest {
     assertThatThrownBy(() -> WriteRoom.require(reads(100_000), 40_799_999))
         .hasMessageContaining("the 100000 prefilled keys for reads may need 38.9 MiB");
   }
+
+  @Test
+  void stopsCustomCodeWhenItsObservedGrowthCouldReachTheLimit() throws Exception {
+    cluster.grow(MIB);
+    try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 17 * MIB))) {
+      time.awaitAnotherThreadsSleep();
+      WriteRoom room = new WriteRoom(time, Scenarios.custom(), watch, () -> sent);
+      room.look();
+
+      cluster.grow(2 * MIB);
+      time.letAnotherThreadGoOn();
+      room.look();
+      assertThat(watch.trouble()).isEmpty();
+
+      cluster.grow(8 * MIB);
+      time.letAnotherThreadGoOn();
+      room.look();
+      assertThat(watch.trouble()).map(Trouble::kind).hasValue(Trouble.Kind.QUOTA_NEAR);
+    }
+  }
+
+  @Test
+  void refusesCustomCodeWithoutRoomForItsFirstWrites() throws Exception {
+    WriteRoom.require(Scenarios.custom(), 16 * MIB);
+
+    assertThatThrownBy(() -> WriteRoom.require(Scenarios.custom(), 16 * MIB - 1))
+        .isInstanceOf(ClusterException.class);
+  }
 }

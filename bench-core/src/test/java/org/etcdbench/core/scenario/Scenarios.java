@@ -50,4 +50,27 @@ public final class Scenarios {
         new Iterations(1, new IterationLength.Requests(100)),
         Duration.ofSeconds(1));
   }
+
+  /** A test of custom code. */
+  public static Scenario custom() {
+    Scenario like = put(3, 1);
+    return new Scenario(
+        like.members(),
+        DriverKind.OTHER,
+        Operation.CALL,
+        null,
+        Target.ALL,
+        like.load(),
+        like.data(),
+        like.warmup(),
+        like.measurement(),
+        like.timeout(),
+        null,
+        null,
+        "mine",
+        null,
+        null,
+        like.database(),
+        like.variant());
+  }
 }
