@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.etcdbench.core.cluster.Cluster;
@@ -21,8 +22,12 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
+import org.jspecify.annotations.Nullable;
 
-/** Keeps on disk what has been measured so far. */
+/**
+ * Saves what has been measured so far. After a failed write, it stops the experiment at the end of
+ * the current run, so that the figures of that run can still be shown.
+ */
 final class ResultCheckpointer implements RunListener {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -42,6 +47,8 @@ final class ResultCheckpointer implements RunListener {
   private final UnaryOperator<BenchResult> complete;
   private long nextNs;
   private int checkpoints;
+  private @Nullable IOException failure;
+  private @Nullable BenchResult latest;
 
   /**
    * Keeps it there.
@@ -70,7 +77,7 @@ final class ResultCheckpointer implements RunListener {
         store.appendIntervals(entries(scenario, run, iteration, interval));
       }
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      failure = e;
     }
   }
 
@@ -109,10 +116,14 @@ final class ResultCheckpointer implements RunListener {
 
   @Override
   public void observed(Scenario scenario, int run, List<SeriesPoint> points) {
+    if (failure != null) {
+      // the file may end with a truncated line
+      return;
+    }
     try {
       store.appendSeries(scenario.id(), run, points);
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      failure = e;
     }
   }
 
@@ -136,14 +147,29 @@ final class ResultCheckpointer implements RunListener {
 
   @Override
   public void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {
+    latest = soFar;
     keep(run, soFar);
+    if (failure != null) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  /** Why a write failed; empty if none did. */
+  Optional<IOException> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  /** The result up to the last run that ended, whether or not it was saved. */
+  Optional<BenchResult> latest() {
+    return Optional.ofNullable(latest);
   }
 
   private void keep(RunResult run, BenchResult soFar) {
     long beganNs = time.nanoTime();
     boolean last =
         run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED);
-    if (beganNs - nextNs < 0 && !last) {
+    // a checkpoint must not include a run whose logs are incomplete
+    if (failure != null || (beganNs - nextNs < 0 && !last)) {
       return;
     }
     try {
@@ -154,7 +180,7 @@ final class ResultCheckpointer implements RunListener {
         nextNs = beganNs + PAUSE * tookNs;
       }
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      failure = e;
     }
   }
 }

@@ -2,26 +2,38 @@ package org.etcdbench.api.runner;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.report.summary.ResumeCommand;
 
 /** Where one result goes: a new directory in the results folder, or nowhere. */
 final class ResultDestination implements Closeable {
+
+  private static final String SPACE_CHECK = "space-check";
+
+  /** About the size of the smallest result with its reports. */
+  private static final int MIN_SPACE_BYTES = 128 << 10;
 
   private final String id;
   private final Path directory;
   private final Optional<ResultStore> store;
   private final RunOptions options;
+  private Optional<ResultCheckpointer> checkpointer = Optional.empty();
 
   private ResultDestination(
       String id, Path directory, Optional<ResultStore> store, RunOptions options) {
@@ -59,11 +71,66 @@ final class ResultDestination implements Closeable {
     return store.orElseThrow();
   }
 
+  /** Writes a test file, because the reported free space ignores user quotas. */
+  void requireSpace() throws IOException {
+    if (store.isPresent()) {
+      try {
+        store.get().writeFile(SPACE_CHECK, new byte[MIN_SPACE_BYTES]);
+      } catch (IOException e) {
+        throw new IOException(
+            e.getMessage()
+                + "; nothing was measured; free some space, or choose another directory with --out",
+            e);
+      }
+      Files.delete(directory.resolve(SPACE_CHECK));
+    }
+  }
+
   RunListener checkpointer(Consumer<String> warnings) {
-    return store
-        .<RunListener>map(
-            open -> new ResultCheckpointer(open, warnings, options.time(), options::withInvocation))
-        .orElseGet(() -> new RunListener() {});
+    checkpointer =
+        store.map(
+            open ->
+                new ResultCheckpointer(open, warnings, options.time(), options::withInvocation));
+    return checkpointer.isPresent() ? checkpointer.get() : new RunListener() {};
+  }
+
+  /** What was measured until a write failed; empty if no run ended. The last checkpoint stays. */
+  Optional<RunOutcome> abandon(UncheckedIOException failure) {
+    IOException cause = Objects.requireNonNull(failure.getCause());
+    Optional<String> cleanupFailures =
+        Stream.of(failure.getSuppressed())
+            .map(Throwable::getMessage)
+            .reduce((first, next) -> first + "; " + next);
+    return checkpointer
+        .flatMap(ResultCheckpointer::latest)
+        .map(soFar -> notSaved(options.withInvocation(failed(soFar)), cleanupFailures, cause));
+  }
+
+  private static BenchResult failed(BenchResult soFar) {
+    return new BenchResult(
+        soFar.schemaVersion(),
+        soFar.id(),
+        BenchResult.Status.FAILED,
+        soFar.startedAt(),
+        soFar.endedAt(),
+        soFar.profile(),
+        soFar.environment(),
+        soFar.scenarios(),
+        soFar.capacities(),
+        soFar.disturbance());
+  }
+
+  private RunOutcome notSaved(BenchResult result, Optional<String> failure, IOException cause) {
+    List<String> errors = new ArrayList<>(List.of(ResultFiles.notSaved(cause)));
+    if (Files.isRegularFile(directory.resolve(ResultStore.RUN_JSON))) {
+      errors.add("The last checkpoint is in " + directory);
+      if (options.invocation().isPresent() && ResumeLimits.obstacle(result).isEmpty()) {
+        errors.add(
+            "When the directory can be written again, continue with: "
+                + ResumeCommand.of(result, directory).text("etcd-bench"));
+      }
+    }
+    return new RunOutcome(result, failure, Optional.empty(), errors);
   }
 
   /** Saves a result with its reports, and points {@code latest} to it. */
@@ -74,7 +141,10 @@ final class ResultDestination implements Closeable {
       return unsaved;
     }
     try {
-      List<String> errors = ResultFiles.write(result, store.get(), warnings);
+      List<String> errors = new ArrayList<>(ResultFiles.write(result, store.get(), warnings));
+      checkpointer
+          .flatMap(ResultCheckpointer::failure)
+          .ifPresent(e -> errors.add("the saved time series may be incomplete: " + e.getMessage()));
       Path latest = directory.resolveSibling(LatestLink.NAME);
       if (!LatestLink.pointTo(directory) && Files.exists(latest)) {
         warnings.accept(
@@ -82,8 +152,7 @@ final class ResultDestination implements Closeable {
       }
       return new RunOutcome(result, end.failed(), Optional.of(directory), errors);
     } catch (IOException e) {
-      return new RunOutcome(
-          result, end.failed(), Optional.empty(), List.of(ResultFiles.notSaved(e)));
+      return notSaved(result, end.failed(), e);
     }
   }
 

@@ -137,13 +137,15 @@ public final class Runner {
       throws ClusterException, IOException, InterruptedException {
     Optional<Fork> fork = Fork.of(options.environment());
     fork.ifPresent(child -> child.endWithParent(Thread.currentThread()));
+    List<ResultDestination> destinations = new ArrayList<>();
     try (Closer closer = Closer.create()) {
-      List<ResultDestination> destinations = new ArrayList<>();
       for (Job job : planned.jobs()) {
-        destinations.add(
+        ResultDestination destination =
             closer.register(
                 ResultDestination.open(
-                    fork.map(Fork::folder).or(options::results), job.name(), options)));
+                    fork.map(Fork::folder).or(options::results), job.name(), options));
+        destination.requireSpace();
+        destinations.add(destination);
       }
       Plan first = preview().plan();
       List<Benchmark.End> ends =
@@ -167,7 +169,12 @@ public final class Runner {
       }
       return outcomes;
     } catch (UncheckedIOException e) {
-      throw Objects.requireNonNull(e.getCause());
+      List<RunOutcome> unsaved =
+          destinations.stream().flatMap(to -> to.abandon(e).stream()).toList();
+      if (unsaved.size() < planned.jobs().size()) {
+        throw Objects.requireNonNull(e.getCause());
+      }
+      return unsaved;
     }
   }
 

@@ -344,7 +344,11 @@ public final class RunCommand implements Callable<Integer> {
         precision.print(out);
       } else {
         SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
-        output.print(summary, List.of(outcome.result()), directory.stream().toList());
+        // the error for an unsaved result says how to continue
+        output.print(
+            directory.isPresent() ? summary : summary.withCommand(""),
+            List.of(outcome.result()),
+            directory.stream().toList());
         precision.print(out);
         directory.ifPresent(saved -> output.printPlaces(summary, saved));
       }

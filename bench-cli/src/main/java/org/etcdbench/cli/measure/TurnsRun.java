@@ -120,16 +120,16 @@ final class TurnsRun {
   private int finish(List<Variant> variants, List<RunOutcome> outcomes) throws IOException {
     int code = ExitCode.OK;
     List<BenchResult> results = new ArrayList<>();
-    List<Path> directories = new ArrayList<>();
+    List<String> directories = new ArrayList<>();
     for (RunOutcome outcome : outcomes) {
       int own = RunCommand.code(outcome.result());
       if (outcome.measured() || outcome.failure().isPresent()) {
         own = session.end(outcome, own);
       }
       code = code == ExitCode.OK ? own : code;
-      if (outcome.directory().isPresent()) {
+      if (outcome.measured()) {
         results.add(outcome.result());
-        directories.add(outcome.directory().get());
+        directories.add(outcome.directory().map(Path::toString).orElse(""));
       }
     }
     List<Gate> gates = code == ExitCode.OK ? gates(results) : List.of();
@@ -147,7 +147,7 @@ final class TurnsRun {
     List<GateReport> decisions =
         lacking.isEmpty() ? gates.stream().map(Gate::judge).toList() : List.of();
     if (json) {
-      TurnsJson.write(results, directories.stream().map(Path::toString).toList(), decisions, out);
+      TurnsJson.write(results, directories, decisions, out);
     } else {
       for (int i = 1; i < results.size(); i++) {
         print(List.of(results.get(0), results.get(i)));
