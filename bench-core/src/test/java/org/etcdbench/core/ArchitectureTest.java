@@ -183,9 +183,9 @@ class ArchitectureTest {
             "scenario..",
             "time..",
             "workload.."),
-        knows("quota..", "cluster", "observe", "result", "scenario..", "time.."),
         knows(
             "run..",
+            "cluster.internal",
             "kubernetes..",
             "workers..",
             "access..",
@@ -221,6 +221,8 @@ class ArchitectureTest {
 
   private static Stream<ArchRule> clusterArrows() {
     return Stream.of(
+        knows("quota..", "cluster", "observe", "result", "scenario..", "time.."),
+        knows("cluster.internal", "cluster"),
         knows("cluster.binary..", "time.."),
         knows("cluster", "access..", "driver..", "result", "time..", "scenario.."),
         knows("cluster.relay..", "time..", "scenario.."),
@@ -259,6 +261,7 @@ class ArchitectureTest {
         knows(
             "cluster.existing..",
             "cluster",
+            "cluster.internal",
             "cluster.binary..",
             "cluster.connected..",
             "cluster.operate..",
@@ -414,6 +417,7 @@ class ArchitectureTest {
             ".cluster.connected",
             ".cluster.cpu",
             ".cluster.existing",
+            ".cluster.internal",
             ".cluster.local",
             ".cluster.operate",
             ".cluster.reading",
@@ -429,6 +433,7 @@ class ArchitectureTest {
             ".quota",
             ".cause",
             ".preflight",
+            ".preflight.internal",
             ".profile");
   }
 

@@ -10,6 +10,7 @@ import java.util.function.LongFunction;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
+import org.etcdbench.core.cluster.internal.LeaseMarker;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Scenario;
@@ -64,6 +65,9 @@ final class Prefill {
       throws ClusterException, InterruptedException {
     guards.requireRoom(scenario);
     ControlPlane control = cluster.control();
+    if (!cluster.managed() && scenario.operation().hasLeases()) {
+      LeaseMarker.write(control, cluster.keyPrefix(), scenario.leases().orElseThrow());
+    }
     PrefillPace pace = PrefillPace.of(scenario);
     if (workload.operation().catchesUp()) {
       workload.pastAt(control.revision());

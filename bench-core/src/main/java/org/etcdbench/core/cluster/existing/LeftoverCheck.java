@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster.existing;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import org.etcdbench.core.cluster.Board;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.cluster.existing.Leftover.Origin;
+import org.etcdbench.core.cluster.internal.LeaseMarker;
 
 /**
  * Finds keys of other runs, says how they are removed, and removes those of runs that are over if
@@ -46,6 +48,9 @@ public final class LeftoverCheck {
       }
       RunPrefix prefix = new RunPrefix(part.getKey());
       Leftover leftover = new Leftover(prefix, part.getValue(), origin(keys, prefix));
+      if (leftover.origin() == Origin.OVER || leftover.origin() == Origin.RUNNING) {
+        LeaseMarker.read(keys, prefix.text()).map(ttl -> leaseNotice(prefix, ttl)).ifPresent(tell);
+      }
       if (remove && leftover.origin() == Origin.OVER) {
         keys.delete(prefix.text());
         tell.accept("removed " + leftover.text());
@@ -87,5 +92,13 @@ public final class LeftoverCheck {
       return Origin.UNKNOWN;
     }
     return keys.leases().held(prefix.leaseId()) ? Origin.RUNNING : Origin.OVER;
+  }
+
+  private static String leaseNotice(RunPrefix prefix, Duration ttl) {
+    return "leases of the run under "
+        + prefix.text()
+        + " may remain for "
+        + ttl.toSeconds()
+        + " s after it ends; they expire by themselves, and are not revoked because they cannot be distinguished from other clients' leases";
   }
 }

@@ -21,6 +21,7 @@ import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.existing.Leftover.Origin;
+import org.etcdbench.core.cluster.internal.LeaseMarker;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
@@ -178,6 +179,23 @@ class LeftoverKeysIT {
       assertThat(running.tidy()).isEmpty();
     } finally {
       raw.deleteAll();
+    }
+  }
+
+  @Test
+  void reportsTheLongLeasesOfAKilledRun() throws Exception {
+    String over = "/etcd-bench/20260101T000000Z-leases-r1f/";
+    List<String> told = new ArrayList<>();
+    try (GrpcControlPlane control =
+        new GrpcControlPlane(cluster.endpoints(), Access.OPEN, Time.SYSTEM)) {
+      LeaseMarker.write(control, over, Duration.ofSeconds(60));
+      assertThat(raw.under(over)).isEmpty();
+      LeaseMarker.write(control, over, Duration.ofHours(1));
+
+      assertThat(new LeftoverCheck(true, told::add).run(control.keys(), urls(cluster))).isEmpty();
+
+      assertThat(told).first().asString().contains(over, "3600 s");
+      assertThat(raw.under(over)).isEmpty();
     }
   }
 

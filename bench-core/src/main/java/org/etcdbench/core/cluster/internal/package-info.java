@@ -1,0 +1,5 @@
+/** Records what a run leaves in an existing cluster. Internal. */
+@NullMarked
+package org.etcdbench.core.cluster.internal;
+
+import org.jspecify.annotations.NullMarked;
