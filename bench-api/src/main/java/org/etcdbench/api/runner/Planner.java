@@ -338,6 +338,7 @@ record Planner(
     existing.ifPresent(there -> new ReachableTargets(there).require(jobs.get(0).plan()));
     List<String> all = new ArrayList<>(warnings);
     if (existing.isPresent() && !notice.isEmpty()) {
+      new MemberConnectionCheck(existing.get()).require(jobs.get(0).plan());
       new ReachableTargets(existing.get()).warning(options.profile()).ifPresent(all::add);
       List<String> unknown = existing.get().withUnknownQuota(jobs.get(0).plan());
       if (!unknown.isEmpty()) {

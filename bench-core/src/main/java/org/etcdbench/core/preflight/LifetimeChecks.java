@@ -1,10 +1,9 @@
 package org.etcdbench.core.preflight;
 
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
+import org.etcdbench.core.preflight.internal.MemberFiles;
 import org.etcdbench.core.result.MetricReading.Histogram;
 import org.etcdbench.core.result.MetricReading.Quantile;
 import org.etcdbench.core.result.member.Check;
@@ -23,8 +22,6 @@ final class LifetimeChecks {
 
   private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
   private static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
-  private static final String OPEN_FILES = "process_open_fds";
-  private static final String MOST_FILES = "process_max_fds";
   private static final double FILES_SHARE = 0.8;
   private static final double NS_PER_SEC = 1e9;
 
@@ -123,18 +120,17 @@ final class LifetimeChecks {
 
   /** Whether the member may open as many files as it does, and a run's connections. */
   static Check files(String member, Lifetime lifetime, int conns) {
-    OptionalDouble open = lifetime.value(OPEN_FILES);
-    OptionalDouble most = lifetime.value(MOST_FILES);
-    if (open.isEmpty() || most.isEmpty()) {
+    Optional<MemberFiles> reported = MemberFiles.of(lifetime);
+    if (reported.isEmpty()) {
       return files(member, Verdict.UNKNOWN, "not reported by the member", conns);
     }
-    double needed = open.getAsDouble() + conns;
-    Verdict roomy = needed < most.getAsDouble() * FILES_SHARE ? Verdict.PASS : Verdict.WARN;
+    MemberFiles files = reported.get();
+    Verdict roomy =
+        files.open() + conns < files.limit() * FILES_SHARE ? Verdict.PASS : Verdict.WARN;
     return files(
         member,
-        needed > most.getAsDouble() ? Verdict.FAIL : roomy,
-        String.format(
-            Locale.ROOT, "%.0f open files, limit %.0f", open.getAsDouble(), most.getAsDouble()),
+        conns > files.freeConnections() ? Verdict.FAIL : roomy,
+        files.open() + " open files, limit " + files.limit(),
         conns);
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.observe.metrics.KeptMetrics;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
+import org.etcdbench.core.preflight.internal.MemberFiles;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.MetricReading.Bucket;
 import org.etcdbench.core.result.MetricReading.Gauge;
@@ -26,7 +27,9 @@ class LifetimeChecksTest {
   @Test
   void readsOnlyWhatIsKeptOfMembersPages() throws IllegalAccessException {
     List<String> metrics = new ArrayList<>();
-    for (Field field : LifetimeChecks.class.getDeclaredFields()) {
+    List<Field> fields = new ArrayList<>(List.of(LifetimeChecks.class.getDeclaredFields()));
+    fields.addAll(List.of(MemberFiles.class.getDeclaredFields()));
+    for (Field field : fields) {
       if (Modifier.isStatic(field.getModifiers()) && field.getType() == String.class) {
         field.setAccessible(true);
         metrics.add((String) field.get(null));

@@ -88,10 +88,20 @@ public final class Snapshots {
 
   private static Optional<List<MemberEntry>> listed(Operator operator) throws InterruptedException {
     try {
-      return Optional.of(operator.members());
+      return Optional.of(operator.members().stream().map(Snapshots::namedLikeEndpoint).toList());
     } catch (ClusterException e) {
       return Optional.empty();
     }
+  }
+
+  /** Entries are matched with endpoints by name, and those names have no control characters. */
+  private static MemberEntry namedLikeEndpoint(MemberEntry entry) {
+    return new MemberEntry(
+        entry.id(),
+        entry.name().replaceAll("\\p{Cntrl}", "?"),
+        entry.peerUrls(),
+        entry.clientUrls(),
+        entry.learner());
   }
 
   private static Optional<List<ActiveAlarm>> alarms(Operator operator) throws InterruptedException {
