@@ -38,6 +38,12 @@ public final class RateSearch implements Search {
   /** Fewer trials can give a narrow interval by chance. */
   private static final int MIN_TRIALS = 6;
 
+  /** Short trials continue beyond this time only while the interval is too wide. */
+  private static final Duration USUAL_SEARCH = Duration.ofSeconds(210);
+
+  /** Leaves a margin to {@link CapacityEstimate#useful}, because confirmations can widen it. */
+  private static final double USEFUL_SPREAD = 1.8;
+
   private static final Duration SHORTEST = Duration.ofSeconds(10);
 
   /** Poisson arrivals may fall short of the expected number of requests. */
@@ -45,17 +51,35 @@ public final class RateSearch implements Search {
 
   private static final double NS_PER_S = 1e9;
 
+  /** A confirmation that misses is repeated at a rate that is lower by at least this factor. */
+  private static final double CONFIRMATION_STEP = 1.15;
+
   private final Effort effort;
+  private final Confirmations confirmations;
   private final double firstPerSec;
   private final double mostPerSec;
   private final double leastPerSec;
   private final boolean cautious;
   private final List<Criterion> criteria;
   private final List<Trial> trials = new ArrayList<>();
+  private final List<TrialLikelihood> likelihoods = new ArrayList<>();
   private Optional<LimitFit> fit = Optional.empty();
   private Duration spent = Duration.ZERO;
   private boolean confirming;
-  private int confirmed;
+  private final List<Trial> confirmationTrials = new ArrayList<>();
+
+  /** The trials that must pass at the end of a search. */
+  private record Confirmations(int count, Duration each) {
+    static final Confirmations SHORT = new Confirmations(3, Duration.ofMinutes(1));
+
+    static Confirmations of(Effort effort) {
+      return new Confirmations(effort.confirmations(), effort.confirmation());
+    }
+
+    Duration total() {
+      return each.multipliedBy(count);
+    }
+  }
 
   /**
    * A search that approaches the limit from below, for a cluster that has other clients.
@@ -65,7 +89,7 @@ public final class RateSearch implements Search {
    */
   public RateSearch(
       Effort effort, List<Criterion> criteria, double firstPerSec, double mostPerSec) {
-    this(effort, criteria, firstPerSec, mostPerSec, true);
+    this(effort, criteria, firstPerSec, mostPerSec, true, Confirmations.of(effort));
   }
 
   private RateSearch(
@@ -73,7 +97,9 @@ public final class RateSearch implements Search {
       List<Criterion> criteria,
       double firstPerSec,
       double mostPerSec,
-      boolean cautious) {
+      boolean cautious,
+      Confirmations confirmations) {
+    this.confirmations = confirmations;
     this.effort = effort;
     this.mostPerSec = mostPerSec;
     this.leastPerSec = leastPerSec(criteria, effort.longestTrial());
@@ -90,7 +116,20 @@ public final class RateSearch implements Search {
    */
   public static RateSearch near(
       Effort effort, List<Criterion> criteria, double guessPerSec, double mostPerSec) {
-    return new RateSearch(effort, criteria, guessPerSec, mostPerSec, false);
+    return new RateSearch(
+        effort, criteria, guessPerSec, mostPerSec, false, Confirmations.of(effort));
+  }
+
+  /** A new search like this one, whose confirmations last at most a minute each. */
+  public RateSearch withoutLongTrials() {
+    boolean tooLong = confirmations.each().compareTo(Confirmations.SHORT.each()) > 0;
+    return new RateSearch(
+        effort,
+        criteria,
+        firstPerSec,
+        mostPerSec,
+        cautious,
+        tooLong ? Confirmations.SHORT : confirmations);
   }
 
   /** Below this rate a trial of this length has too few requests to show that a target is met. */
@@ -105,17 +144,19 @@ public final class RateSearch implements Search {
   @Override
   public void ended(Trial trial, Duration took) {
     trials.add(trial);
+    likelihoods.add(new TrialLikelihood(trial, criteria, likelihoods.isEmpty()));
     spent = spent.plus(took);
-    if (confirming && !trial.missed(criteria)) {
-      confirmed++;
+    if (confirming) {
+      confirmationTrials.add(trial);
     }
     if (!trial.missed(criteria)) {
       trials.removeIf(one -> one.overloaded() && one.perSec() == trial.perSec());
+      likelihoods.removeIf(one -> !trials.contains(one.trial()));
     }
     long missed = trials.stream().filter(one -> one.missed(criteria)).count();
     fit =
         missed > 0 && missed < trials.size()
-            ? Optional.of(new LimitFit(trials, criteria))
+            ? Optional.of(new LimitFit(likelihoods))
             : Optional.empty();
   }
 
@@ -128,7 +169,18 @@ public final class RateSearch implements Search {
   @Override
   public Optional<CapacityEstimate> estimate() {
     return fit.map(LimitFit::estimate)
+        .map(this::includingFailedConfirmations)
         .filter(estimate -> estimate.perSec() < mostPerSec || !passed(mostPerSec));
+  }
+
+  /** Many short trials can outweigh a failed confirmation, but its rate must not look safe. */
+  private CapacityEstimate includingFailedConfirmations(CapacityEstimate fitted) {
+    double lowPerSec =
+        confirmationTrials.stream()
+            .filter(trial -> trial.outcome(criteria) == TrialVerdict.FAILS)
+            .mapToDouble(Trial::perSec)
+            .reduce(fitted.lowPerSec(), Math::min);
+    return new CapacityEstimate(fitted.perSec(), lowPerSec, fitted.highPerSec());
   }
 
   @Override
@@ -186,7 +238,7 @@ public final class RateSearch implements Search {
       return shortTrial(suspect.get().perSec(), TrialReason.FAILED_ONCE);
     }
     if (confirming || located()) {
-      return confirm(allowed(fit.get().estimate().lowPerSec()));
+      return confirm(allowed(toConfirm(fit.get().estimate())));
     }
     double quantile = PROBED_QUANTILES[trials.size() % PROBED_QUANTILES.length];
     return shortTrial(allowed(fit.get().quantile(quantile)), TrialReason.BETWEEN);
@@ -244,23 +296,38 @@ public final class RateSearch implements Search {
     return Math.min(mostPerSec, Math.max(leastPerSec, CapacityEstimate.round(bounded)));
   }
 
-  /** Whether the interval is narrow enough, or only the time for confirmation is left. */
+  /**
+   * Whether to start the confirmation: the interval is narrow, or it is useful and the usual time
+   * for short trials is over, or only the time for confirmation is left.
+   */
   private boolean located() {
-    Duration reserved = effort.confirmation().multipliedBy(effort.confirmations());
-    boolean narrow = estimate().map(it -> it.spread() <= effort.width()).orElse(true);
-    return (narrow && trials.size() >= MIN_TRIALS)
-        || left().compareTo(reserved.plus(SHORTEST.dividedBy(2))) < 0;
+    double spread = estimate().map(CapacityEstimate::spread).orElse(1.0);
+    return (spread <= effort.width() && trials.size() >= MIN_TRIALS)
+        || (spread <= USEFUL_SPREAD && spent.compareTo(USUAL_SEARCH) >= 0)
+        || left().compareTo(confirmations.total().plus(SHORTEST.dividedBy(2))) < 0;
   }
 
   private Duration left() {
     return effort.budget().minus(spent);
   }
 
+  /** A rate that passes is kept, so that its confirmations add up. */
+  private double toConfirm(CapacityEstimate estimate) {
+    if (confirmationTrials.isEmpty()) {
+      return estimate.lowPerSec();
+    }
+    Trial last = confirmationTrials.get(confirmationTrials.size() - 1);
+    return last.missed(criteria)
+        ? Math.min(estimate.lowPerSec(), last.perSec() / CONFIRMATION_STEP)
+        : last.perSec();
+  }
+
   private Optional<Proposal> confirm(double perSec) {
     confirming = true;
-    return confirmed >= effort.confirmations()
+    long confirmed = confirmationTrials.stream().filter(trial -> !trial.missed(criteria)).count();
+    return confirmed >= confirmations.count()
         ? Optional.empty()
-        : trial(perSec, effort.confirmation(), TrialReason.CONFIRM);
+        : trial(perSec, confirmations.each(), TrialReason.CONFIRM);
   }
 
   private Optional<Proposal> shortTrial(double perSec, TrialReason reason) {

@@ -2,8 +2,10 @@ package org.etcdbench.core.capacity;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.TrialVerdict;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a trial has shown.
@@ -11,11 +13,22 @@ import org.etcdbench.core.result.TrialVerdict;
  * @param perSec requests per second that were due
  * @param overloaded whether the cluster fell behind for good, which decides it at once
  * @param lateness for each criterion
+ * @param referencePerSec throughput of the reference load around it; null if it was not measured
  */
-public record Trial(double perSec, boolean overloaded, List<Lateness> lateness) {
+public record Trial(
+    double perSec, boolean overloaded, List<Lateness> lateness, @Nullable Double referencePerSec) {
   /** Copies the list. */
   public Trial {
     lateness = List.copyOf(lateness);
+  }
+
+  /** A trial without a reference load. */
+  public Trial(double perSec, boolean overloaded, List<Lateness> lateness) {
+    this(perSec, overloaded, lateness, null);
+  }
+
+  Optional<Double> reference() {
+    return Optional.ofNullable(referencePerSec);
   }
 
   /** What this trial alone proves about its rate, allowing for chance. */

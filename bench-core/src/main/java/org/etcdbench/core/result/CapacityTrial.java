@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     overloaded, or did not recover, see {@link #recovery}
  * @param excluded why the search ignored this trial; null if it counts, see {@link #exclusion}
  * @param stealPct CPU steal time on the members' machine; null if unknown, see {@link #steal}
+ * @param referencePerSec mean throughput of the reference load before and after it; null if it was
+ *     not measured, see {@link #reference}
  */
 public record CapacityTrial(
     double perSec,
@@ -36,7 +38,8 @@ public record CapacityTrial(
     @Nullable Double p99Ms,
     @Nullable Double recoverySeconds,
     @Nullable TrialExclusion excluded,
-    @Nullable Double stealPct) {
+    @Nullable Double stealPct,
+    @Nullable Double referencePerSec) {
   /** Checks that nothing is missing. */
   public CapacityTrial {
     Objects.requireNonNull(reason, "reason is null");
@@ -69,7 +72,45 @@ public record CapacityTrial(
         p99Ms,
         recoverySeconds,
         null,
+        null,
         null);
+  }
+
+  /** A trial without a reference load. */
+  public CapacityTrial(
+      double perSec,
+      int run,
+      TrialReason reason,
+      TrialVerdict verdict,
+      boolean overloaded,
+      double seconds,
+      double latePct,
+      int episodes,
+      @Nullable Double p50Ms,
+      @Nullable Double p99Ms,
+      @Nullable Double recoverySeconds,
+      @Nullable TrialExclusion excluded,
+      @Nullable Double stealPct) {
+    this(
+        perSec,
+        run,
+        reason,
+        verdict,
+        overloaded,
+        seconds,
+        latePct,
+        episodes,
+        p50Ms,
+        p99Ms,
+        recoverySeconds,
+        excluded,
+        stealPct,
+        null);
+  }
+
+  /** The machine's speed, as requests per second of a reference load; empty if not measured. */
+  public Optional<Double> reference() {
+    return Optional.ofNullable(referencePerSec);
   }
 
   /**

@@ -154,12 +154,12 @@ public final class CapacityBenchmark {
     Trickle trickle = new Trickle(time, held, test, plan);
     List<Criterion> criteria = CapacityPlan.criteria(capacity.targets(test));
     double mostPerSec = ((OpenLoad) test.load()).warmupPerSec();
-    Search rates = rates(cluster, trickle, criteria, mostPerSec);
+    Search rates = rates(test, cluster, trickle, criteria, mostPerSec);
     List<CapacityTrial> trials = new ArrayList<>();
     RateTrials onCluster =
         new RateTrials(
             time,
-            new OnCluster(test, held, found.size() + 1),
+            new OnCluster(test, held, trickle, found.size() + 1),
             plan.stopRules(),
             criteria,
             trickle,
@@ -174,7 +174,7 @@ public final class CapacityBenchmark {
   }
 
   private Search rates(
-      Cluster cluster, Trickle trickle, List<Criterion> criteria, double mostPerSec)
+      Scenario test, Cluster cluster, Trickle trickle, List<Criterion> criteria, double mostPerSec)
       throws ClusterException, InterruptedException {
     Effort effort = capacity.effort();
     // also warms up managed members
@@ -183,9 +183,12 @@ public final class CapacityBenchmark {
     if (asked.isPresent()) {
       return new RateCheck(effort, criteria, asked.get(), !cluster.managed());
     }
-    return cluster.managed()
-        ? RateSearch.near(effort, criteria, closedPerSec * GUESS_SHARE, mostPerSec)
-        : new RateSearch(effort, criteria, mostPerSec * FIRST_SHARE, mostPerSec);
+    RateSearch search =
+        cluster.managed()
+            ? RateSearch.near(effort, criteria, closedPerSec * GUESS_SHARE, mostPerSec)
+            : new RateSearch(effort, criteria, mostPerSec * FIRST_SHARE, mostPerSec);
+    // only a long trial would contain the API servers' compaction, and so measure another load
+    return test.apiServers().isPresent() ? search.withoutLongTrials() : search;
   }
 
   /** What was known before a search was cut short is kept. */
@@ -274,13 +277,20 @@ public final class CapacityBenchmark {
   private final class OnCluster implements RateTrials.Runner {
     private final Scenario test;
     private final HeldCluster held;
+    private final BetweenTrials between;
     private final int number;
     private int place;
 
-    OnCluster(Scenario test, HeldCluster held, int number) {
+    OnCluster(Scenario test, HeldCluster held, Trickle trickle, int number) {
       this.test = test;
       this.held = held;
+      this.between = new BetweenTrials(held.cluster(), test, trickle, capacity.asked().isEmpty());
       this.number = number;
+    }
+
+    @Override
+    public Optional<Double> betweenTrials() throws ClusterException, InterruptedException {
+      return between.run();
     }
 
     @Override

@@ -68,6 +68,9 @@ final class RateTrials {
     /** One run in a row, which lasts so long unless the watch ends it. */
     RunResult run(Scenario scenario, Duration longest, LoadWatch watch)
         throws ClusterException, InterruptedException;
+
+    /** See {@link BetweenTrials#run}. */
+    Optional<Double> betweenTrials() throws ClusterException, InterruptedException;
   }
 
   /**
@@ -105,6 +108,7 @@ final class RateTrials {
 
   /** Carries out what the search proposes until it proposes nothing more, or something ends it. */
   Ended run(Search search) throws ClusterException, InterruptedException {
+    runner.betweenTrials();
     for (Optional<Proposal> next = search.next(); next.isPresent(); next = search.next()) {
       Optional<Ended> ended = carryOut(next.get(), search);
       if (ended.isPresent()) {
@@ -138,6 +142,14 @@ final class RateTrials {
                         "the cluster had not recovered one minute after the trial at %.0f requests/s",
                         proposal.perSec())));
       }
+    }
+    if (ended.isEmpty()) {
+      trial =
+          new Trial(
+              trial.perSec(),
+              trial.overloaded(),
+              trial.lateness(),
+              runner.betweenTrials().orElse(null));
     }
     boolean counts =
         excluded.isEmpty() && ended.filter(it -> it.end() != End.NOT_RECOVERED).isEmpty();
@@ -195,7 +207,8 @@ final class RateTrials {
         ok.count() < LEAST_FOR_P99 ? null : ok.percentileNs(99) / NS_PER_MS,
         recovery.map(took -> took.toMillis() / 1e3).orElse(null),
         excluded.orElse(null),
-        stealPct(run).orElse(null));
+        stealPct(run).orElse(null),
+        trial.referencePerSec());
   }
 
   /** The trial of a rate check is its only evidence, so it must pass beyond chance. */

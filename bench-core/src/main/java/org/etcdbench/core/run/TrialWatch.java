@@ -39,6 +39,6 @@ final class TrialWatch extends TallyWatch {
    */
   Trial trial(boolean fellBehind) {
     boolean overloaded = fellBehind || (decision != null && decision.overloaded());
-    return new Trial(proposal.perSec(), overloaded, tally().lateness(seenNs));
+    return new Trial(proposal.perSec(), overloaded, tally().lateness(seenNs), null);
   }
 }

@@ -7,16 +7,21 @@ import java.util.Optional;
 import org.etcdbench.core.capacity.Recovery;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.Arrival;
+import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workload.Workload;
 
 /** Asks a cluster between two trials, by a few requests a second, how fast it is. */
 final class Trickle {
@@ -26,6 +31,9 @@ final class Trickle {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final int CLIENTS = 64;
   private static final double NS_PER_S = 1e9;
+
+  private static final String REFERENCE_KEYS = "_reference/";
+  private static final Data REFERENCE_DATA = new Data(8, 8, 100, KeyOrder.SEQUENTIAL, 1);
 
   private final Time time;
   private final Cluster cluster;
@@ -69,11 +77,49 @@ final class Trickle {
 
   /** What 64 clients get that wait for their answers, in requests per second. */
   double closedPerSec(Duration length) throws ClusterException, InterruptedException {
-    return with(
-        lane -> {
-          LoopResult result = lane.runAtFullSpeed(CLIENTS, length);
-          return ok(result).count() * NS_PER_S / Math.max(1, result.windowNs());
-        });
+    return with(lane -> fullSpeedPerSec(lane, length));
+  }
+
+  /**
+   * The same for a load that leaves the test's keys unchanged: the test's own reads, or else small
+   * puts under another prefix.
+   */
+  double referencePerSec(Duration length) throws ClusterException, InterruptedException {
+    if (!scenario.writes()) {
+      return closedPerSec(length);
+    }
+    Scenario puts =
+        new Scenario(
+            scenario.members(),
+            scenario.driver(),
+            Operation.PUT,
+            null,
+            scenario.target(),
+            scenario.load(),
+            REFERENCE_DATA,
+            scenario.warmup(),
+            scenario.measurement(),
+            scenario.timeout(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
+    Workload workload = new Workload(puts, cluster.keyPrefix() + REFERENCE_KEYS);
+    ActiveLoad.Spec spec =
+        new ActiveLoad.Spec(puts, workload, 0, LoadWatch.NONE, plan.iterationLimit(), 0);
+    try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start();
+        ActiveLoad lane = ActiveLoad.connected(spec, cluster.endpoints(), monitor)) {
+      return fullSpeedPerSec(lane, length);
+    }
+  }
+
+  private static double fullSpeedPerSec(ActiveLoad lane, Duration length)
+      throws InterruptedException {
+    LoopResult result = lane.runAtFullSpeed(CLIENTS, length);
+    return ok(result).count() * NS_PER_S / Math.max(1, result.windowNs());
   }
 
   /** The usual median response time, with nothing else to do. */

@@ -78,6 +78,7 @@ public final class CapacityJson {
     node.put("p99_ms", trial.p99().orElse(null));
     node.put("recovery_seconds", trial.recovery().orElse(null));
     node.put("steal_pct", trial.steal().orElse(null));
+    node.put("reference_per_sec", trial.reference().orElse(null));
     node.put("excluded", trial.exclusion().map(CapacityJson::lower).orElse(null));
   }
 

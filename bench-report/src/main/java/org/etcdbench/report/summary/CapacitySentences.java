@@ -29,6 +29,12 @@ record CapacitySentences(CapacityAnswer answer) {
   /** Steal time arrives in pauses, so a few points of it already make requests late. */
   static final double NOTABLE_STEAL_POINTS = 5;
 
+  /** A reference load of one second varies by less than this factor by chance. */
+  private static final double NOTABLE_SPEED_FACTOR = 1.1;
+
+  /** The API servers of a load first compact and list after this time. */
+  private static final double FIRST_COMPACTION_SECONDS = 150;
+
   String headline() {
     CapacityResult first = answer.searches().get(0);
     if (first.asked().isPresent()) {
@@ -63,7 +69,7 @@ record CapacitySentences(CapacityAnswer answer) {
                 "The request rate is enough for "
                     + (answer.estimate().isEmpty() ? "at least " : "about ")
                     + Amounts.number(nodes)
-                    + " nodes; check their data and lists with 'run -p nodes="
+                    + " nodes; check their data, lists and compaction with 'run -p nodes="
                     + nodes
                     + "'. ");
   }
@@ -172,7 +178,8 @@ record CapacitySentences(CapacityAnswer answer) {
               + "/s.");
     }
     advice(last).ifPresent(remarks::add);
-    steal(last).ifPresent(remarks::add);
+    speed(last).or(() -> steal(last)).ifPresent(remarks::add);
+    housekeeping(last).ifPresent(remarks::add);
     if (answer.throttled()) {
       remarks.add(Mark.THROTTLED.explanation());
     }
@@ -215,6 +222,33 @@ record CapacitySentences(CapacityAnswer answer) {
                 "Even the median latency at that rate was "
                     + Amounts.time(ms)
                     + ", so relax the target.");
+  }
+
+  private static Optional<String> housekeeping(CapacityResult search) {
+    boolean leftOut =
+        search.scenario().apiServers().isPresent()
+            && search.trials().stream()
+                .allMatch(trial -> trial.seconds() < FIRST_COMPACTION_SECONDS);
+    return leftOut
+        ? Optional.of("The trials did not include compactions or full lists.")
+        : Optional.empty();
+  }
+
+  private static Optional<String> speed(CapacityResult search) {
+    DoubleSummaryStatistics perSec =
+        search.trials().stream()
+            .filter(trial -> trial.exclusion().isEmpty())
+            .flatMap(trial -> trial.reference().stream())
+            .mapToDouble(it -> it)
+            .summaryStatistics();
+    return search.estimate() != null && perSec.getMax() > NOTABLE_SPEED_FACTOR * perSec.getMin()
+        ? Optional.of(
+            String.format(
+                Locale.ROOT,
+                "The machine's speed varied from %.0f%% to %.0f%% of its mean, which widens the interval.",
+                100 * perSec.getMin() / perSec.getAverage(),
+                100 * perSec.getMax() / perSec.getAverage()))
+        : Optional.empty();
   }
 
   private static Optional<String> steal(CapacityResult search) {
