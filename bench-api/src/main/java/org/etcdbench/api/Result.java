@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.etcdbench.api.internal.StaleLatest;
 import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.api.runner.PrecisionStatus;
 import org.etcdbench.api.runner.ResultFiles;
@@ -167,16 +169,18 @@ public final class Result {
    *
    * @param baseline a result directory, or a directory of results whose last ten comparable results
    *     are used
-   * @throws InconclusiveException if there is no baseline, or the results cannot be compared
+   * @throws InconclusiveException if there is no baseline, the results cannot be compared, or this
+   *     result was loaded from {@code latest} and a newer run did not complete
    */
   public GateDecision gate(Path baseline) {
     Path folder =
         Files.exists(baseline.resolve(ResultStore.RUN_JSON))
             ? baseline.toAbsolutePath().resolveSibling("")
             : baseline;
-    return GateDecision.of(
-        GateRunner.DEFAULT.judge(
-            details, baseline.toAbsolutePath().toString(), folder, skipped -> {}));
+    return decide(
+        () ->
+            GateRunner.DEFAULT.judge(
+                details, baseline.toAbsolutePath().toString(), folder, skipped -> {}));
   }
 
   /**
@@ -186,7 +190,15 @@ public final class Result {
    * @throws InconclusiveException if the results cannot be compared
    */
   public GateDecision gate(Result baseline) {
-    return GateDecision.of(GateRunner.DEFAULT.judge(details, GateBaseline.of(baseline.details)));
+    return decide(() -> GateRunner.DEFAULT.judge(details, GateBaseline.of(baseline.details)));
+  }
+
+  private GateDecision decide(Supplier<GateRunner.Answer> comparison) {
+    return GateDecision.of(
+        directory
+            .flatMap(source -> StaleLatest.refusal(source, details))
+            .<GateRunner.Answer>map(GateRunner.Answer.Refused::new)
+            .orElseGet(comparison));
   }
 
   /**

@@ -3,6 +3,8 @@ package org.etcdbench.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -57,5 +59,22 @@ class GateExampleTest {
         .isInstanceOf(InconclusiveException.class)
         .hasMessageStartingWith("INCONCLUSIVE");
     assertThat(result.gate(folder).regression()).isFalse();
+  }
+
+  @Test
+  void doesNotPassThePreviousNightWhenTheNewestRunWasKilled() throws IOException {
+    Path baseline = startedDaysAgo(1).keep(folder);
+    Path previous = result.keep(folder);
+    String killed = "20990101T000000Z-cluster-size";
+    Files.createDirectory(folder.resolve(killed));
+    Result latest = EtcdBench.load(folder.resolve("latest"));
+
+    assertThatThrownBy(() -> latest.gate(folder))
+        .isInstanceOf(InconclusiveException.class)
+        .hasMessageContaining(killed);
+    assertThatThrownBy(() -> latest.gate(EtcdBench.load(baseline)))
+        .isInstanceOf(InconclusiveException.class)
+        .hasMessageContaining(killed);
+    assertThat(EtcdBench.load(previous).gate(folder).regression()).isFalse();
   }
 }

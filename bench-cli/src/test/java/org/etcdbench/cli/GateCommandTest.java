@@ -169,15 +169,15 @@ class GateCommandTest {
   }
 
   @Test
-  void warnsThatACopyOfLatestHidesNewerResults() throws IOException {
+  void refusesACopyOfLatestThatHidesNewerResults() throws IOException {
     keep(1, put(5, 1.6));
     Path second = keep(2, put(5, 1.6));
     Path latest = Files.createDirectory(results.resolve("latest"));
     Files.copy(second.resolve("run.json"), latest.resolve("run.json"));
     keep(3, put(5, 1.6));
 
-    assertThat(gate(results, latest).endsWith(ExitCode.OK).err())
-        .contains("20260103T000000Z-quick is newer; remove it");
+    assertThat(gate(results, latest).endsWith(ExitCode.INVALID).err())
+        .contains("20260103T000000Z-quick is newer; remove latest");
   }
 
   @Test
@@ -459,5 +459,20 @@ class GateCommandTest {
         Files.readString(previous.resolve("run.json")).replace("\"complete\"", "\"partial\"");
     Files.writeString(killed.resolve("run.json"), checkpoint);
     gate(before, latest).endsWith(ExitCode.INVALID);
+  }
+
+  @Test
+  void writesAJUnitErrorWhenTheResultOrTheBaselineIsUnreadable() throws IOException {
+    Path good = keep(1, put(5, 1.6));
+    Path truncated = keep(2, put(5, 1.6));
+    Files.writeString(truncated.resolve("run.json"), "{");
+    Path xml = results.resolve("gate.xml");
+
+    gate(good, truncated, "--junit", xml.toString()).endsWith(ExitCode.USAGE);
+    assertThat(xml).content().contains("errors=\"1\"", truncated.toString());
+
+    Files.delete(xml);
+    gate(truncated, good, "--junit", xml.toString()).endsWith(ExitCode.USAGE);
+    assertThat(xml).content().contains("errors=\"1\"", truncated.toString());
   }
 }

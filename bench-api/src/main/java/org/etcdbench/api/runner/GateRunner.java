@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.etcdbench.api.internal.StaleLatest;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.gate.GateBaseline;

@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.etcdbench.api.internal.StaleLatest;
 import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.api.runner.RunRefusedException;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.SideFiles;
@@ -16,6 +18,7 @@ import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.time.Time;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.format.GateJson;
 import org.etcdbench.report.format.GateText;
@@ -46,6 +49,8 @@ import picocli.CommandLine.Spec;
       "Exit codes: 0 no regression was found (the comparison may be inconclusive; see the first line of output, or use --fail-on-inconclusive); 10 regression or too many errors; 11 inconclusive, with --fail-on-inconclusive or when there are too few runs for any difference to be statistically significant; 12 not comparable, or no baseline; 13 invalid result."
     })
 public final class GateCommand implements Callable<Integer> {
+  private final Time time;
+
   @Spec private CommandSpec spec;
   @Mixin private GateRuleOptions rules;
   @Mixin private StartSpreadOptions starts;
@@ -86,6 +91,14 @@ public final class GateCommand implements Callable<Integer> {
 
   @Mixin private JsonOption json;
 
+  public GateCommand() {
+    this(Time.SYSTEM);
+  }
+
+  public GateCommand(Time time) {
+    this.time = time;
+  }
+
   @Override
   public Integer call() {
     GateRules asked = rules.rules();
@@ -104,19 +117,34 @@ public final class GateCommand implements Callable<Integer> {
           "specify exactly one result (only --pin accepts several), got: " + paths.size());
     }
     Path path = paths.get(0);
-    BenchResult result = ResultFiles.load(path);
     SideFiles side = new SideFiles(spec.commandLine().getErr());
-    Optional<GateRefusal> stale = UnfinishedRun.refusal(path, result);
+    try {
+      return judge(path, new GateRunner(asked, spreads, patterns, last, ignoreFingerprint), side);
+    } catch (RunRefusedException e) {
+      GateRefusal refusal =
+          new GateRefusal(
+              path.toString(),
+              "gate",
+              GateRefusal.Kind.INVALID,
+              "unusable input",
+              List.of(String.valueOf(e.getMessage())));
+      files.write(refusal, time.now(), side);
+      throw e;
+    }
+  }
+
+  private int judge(Path path, GateRunner runner, SideFiles side) {
+    BenchResult result = ResultFiles.load(path);
+    Optional<GateRefusal> stale = StaleLatest.refusal(path, result);
     if (stale.isPresent()) {
       return side.code(refuse(stale.get(), result, side));
     }
     GateRunner.Answer answer =
-        new GateRunner(asked, spreads, patterns, last, ignoreFingerprint)
-            .judge(
-                result,
-                String.valueOf(baseline),
-                ResultPlace.of(path).folder(),
-                line -> err("# excluded from the baseline: " + line));
+        runner.judge(
+            result,
+            String.valueOf(baseline),
+            ResultPlace.of(path).folder(),
+            line -> err("# excluded from the baseline: " + line));
     if (answer instanceof GateRunner.Answer.Decided decided) {
       decided.warnings().forEach(this::warn);
       return side.code(decide(decided.report(), result, side));
@@ -127,7 +155,7 @@ public final class GateCommand implements Callable<Integer> {
   private int refuse(GateRefusal refusal, BenchResult result, SideFiles side) {
     err(refusal.what() + ":");
     refusal.reasons().forEach(reason -> err("  " + reason));
-    files.write(refusal, result, side);
+    files.write(refusal, result.startedAt(), side);
     return switch (refusal.kind()) {
       case NOT_COMPARABLE -> ExitCode.NOT_COMPARABLE;
       case INVALID -> ExitCode.INVALID;

@@ -1,6 +1,7 @@
 package org.etcdbench.cli.results;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.options.Heading;
@@ -70,11 +71,8 @@ final class GateFiles {
   }
 
   /** Writes why nothing is decided, so that nobody takes an older decision for that. */
-  void write(GateRefusal refusal, BenchResult result, SideFiles files) {
-    write(
-        files,
-        out -> GateJUnit.write(refusal, result.startedAt(), out),
-        out -> GateMarkdown.write(refusal, out));
+  void write(GateRefusal refusal, Instant at, SideFiles files) {
+    write(files, out -> GateJUnit.write(refusal, at, out), out -> GateMarkdown.write(refusal, out));
   }
 
   private void write(SideFiles files, SideFiles.Content xml, SideFiles.Content text) {

@@ -45,6 +45,7 @@ public final class ResultStore implements Closeable {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
+  private static final Pattern ID = Pattern.compile("\\d{8}T\\d{6}Z-.+");
   private static final Pattern NOT_IN_NAMES = Pattern.compile("[^A-Za-z0-9_.-]");
 
   /** Some file systems take names of 143 letters at most, and the time stands before it. */
@@ -134,7 +135,9 @@ public final class ResultStore implements Closeable {
     }
     Path file = path.resolve(RUN_JSON);
     if (Files.notExists(file)) {
-      boolean begun = Files.exists(AtomicFile.partial(path.resolve(LATENCY_LOG)));
+      boolean begun =
+          ID.matcher(String.valueOf(path.getFileName())).matches()
+              || Files.exists(AtomicFile.partial(path.resolve(LATENCY_LOG)));
       throw new ResultFormatException(
           path,
           begun

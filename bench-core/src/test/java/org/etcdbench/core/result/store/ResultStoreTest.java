@@ -289,6 +289,8 @@ class ResultStoreTest {
         .isInstanceOf(ResultFormatException.class)
         .hasMessage(root + ": not an etcd-bench result: the directory has no run.json");
     try (ResultStore store = create()) {
+      assertThatThrownBy(() -> ResultStore.load(store.directory()))
+          .hasMessageContaining("first checkpoint");
       store.appendIntervals(List.of(entry()));
       assertThatThrownBy(() -> ResultStore.load(store.directory()))
           .isInstanceOf(ResultFormatException.class)

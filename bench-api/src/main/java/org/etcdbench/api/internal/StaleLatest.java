@@ -1,0 +1,129 @@
+package org.etcdbench.api.internal;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.core.result.store.LatestLink;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.report.gate.GateRefusal;
+
+/**
+ * Detects that {@code latest} does not name the newest run. A killed run cannot move the link, and
+ * neither can any run after a copy has turned it into a directory. A nightly job would then check
+ * an earlier night again.
+ */
+public final class StaleLatest {
+  private StaleLatest() {}
+
+  /** A later run of the same profile, by the name of its directory. */
+  private record Newer(String name, boolean complete) {}
+
+  /**
+   * Refuses a result that was loaded through a stale {@code latest}.
+   *
+   * @param source the directory or file, as the user named it
+   */
+  public static Optional<GateRefusal> refusal(Path source, BenchResult result) {
+    Path absolute = source.toAbsolutePath().normalize();
+    Path latest = Files.isDirectory(absolute) ? absolute : absolute.resolveSibling("");
+    if (!latest.endsWith(LatestLink.NAME)) {
+      return Optional.empty();
+    }
+    try {
+      // of runs that overlap, the link names the one that ended last
+      return newer(latest, result).stream()
+          .filter(newer -> !newer.complete() || !LatestLink.is(latest))
+          .findFirst()
+          .map(newer -> refuse(latest, result, describe(latest, result, newer)));
+    } catch (IOException | UncheckedIOException e) {
+      return Optional.of(refuse(latest, result, "cannot look for newer runs: " + e.getMessage()));
+    }
+  }
+
+  /** A warning if the result is the folder's {@code latest}, but its profile ran again later. */
+  public static Optional<String> warning(Path folder, BenchResult result) {
+    Path latest = folder.resolve(LatestLink.NAME);
+    if (summary(latest).filter(named -> named.id().equals(result.id())).isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return newer(latest, result).stream()
+          .findFirst()
+          .map(newer -> describe(latest, result, newer));
+    } catch (IOException | UncheckedIOException e) {
+      // the decision does not depend on this folder
+      return Optional.empty();
+    }
+  }
+
+  private static GateRefusal refuse(Path latest, BenchResult result, String reason) {
+    return new GateRefusal(
+        result.id(),
+        result.profile().name(),
+        GateRefusal.Kind.INVALID,
+        "latest is not the newest run",
+        List.of(
+            reason,
+            "to judge the earlier result instead, specify " + latest.resolveSibling(result.id())));
+  }
+
+  private static String describe(Path latest, BenchResult result, Newer newer) {
+    return latest
+        + " is "
+        + result.id()
+        + ", but "
+        + newer.name()
+        + " is newer"
+        + (newer.complete() ? "" : " and did not complete; wait for that run or repeat it")
+        + (LatestLink.is(latest) ? "" : "; remove latest, so that runs can create the link");
+  }
+
+  /** Newest first. */
+  private static List<Newer> newer(Path latest, BenchResult result) throws IOException {
+    try (Stream<Path> all = Files.list(latest.resolveSibling(""))) {
+      // ids begin with the time, so older results need not be read
+      return all.filter(path -> String.valueOf(path.getFileName()).compareTo(result.id()) > 0)
+          .filter(path -> Files.isDirectory(path) && !path.endsWith(LatestLink.NAME))
+          .sorted(Comparator.reverseOrder())
+          .flatMap(path -> laterRun(path, result).stream())
+          .toList();
+    }
+  }
+
+  private static Optional<Newer> laterRun(Path directory, BenchResult result) {
+    String name = String.valueOf(directory.getFileName());
+    Optional<ResultSummary> summary = summary(directory);
+    if (summary.isEmpty()) {
+      // before the first checkpoint, only the name identifies the profile
+      String id = ResultStore.id(result.startedAt(), result.profile().name());
+      String sameProfile =
+          "\\d{8}T\\d{6}Z" + Pattern.quote(id.substring(id.indexOf('-'))) + "(-\\d+)?";
+      return name.matches(sameProfile) ? Optional.of(new Newer(name, false)) : Optional.empty();
+    }
+    ResultSummary other = summary.get();
+    boolean complete = other.status() == BenchResult.Status.COMPLETE;
+    boolean later =
+        complete
+            ? other.kind() == result.kind() && !other.startedAt().isBefore(result.endedAt())
+            : other.id().compareTo(result.id()) >= 0;
+    return later && other.profile().name().equals(result.profile().name())
+        ? Optional.of(new Newer(name, complete))
+        : Optional.empty();
+  }
+
+  private static Optional<ResultSummary> summary(Path directory) {
+    try {
+      return Optional.of(ResultStore.loadSummary(directory));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}
