@@ -14,8 +14,9 @@ import org.etcdbench.core.scenario.ByteSizes;
 
 /** Sees from what members say of themselves that there is an alarm, or that space runs out. */
 final class SpaceWatch {
-  /** How etcd names an alarm among a status' errors. */
-  private static final Pattern ALARM = Pattern.compile("memberID:(\\d+)\\s+alarm:(\\w+)");
+  /** How etcd names an alarm among a status' errors. Protobuf omits a member ID of 0. */
+  private static final Pattern ALARM =
+      Pattern.compile("(?:memberID:\\s*(\\d+)\\s+|^\\s*)alarm:\\s*(\\w+)");
 
   private final Map<String, Long> stopAtBytes;
 
@@ -53,11 +54,11 @@ final class SpaceWatch {
   /** The alarm that an error of a status speaks of; empty if it speaks of something else. */
   static Optional<ActiveAlarm> parse(String error) {
     Matcher matcher = ALARM.matcher(error);
-    return matcher.find()
-        ? Optional.of(
-            new ActiveAlarm(
-                Long.toHexString(Long.parseUnsignedLong(matcher.group(1))), matcher.group(2)))
-        : Optional.empty();
+    if (!matcher.find()) {
+      return Optional.empty();
+    }
+    long memberId = matcher.group(1) == null ? 0 : Long.parseUnsignedLong(matcher.group(1));
+    return Optional.of(new ActiveAlarm(Long.toHexString(memberId), matcher.group(2)));
   }
 
   private static Trouble trouble(ActiveAlarm alarm, MemberStatus status, Instant now) {

@@ -158,6 +158,15 @@ class ClusterWatchTest {
   }
 
   @Test
+  void recognizesAnAlarmWithoutAMemberId() {
+    time.awaitAnotherThreadsSleep();
+    cluster.complain("alarm:CORRUPT ");
+    look();
+
+    assertThat(watch.trouble()).map(Trouble::kind).contains(Trouble.Kind.ALARM);
+  }
+
+  @Test
   void tellsOtherAlarmsApart() {
     time.awaitAnotherThreadsSleep();
     cluster.complain("memberID:18446744073709551615 alarm:CORRUPT ");
