@@ -175,7 +175,7 @@ class ClusterIT {
     args.addAll(List.of("--watch", "1s", "--full"));
     CliRun told = CliRun.runWith(environment(), args.toArray(String[]::new));
     assertThat(told.endsWith(ExitCode.OK).out())
-        .contains("ready for a benchmark: ", "shared-host", "granted");
+        .contains("no check failed, but ", "shared-host", "granted");
     CliRun ours = CliRun.runWith(environment(), "preflight", "--watch", "0s", "-w", "json");
     assertThat(ours.endsWith(ExitCode.OK).out()).contains("\"fit\": true", "\"of\": \"m3\"");
   }

@@ -114,7 +114,11 @@ public record PreflightReport(List<Check> checks) {
     checks.forEach(check -> counts.merge(check.verdict(), 1, Integer::sum));
     List<String> words = new ArrayList<>();
     counts.forEach((verdict, count) -> words.add(count + " " + verdict));
-    return (fit() ? "ready for a benchmark: " : "not ready for a benchmark: ")
-        + String.join(", ", words);
+    int unknown = counts.getOrDefault(Verdict.UNKNOWN, 0);
+    String withoutFailure =
+        unknown == 0
+            ? "ready for a benchmark"
+            : "no check failed, but " + unknown + " of " + checks.size() + " could not be made";
+    return (fit() ? withoutFailure : "not ready for a benchmark") + ": " + String.join(", ", words);
   }
 }

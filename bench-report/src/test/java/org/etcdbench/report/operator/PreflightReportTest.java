@@ -94,7 +94,9 @@ class PreflightReportTest {
 
     assertThat(warned.fit()).isTrue();
     assertThat(text(warned, OperatorFormat.TABLE))
-        .endsWith("\nready for a benchmark: 1 PASS, 1 WARN, 1 UNKNOWN\n");
+        .endsWith("\nno check failed, but 1 of 3 could not be made: 1 PASS, 1 WARN, 1 UNKNOWN\n");
+    assertThat(text(new PreflightReport(List.of(PASSED)), OperatorFormat.TABLE))
+        .endsWith("\nready for a benchmark: 1 PASS\n");
     assertThat(unfit().fit()).isFalse();
   }
 
@@ -112,7 +114,11 @@ class PreflightReportTest {
 
     report.writeSummary(summary);
 
-    assertThat(summary.toString()).startsWith(firstLine + "\n\nready for a benchmark");
+    assertThat(summary.toString())
+        .startsWith(
+            firstLine
+                + "\n\n"
+                + (verdict == Verdict.UNKNOWN ? "no check failed" : "ready for a benchmark"));
     assertThat(text(report, OperatorFormat.TABLE)).startsWith(firstLine + "\n\nCHECK");
   }
 
