@@ -53,6 +53,7 @@ public final class Attribution {
   private static final double NS_PER_MS = 1e6;
   private static final double NS_PER_S = 1e9;
 
+  private final RequestLog log;
   private final Symptoms symptoms;
   private final NavigableMap<Long, Long> pausesNs;
   private final Variation usual;
@@ -67,6 +68,7 @@ public final class Attribution {
    */
   public Attribution(
       RequestLog log, long endNs, List<Span> undisturbed, NavigableMap<Long, Long> pausesNs) {
+    this.log = log;
     this.symptoms = new Symptoms(log, endNs);
     this.pausesNs = pausesNs;
     this.usual = Variation.of(symptoms, undisturbed);
@@ -121,7 +123,10 @@ public final class Attribution {
         || checks.stream().anyMatch(check -> check.value() > check.limit())) {
       return Conclusion.TOO_NOISY;
     }
-    return window.lengthNs() < HANDOVER_NS ? Conclusion.TOO_SHORT : Conclusion.NO_EFFECT;
+    boolean loadPaused = log.pausedNs(window.fromNs(), window.toNs()) > 0;
+    return loadPaused || window.lengthNs() < HANDOVER_NS
+        ? Conclusion.TOO_SHORT
+        : Conclusion.NO_EFFECT;
   }
 
   /** Whether a gap was already unusually long at the given time. */

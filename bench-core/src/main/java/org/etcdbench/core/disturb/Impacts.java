@@ -82,7 +82,11 @@ public record Impacts(Operation operation, RequestLog log) {
                 Arrays.stream(mediansNs(baseline.fromNs(), baseline.toNs()))
                     .filter(ns -> ns < Long.MAX_VALUE),
                 USUAL_SECONDS));
-    OptionalLong recoveredNs = recovered(usualNs, atNs, untilNs);
+    long limitNs = Math.max(Math.round(TOLERANCE * usualNs), usualNs + NOISE_NS);
+    long pausedNs = log.pausedNs(atNs, untilNs);
+    OptionalLong recoveredNs = recovered(limitNs, atNs, untilNs);
+    boolean recoveryKnown =
+        recoveredNs.isPresent() || (usualNs > 0 && endsSlow(limitNs, atNs, untilNs));
     Span gap = longestGap("", atNs, untilNs);
     Map<String, Double> ofMembers = new LinkedHashMap<>();
     for (String member : log.members()) {
@@ -120,7 +124,9 @@ public record Impacts(Operation operation, RequestLog log) {
         p99(responses(atNs, meanwhileNs)),
         p99(responses(meanwhileNs, untilNs)),
         recoveredNs.isPresent() ? (recoveredNs.getAsLong() - atNs) / NS_PER_S : null,
-        null);
+        null,
+        pausedNs == 0 ? null : pausedNs / NS_PER_S,
+        recoveryKnown ? null : true);
   }
 
   /** The requests that were due in a period. */
@@ -140,9 +146,12 @@ public record Impacts(Operation operation, RequestLog log) {
     return new StorageRun.Requests(operation, ascending.length, failed[0], responseMs);
   }
 
-  /** The longest time in a period without a success on a member; empty if it had no clients. */
+  /**
+   * The longest time in a period without a success on a member, or on any member for an empty name.
+   * Empty if the member had no clients.
+   */
   public Optional<Span> longestGap(String member, Span period) {
-    return log.failures(member, period.fromNs(), period.toNs())[1] == 0
+    return !member.isEmpty() && log.failures(member, period.fromNs(), period.toNs())[1] == 0
         ? Optional.empty()
         : Optional.of(longestGap(member, period.fromNs(), period.toNs()));
   }
@@ -202,15 +211,25 @@ public record Impacts(Operation operation, RequestLog log) {
     return Arrays.stream(log.successes(member, fromNs, toNs));
   }
 
-  /** The first second from which on requests take no longer than before. */
-  private OptionalLong recovered(long usualNs, long atNs, long untilNs) {
-    long mostNs = Math.max(Math.round(TOLERANCE * usualNs), usualNs + NOISE_NS);
+  /** Whether the last seconds before the next step were all measured, and all slow. */
+  private boolean endsSlow(long limitNs, long atNs, long untilNs) {
+    long fromNs = untilNs - STEADY_SECONDS * SECOND_NS;
+    return fromNs >= atNs
+        && log.pausedNs(fromNs, untilNs) == 0
+        && Arrays.stream(mediansNs(fromNs, untilNs)).allMatch(ns -> ns > limitNs);
+  }
+
+  /** When latency returned to its earlier level; empty if it did not, or a pause hid when. */
+  private OptionalLong recovered(long limitNs, long atNs, long untilNs) {
     long[] mediansNs = mediansNs(atNs, untilNs);
     int inARow = 0;
     for (int second = 0; second < mediansNs.length; second++) {
-      inARow = mediansNs[second] <= mostNs ? inARow + 1 : 0;
+      inARow = mediansNs[second] <= limitNs ? inARow + 1 : 0;
       if (inARow == STEADY_SECONDS) {
-        return OptionalLong.of(atNs + (second + 1 - STEADY_SECONDS) * SECOND_NS);
+        long recoveredNs = atNs + (second + 1 - STEADY_SECONDS) * SECOND_NS;
+        return log.pausedNs(atNs, recoveredNs) == 0
+            ? OptionalLong.of(recoveredNs)
+            : OptionalLong.empty();
       }
     }
     return OptionalLong.empty();

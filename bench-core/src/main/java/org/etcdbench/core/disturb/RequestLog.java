@@ -124,6 +124,14 @@ public final class RequestLog {
     return pauses.stream().anyMatch(pause -> pause.fromNs() <= fromNs && pause.toNs() >= toNs);
   }
 
+  /** How long the load was paused within a period. */
+  long pausedNs(long fromNs, long toNs) {
+    return pauses.stream()
+        .mapToLong(
+            pause -> Math.max(0, Math.min(toNs, pause.toNs()) - Math.max(fromNs, pause.fromNs())))
+        .sum();
+  }
+
   /** When the load was paused or went on, within a time. */
   LongStream edges(long fromNs, long toNs) {
     return pauses.stream()

@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  *     #recovery}
  * @param effect what is attributed to the step; null if the run had too little undisturbed load,
  *     and in results that predate this field
+ * @param loadPausedSeconds how long the load was paused before the next step, which makes the gaps,
+ *     errors and longest time lower bounds; null without a pause
+ * @param recoveryUnknown true if there is neither a recovery time nor evidence that latency stayed
+ *     high; otherwise null
  */
 public record RequestImpact(
     Operation operation,
@@ -44,12 +48,49 @@ public record RequestImpact(
     @Nullable Double p99MeanwhileMs,
     @Nullable Double p99AfterMs,
     @Nullable Double recoverySeconds,
-    @Nullable StepEffect effect) {
+    @Nullable StepEffect effect,
+    @Nullable Double loadPausedSeconds,
+    @Nullable Boolean recoveryUnknown) {
   /** Copies the maps. */
   public RequestImpact {
     Objects.requireNonNull(operation, "operation is null");
     memberGapsMs = Collections.unmodifiableMap(new LinkedHashMap<>(memberGapsMs));
     failedWhereDown = Collections.unmodifiableMap(new LinkedHashMap<>(failedWhereDown));
+  }
+
+  /** An impact that was measured without a pause. */
+  public RequestImpact(
+      Operation operation,
+      double gapMs,
+      Map<String, Double> memberGapsMs,
+      long dueInGap,
+      long failed,
+      Map<String, Long> failedWhereDown,
+      long requests,
+      double longestMs,
+      @Nullable Double p50BeforeMs,
+      @Nullable Double p99BeforeMs,
+      @Nullable Double p99MeanwhileMs,
+      @Nullable Double p99AfterMs,
+      @Nullable Double recoverySeconds,
+      @Nullable StepEffect effect) {
+    this(
+        operation,
+        gapMs,
+        memberGapsMs,
+        dueInGap,
+        failed,
+        failedWhereDown,
+        requests,
+        longestMs,
+        p50BeforeMs,
+        p99BeforeMs,
+        p99MeanwhileMs,
+        p99AfterMs,
+        recoverySeconds,
+        effect,
+        null,
+        null);
   }
 
   /** An impact that was not compared with the undisturbed variation. */
@@ -81,6 +122,8 @@ public record RequestImpact(
         p99MeanwhileMs,
         p99AfterMs,
         recoverySeconds,
+        null,
+        null,
         null);
   }
 
@@ -100,7 +143,9 @@ public record RequestImpact(
         p99MeanwhileMs,
         p99AfterMs,
         recoverySeconds,
-        checked);
+        checked,
+        loadPausedSeconds,
+        recoveryUnknown);
   }
 
   /** What is attributed to the step; empty if that was not checked. */

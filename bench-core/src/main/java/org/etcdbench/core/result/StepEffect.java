@@ -38,7 +38,7 @@ public record StepEffect(
     BEGAN_EARLIER,
     /** The undisturbed variation or a pause of the generator could hide an effect. */
     TOO_NOISY,
-    /** The next step followed too soon. */
+    /** The next step followed too soon, or the load was paused. */
     TOO_SHORT,
     /** Every figure is within its limit. */
     NO_EFFECT

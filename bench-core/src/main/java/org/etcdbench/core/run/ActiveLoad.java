@@ -14,6 +14,7 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.cluster.LateWrites;
+import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.kubernetes.ApiServerDriver;
@@ -180,6 +181,13 @@ final class ActiveLoad implements AutoCloseable {
     connections = Connections.NONE;
     pinned = ofAllWorkers;
     connections = Connections.open(driver, share.of(ofAllWorkers));
+  }
+
+  /** Closes the connections to these members, which fails the requests that wait for them. */
+  void disconnect(List<String> members) {
+    connections.all().stream()
+        .filter(connection -> members.contains(connection.endpoint().member()))
+        .forEach(Connection::close);
   }
 
   /** Starts the scenario's watchers, if it has any, at the cluster's current revision. */

@@ -36,6 +36,7 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
   private final CompletableFuture<List<LoopResult>> results = new CompletableFuture<>();
   private final Thread thread;
   private volatile long startedNs;
+  private volatile long lastSuccessNs;
   private volatile boolean over;
 
   /**
@@ -65,6 +66,7 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
       throws ClusterException, InterruptedException {
     this.part = part;
     this.originNs = originNs;
+    this.lastSuccessNs = originNs;
     Scenario scenario = part.scenario();
     String keyPrefix = monitor.guards().cluster().keyPrefix();
     Workload workload = new Workload(scenario, keyPrefix + part.prefix(), part.team().share());
@@ -107,6 +109,10 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
     return part.ledger() != null;
   }
 
+  boolean succeededSince(long sinceNs) {
+    return lastSuccessNs - sinceNs > 0;
+  }
+
   void begin() {
     thread.start();
   }
@@ -140,6 +146,9 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
   @Override
   public void ended(String member, Request request, long dueNs, Outcome outcome, long responseNs) {
     part.log().add(member, startedNs + dueNs - originNs, outcome, responseNs);
+    if (outcome == Outcome.OK) {
+      lastSuccessNs = startedNs + dueNs + responseNs;
+    }
     WriteLedger ledger = part.ledger();
     if (ledger != null) {
       ledger.ended(AuditedKeys.number(request.key()), outcome);

@@ -119,9 +119,24 @@ final class DisturbedLoads implements AutoCloseable {
     return load;
   }
 
-  /** Stops all loads and records what they measured. Can be called again after an interruption. */
-  void end() throws InterruptedException {
+  /** Stops all loads without waiting for their responses. */
+  void stopSending() {
     running.forEach(DisturbedLoad::end);
+  }
+
+  /** Whether each load of the plan has had a successful response since a clock reading. */
+  boolean succeededSince(long sinceNs) {
+    return running.stream().allMatch(load -> load.audited() || load.succeededSince(sinceNs));
+  }
+
+  /**
+   * Stops all loads and records what they measured. Can be called again after an interruption.
+   *
+   * @param down members whose pending requests fail now instead of at their timeout
+   */
+  void end(List<String> down) throws InterruptedException {
+    stopSending();
+    running.forEach(load -> load.load().disconnect(down));
     while (!running.isEmpty()) {
       LoopResult loop = running.getFirst().results();
       try (DisturbedLoad ended = running.removeFirst()) {

@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterRequest;
+import org.etcdbench.core.cluster.LeftBehindException;
+import org.etcdbench.core.cluster.internal.AwaitsMembers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.PauseMeter;
 import org.etcdbench.core.observe.Trouble;
@@ -26,6 +28,7 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.verdict.ClusterFindings;
 import org.etcdbench.core.verdict.DatabaseChecks;
+import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,9 @@ final class DisturbedRun {
   private List<ScenarioResult> rows = List.of();
   private @Nullable WriteAudit audit;
   private boolean interrupted;
+
+  /** The members of an existing cluster that were down when the load ended. */
+  private List<String> down = List.of();
 
   /**
    * A cluster under load.
@@ -158,7 +164,20 @@ final class DisturbedRun {
       held.closeAfter(e);
       throw e;
     }
-    held.close(interrupted);
+    try {
+      held.close(interrupted);
+    } catch (LeftBehindException e) {
+      if (down.isEmpty()) {
+        throw e;
+      }
+      // an observation expects outages, so it is complete although that member may restore keys
+      Finding left = new Finding(Finding.Code.LEFT_BEHIND, String.valueOf(e.getMessage()));
+      session.listener().aftermath(left.message());
+      rows =
+          rows.stream()
+              .map(row -> Judge.judgeDisturbed(row.scenario(), row.runs().get(0).with(left)))
+              .toList();
+    }
   }
 
   private void prepare(HeldCluster held) throws ClusterException, InterruptedException {
@@ -191,7 +210,8 @@ final class DisturbedRun {
       await(stage);
       long endNs = monitor.stoppedAtNs().orElseGet(time::nanoTime) - originNs;
       Optional<Trouble> trouble = monitor.trouble();
-      loads.end();
+      endLoads(stage);
+      sampler.stop();
       StepImpacts impacts = changes.steps(stage, endNs);
       steps =
           impacts.measure(loads.logs(), pauses.pausesNs(originNs)).stream()
@@ -216,6 +236,19 @@ final class DisturbedRun {
         throw new ClusterException("the load was stopped: " + trouble.get().sentence());
       }
     }
+  }
+
+  /** Only its operator can bring back a member of an existing cluster, so nothing waits for it. */
+  private void endLoads(Stage stage) throws InterruptedException {
+    if (stage.cluster() instanceof AwaitsMembers existing) {
+      stage.loads().stopSending();
+      stage.timeline().awaitCurrent();
+      down = stage.timeline().down();
+      if (!down.isEmpty()) {
+        existing.skipWaitForMembers();
+      }
+    }
+    stage.loads().end(down);
   }
 
   private StorageRun storageRun(

@@ -38,15 +38,18 @@ final class GuardMonitor implements AutoCloseable {
             ? null
             : probe(
                 guards,
+                guards.cluster().endpoints(),
                 guards.rules(),
                 sentence -> started.report(new Trouble(Trouble.Kind.PROBE_LATENCY, sentence)));
   }
 
   /** Starts a latency probe of the voters. A learner's quick refusals would hide slow reads. */
-  static LatencyProbe probe(RunGuards guards, StopRules rules, Consumer<String> exceeded) {
+  static LatencyProbe probe(
+      RunGuards guards, List<Endpoint> members, StopRules rules, Consumer<String> exceeded) {
     Set<String> learners = guards.learners();
     List<Endpoint> all = guards.cluster().endpoints();
-    List<Endpoint> voters = all.stream().filter(one -> !learners.contains(one.member())).toList();
+    List<Endpoint> voters =
+        members.stream().filter(one -> !learners.contains(one.member())).toList();
     return LatencyProbe.start(
         guards.cluster(),
         voters.isEmpty() ? all : voters,

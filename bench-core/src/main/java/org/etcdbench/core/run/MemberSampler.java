@@ -93,8 +93,16 @@ final class MemberSampler implements AutoCloseable {
                     .map(heap -> new StorageRun.Memory(member, resident, heap, resident - heap)));
   }
 
+  /**
+   * Call this before reading: the thread of a hung member holds its scraper's lock almost all the
+   * time.
+   */
+  void stop() {
+    threads.forEach(Thread::interrupt);
+  }
+
   @Override
   public void close() {
-    threads.forEach(Thread::interrupt);
+    stop();
   }
 }

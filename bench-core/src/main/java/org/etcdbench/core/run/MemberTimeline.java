@@ -290,6 +290,27 @@ final class MemberTimeline implements AutoCloseable {
         .toList();
   }
 
+  /** Waits until each member has responded again or is known to be down. */
+  void awaitCurrent() throws InterruptedException {
+    long sinceNs = time.nanoTime();
+    while (!knownSince(sinceNs) && time.nanoTime() - sinceNs < 2 * SILENT_NS) {
+      time.sleep(PERIOD);
+    }
+  }
+
+  private synchronized boolean knownSince(long sinceNs) {
+    return members.values().stream()
+        .allMatch(one -> one.silent || one.last == null || one.answeredNs - sinceNs > 0);
+  }
+
+  /** The members that have stopped responding, and have not responded since. */
+  synchronized List<String> down() {
+    return members.entrySet().stream()
+        .filter(one -> one.getValue().silent && one.getValue().last != null)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   /** The database size that a member last reported. */
   synchronized OptionalLong databaseBytes(String member) {
     return Stream.ofNullable(members.get(member))

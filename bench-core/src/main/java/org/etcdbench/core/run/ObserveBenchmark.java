@@ -25,13 +25,8 @@ public final class ObserveBenchmark {
   /** A paused load waits this long, and then probes for this long before it resumes. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** Changes that follow each other within this time form one step. */
-  private static final double TOGETHER_SECONDS = 2;
-
-  /**
-   * A change is seen after its cause: a new leader only after an election of up to 2 s, and a poll.
-   */
-  private static final Duration LEAD = Duration.ofSeconds(3);
+  /** The load pauses if an outage lasts longer, because the load may be its cause. */
+  private static final Duration MAX_OUTAGE = Duration.ofSeconds(10);
 
   private static final double NS_PER_S = 1e9;
 
@@ -40,6 +35,8 @@ public final class ObserveBenchmark {
   private final Session session;
   private final Time time;
   private final DisturbListener listener;
+  private final OutageExemptions exemptions = new OutageExemptions();
+  private final List<SeenChange> slowdowns = new ArrayList<>();
   private int reported;
 
   /**
@@ -79,10 +76,10 @@ public final class ObserveBenchmark {
     public void await(DisturbedRun.Stage stage) throws ClusterException, InterruptedException {
       stage.timeline().followList(stage.cluster().endpoints());
       stage.loads().begin(stage.cluster().endpoints());
+      listener.loadStarted();
       while (continues(stage)) {
-        listener.loadStarted();
         Optional<String> slow = probe(stage, length);
-        if (slow.isPresent()) {
+        if (slow.isPresent() && !explainedByOutage(stage)) {
           pause(stage, slow.get());
         }
       }
@@ -95,19 +92,9 @@ public final class ObserveBenchmark {
 
     @Override
     public StepImpacts steps(DisturbedRun.Stage stage, long endNs) {
-      List<List<SeenChange>> groups = new ArrayList<>();
-      double lastSeconds = Double.NEGATIVE_INFINITY;
-      for (SeenChange change : stage.timeline().seen()) {
-        if (change.kind() != SeenChange.Kind.UNOBSERVED && change.atSeconds() * NS_PER_S < endNs) {
-          if (change.atSeconds() - lastSeconds > TOGETHER_SECONDS) {
-            groups.add(new ArrayList<>());
-          }
-          groups.get(groups.size() - 1).add(change);
-          lastSeconds = change.atSeconds();
-        }
-      }
-      return new StepImpacts(
-          groups.stream().map(ObserveBenchmark::step).toList(), List.of(), endNs, LEAD);
+      List<SeenChange> changes = new ArrayList<>(stage.timeline().seen());
+      changes.addAll(slowdowns);
+      return ObservedSteps.of(changes, stage.loads().logs(), endNs);
     }
   }
 
@@ -115,13 +102,32 @@ public final class ObserveBenchmark {
     return time.nanoTime() - stage.originNs() < length.toNanos() && !stage.loads().stopped();
   }
 
-  /** Probes for up to this long, and returns why other clients are slow; empty if they are not. */
+  /** Waits until requests succeed and the state of each member is known, and then decides. */
+  private boolean explainedByOutage(DisturbedRun.Stage stage) throws InterruptedException {
+    long slowNs = time.nanoTime();
+    reportChanges(stage, MAX_OUTAGE, () -> stage.loads().succeededSince(slowNs));
+    if (!stage.loads().succeededSince(slowNs)) {
+      return false;
+    }
+    stage.timeline().awaitCurrent();
+    return exemptions.grant(stage.timeline().seen(), time.nanoTime());
+  }
+
+  private static List<Endpoint> liveVoters(DisturbedRun.Stage stage) {
+    return stage.timeline().liveVoters(stage.cluster().endpoints());
+  }
+
+  /**
+   * Probes the voters that are up, for this long or until another one returns. Returns why other
+   * clients are slow; empty if they are not.
+   */
   private Optional<String> probe(DisturbedRun.Stage stage, Duration limit)
       throws InterruptedException {
     CompletableFuture<String> slow = new CompletableFuture<>();
+    List<Endpoint> voters = liveVoters(stage);
     try (LatencyProbe probe =
-        GuardMonitor.probe(stage.monitor().guards(), plan.stopRules(), slow::complete)) {
-      reportChanges(stage, limit, slow::isDone);
+        GuardMonitor.probe(stage.monitor().guards(), voters, plan.stopRules(), slow::complete)) {
+      reportChanges(stage, limit, () -> slow.isDone() || !voters.containsAll(liveVoters(stage)));
       probe.waited().ifPresent(session.listener()::otherClients);
     }
     return slow.isDone() ? Optional.of(slow.join()) : Optional.empty();
@@ -141,11 +147,18 @@ public final class ObserveBenchmark {
   }
 
   private void pause(DisturbedRun.Stage stage, String why) throws InterruptedException {
-    listener.paused(why);
     long fromNs = time.nanoTime();
+    double atSeconds = (fromNs - stage.originNs()) / NS_PER_S;
+    if (!continues(stage)) {
+      // an outage at the very end must be reported, although no member change was seen yet
+      slowdowns.add(new SeenChange(atSeconds, "requests were slow at the end"));
+      return;
+    }
+    listener.paused(why);
+    slowdowns.add(new SeenChange(atSeconds, "slow requests paused the load"));
+    boolean resumed = false;
     try {
-      stage.loads().end();
-      boolean resumed = false;
+      stage.loads().end(stage.timeline().down());
       while (!resumed && continues(stage)) {
         reportChanges(stage, PAUSE, () -> false);
         resumed = probe(stage, PAUSE).isEmpty() && continues(stage) && resume(stage);
@@ -153,25 +166,18 @@ public final class ObserveBenchmark {
     } finally {
       stage.loads().paused(fromNs, time.nanoTime());
     }
+    if (resumed) {
+      listener.loadStarted();
+    }
   }
 
   /** Returns false if a member has gone since, or the cluster has no leader. */
   private static boolean resume(DisturbedRun.Stage stage) throws InterruptedException {
     try {
-      stage.loads().begin(stage.timeline().liveVoters(stage.cluster().endpoints()));
+      stage.loads().begin(liveVoters(stage));
       return true;
     } catch (ClusterException e) {
       return false;
     }
-  }
-
-  private static StepRecord step(List<SeenChange> together) {
-    return new StepRecord(
-        "seen",
-        String.join("; ", together.stream().map(SeenChange::what).toList()),
-        null,
-        Math.round(together.get(0).atSeconds() * NS_PER_S),
-        Math.round(together.get(together.size() - 1).atSeconds() * NS_PER_S),
-        null);
   }
 }

@@ -184,6 +184,8 @@ public final class DisturbJson {
     node.put("p99_meanwhile_ms", impact.p99Meanwhile().orElse(null));
     node.put("p99_after_ms", impact.p99After().orElse(null));
     node.put("recovery_seconds", impact.recovery().orElse(null));
+    node.put("recovery_unknown", Boolean.TRUE.equals(impact.recoveryUnknown()));
+    node.put("load_paused_seconds", impact.loadPausedSeconds());
     impact
         .checked()
         .ifPresentOrElse(

@@ -203,7 +203,10 @@ public record DisturbAnswer(
   }
 
   private static DisturbEffects effects(BenchResult result, DisturbResult disturbed) {
-    return new DisturbEffects(DisturbedEvent.of(disturbed.steps()), observed(result));
+    return new DisturbEffects(
+        DisturbedEvent.of(disturbed.steps()),
+        observed(result),
+        has(result, Finding.Code.LOAD_PAUSED));
   }
 
   /** What requests of an operation are called. */
@@ -225,10 +228,10 @@ public record DisturbAnswer(
     return effects(result, disturbed).tooNoisy() ? Standing.NOISY : Standing.RESULT;
   }
 
-  private static boolean wasPaused(BenchResult result) {
+  private static boolean has(BenchResult result, Finding.Code code) {
     return result.scenarios().stream()
         .flatMap(row -> row.verdict().findings().stream())
-        .anyMatch(finding -> finding.code() == Finding.Code.LOAD_PAUSED);
+        .anyMatch(finding -> finding.code() == code);
   }
 
   private static boolean lacksAudit(BenchResult result, DisturbResult disturbed) {
@@ -271,10 +274,7 @@ public record DisturbAnswer(
     }
     sentences.addAll(findings(result));
     boolean noisy = standing(result, disturbed) == Standing.NOISY;
-    // a pause starts when the cluster is slow, so it hides the longest outages
-    if (!wasPaused(result)) {
-      sentences.addAll(noisy ? 0 : sentences.size(), effects(result, disturbed).sentences());
-    }
+    sentences.addAll(noisy ? 0 : sentences.size(), effects(result, disturbed).sentences());
     for (DisturbedEvent event : DisturbedEvent.of(disturbed.steps())) {
       join(event, disturbed.steps()).ifPresent(sentences::add);
     }
@@ -283,6 +283,10 @@ public record DisturbAnswer(
         .distinct()
         .forEach(sentences::add);
     sentences.addAll(warnings(result));
+    if (has(result, Finding.Code.LEFT_BEHIND)) {
+      sentences.add(
+          "A member was down at the end, so benchmark keys may remain. When it is back, run preflight with --remove-leftovers.");
+    }
     if (sentences.isEmpty()) {
       sentences.add(
           result.status() == Status.COMPLETE

@@ -19,8 +19,9 @@ import org.etcdbench.report.digits.Amounts;
  * The sentences that say which events had an effect.
  *
  * @param observed whether the members run elsewhere, so that noise need not come from this machine
+ * @param paused whether the load was paused, which may have hidden a longer outage
  */
-record DisturbEffects(List<DisturbedEvent> events, boolean observed) {
+record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean paused) {
 
   /** Whether noise prevents a conclusion about some event, and no event had an effect. */
   boolean tooNoisy() {
@@ -100,6 +101,7 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed) {
         .map(
             event ->
                 "The longest unavailability was "
+                    + (paused ? "at least " : "")
                     + String.join(" and ", event.getValue())
                     + " ("
                     + name(event.getKey())

@@ -41,6 +41,8 @@ public final class DisturbCells {
           + " Recovery time runs from the start of the event until latency is back to its previous level."
           + " The p99 during an event covers the recovery time, but at least 10 s; the p99 after it covers the rest";
 
+  static final String NOT_MEASURED = "not measured";
+
   private DisturbCells() {}
 
   /** A line for each step and operation; the first of a step names it. */
@@ -65,15 +67,19 @@ public final class DisturbCells {
 
   /** Of one operation: those behind what was done. */
   public static List<String> cells(RequestImpact impact) {
+    if (impact.requests() == 0) {
+      return List.of(
+          DisturbAnswer.words(impact.operation()), NOT_MEASURED, "-", "-", "-", "-", "-", "-", "");
+    }
     return List.of(
         DisturbAnswer.words(impact.operation()),
-        Amounts.time(impact.gapMs()),
+        gap(impact.gapMs(), List.of(impact)),
         failed(impact),
         Amounts.time(impact.longestMs()),
         time(impact.p99Before()),
         time(impact.p99Meanwhile()),
         time(impact.p99After()),
-        recovery(impact.recovery()),
+        recovery(List.of(impact)),
         impact.checked().map(effect -> DisturbRows.words(effect.conclusion())).orElse(""));
   }
 
@@ -86,6 +92,28 @@ public final class DisturbCells {
     return seconds
         .map(time -> time < 1 ? "< 1 s" : String.format(Locale.ROOT, "%.0f s", time))
         .orElse("not recovered");
+  }
+
+  /** The recovery time of the slowest of these operations. */
+  static String recovery(List<RequestImpact> impacts) {
+    List<RequestImpact> missing =
+        impacts.stream().filter(impact -> impact.recovery().isEmpty()).toList();
+    if (missing.isEmpty()) {
+      return recovery(
+          impacts.stream().flatMap(impact -> impact.recovery().stream()).max(Double::compare));
+    }
+    return missing.stream().allMatch(impact -> Boolean.TRUE.equals(impact.recoveryUnknown()))
+        ? "unknown"
+        : recovery(Optional.empty());
+  }
+
+  /** An unavailability, which is a lower bound if the load was paused. */
+  static String gap(double gapMs, List<RequestImpact> impacts) {
+    return (paused(impacts) ? ">= " : "") + Amounts.time(gapMs);
+  }
+
+  static boolean paused(List<RequestImpact> impacts) {
+    return impacts.stream().anyMatch(impact -> impact.loadPausedSeconds() != null);
   }
 
   private static String failed(RequestImpact impact) {

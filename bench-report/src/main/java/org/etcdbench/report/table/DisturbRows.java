@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.report.digits.Amounts;
@@ -70,6 +71,13 @@ public final class DisturbRows {
     DisturbStep step = event.first();
     String time = DisturbAnswer.clock(step.atSeconds());
     String name = event.failed() ? step.event() + " failed" : step.what();
+    List<RequestImpact> impacts = step.impacts();
+    boolean noRequests =
+        !impacts.isEmpty() && impacts.stream().allMatch(impact -> impact.requests() == 0);
+    boolean hiddenByPause = DisturbCells.paused(impacts) && event.mostly(Conclusion.TOO_SHORT);
+    if (hiddenByPause || (noRequests && !event.mostly(Conclusion.EFFECT))) {
+      return List.of(time, name, DisturbCells.NOT_MEASURED, "", "", "");
+    }
     Optional<Conclusion> other =
         Stream.of(Conclusion.values())
             .filter(one -> one != Conclusion.EFFECT && event.mostly(one))
@@ -80,15 +88,18 @@ public final class DisturbRows {
     return List.of(
         time,
         name,
-        attributed(event, Figure.GAP_MS).map(Amounts::time).orElse(NONE),
+        gap(event),
         attributed(event, Figure.ERRORS).map(Amounts::number).orElse(NONE),
         attributed(event, Figure.LONGEST_MS).map(Amounts::time).orElse(NONE),
-        event
-            .recoverySeconds()
-            .map(
-                range ->
-                    DisturbCells.recovery(Optional.of(range.median()).filter(Double::isFinite)))
-            .orElse(NONE));
+        impacts.isEmpty() ? NONE : DisturbCells.recovery(impacts));
+  }
+
+  /** A dash would claim that there was no outage, which a pause leaves open. */
+  private static String gap(DisturbedEvent event) {
+    List<RequestImpact> impacts = event.first().impacts();
+    return attributed(event, Figure.GAP_MS)
+        .map(ms -> DisturbCells.gap(ms, impacts))
+        .orElse(DisturbCells.paused(impacts) ? DisturbCells.NOT_MEASURED : NONE);
   }
 
   private static Optional<Double> attributed(DisturbedEvent event, Figure figure) {

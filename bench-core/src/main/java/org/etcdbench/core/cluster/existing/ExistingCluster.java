@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster.existing;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,16 +14,18 @@ import org.etcdbench.core.cluster.LeftBehindException;
 import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.cluster.SharedHosts;
 import org.etcdbench.core.cluster.connected.ConnectedCluster;
+import org.etcdbench.core.cluster.internal.AwaitsMembers;
 import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.driver.Endpoint;
 
 /** One run's view of members that are not ours. */
-final class ExistingCluster extends ConnectedCluster {
+final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
   private final ExistingSettings settings;
   private final RunLease lease;
   private final KeyCleanup cleanup;
   private final Aftercare aftercare;
   private final Map<String, Long> limitsWithoutQuota;
+  private Duration patience = KeyCleanup.PATIENCE;
 
   ExistingCluster(
       ExistingSettings settings,
@@ -78,6 +81,11 @@ final class ExistingCluster extends ConnectedCluster {
   }
 
   @Override
+  public void skipWaitForMembers() {
+    patience = Duration.ZERO;
+  }
+
+  @Override
   public List<String> tidy() throws ClusterException, InterruptedException {
     return tidy(false);
   }
@@ -91,7 +99,7 @@ final class ExistingCluster extends ConnectedCluster {
       // after Ctrl-C the command has 60 s, and leaving keys behind is worse than a burst of
       // deletions
       control().keys().paceDeletions(!hurry);
-      cleanup.run(hurry ? KeyCleanup.HURRY : KeyCleanup.PATIENCE);
+      cleanup.run(hurry && !patience.isZero() ? KeyCleanup.HURRY : patience);
     } catch (ClusterException e) {
       throw new LeftBehindException(leftBehind(e), e, aftercareAnyway());
     }

@@ -118,7 +118,7 @@ final class KeyCleanup {
   private void awaitAll(long startedNs, Duration patience)
       throws ClusterException, InterruptedException {
     List<String> silent = silence.now();
-    if (!silent.isEmpty()) {
+    if (!silent.isEmpty() && !patience.isZero()) {
       tell.accept(
           String.join("; ", silent)
               + "; waiting up to "
@@ -128,11 +128,12 @@ final class KeyCleanup {
     while (!silent.isEmpty()) {
       if (time.nanoTime() - startedNs >= patience.toNanos()) {
         keys.delete();
+        String waited =
+            patience.isZero()
+                ? ""
+                : "; still no response " + patience.toSeconds() + " s after the load ended";
         throw new ClusterException(
-            String.join("; ", silent)
-                + "; still no response "
-                + patience.toSeconds()
-                + " s after the load ended, so writes sent earlier may still be applied");
+            String.join("; ", silent) + waited + ", so writes sent earlier may still be applied");
       }
       time.sleep(POLL);
       silent = silence.now();

@@ -1,4 +1,4 @@
-/** Records what a run leaves in an existing cluster. Internal. */
+/** Records and cleans up what a run leaves in an existing cluster. Internal. */
 @NullMarked
 package org.etcdbench.core.cluster.internal;
 

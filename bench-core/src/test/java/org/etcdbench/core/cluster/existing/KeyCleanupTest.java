@@ -19,6 +19,7 @@ class KeyCleanupTest {
   private final Keys keys = new Keys();
   private List<String> silent = List.of();
   private boolean packetsLost;
+  private Duration patience = KeyCleanup.PATIENCE;
   private final List<String> told = new ArrayList<>();
 
   private static final class Keys implements KeyCleanup.Keys {
@@ -52,7 +53,7 @@ class KeyCleanupTest {
             return packetsLost;
           }
         };
-    new KeyCleanup(keys, lateWrites, silence, time, told::add).run(KeyCleanup.PATIENCE);
+    new KeyCleanup(keys, lateWrites, silence, time, told::add).run(patience);
   }
 
   /** Goes on after this time, and applies what it still had. */
@@ -149,5 +150,17 @@ class KeyCleanupTest {
 
     assertThatThrownBy(this::cleanUp).hasMessage("keys reappeared after each of 5 deletions");
     assertThat(keys.count).isZero();
+  }
+
+  @Test
+  void withoutPatienceDeletesTheKeysAndNamesTheMemberAtOnce() {
+    patience = Duration.ZERO;
+    lateWrites.expect();
+    silence(Duration.ofMinutes(10), AT_ONCE);
+
+    assertThatThrownBy(this::cleanUp).hasMessageContaining("m2");
+    assertThat(keys.count).isZero();
+    assertThat(time.passed()).isZero();
+    assertThat(told).isEmpty();
   }
 }
