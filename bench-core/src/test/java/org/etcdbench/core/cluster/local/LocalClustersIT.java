@@ -26,6 +26,7 @@ import org.etcdbench.core.cluster.MemberControl;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
@@ -133,7 +134,28 @@ class LocalClustersIT {
   void doesNotMistakeAnotherEtcdOnItsPortForItsMember() throws Exception {
     Deque<List<Integer>> picks = new ArrayDeque<>();
     Ports ports = count -> picks.isEmpty() ? Ports.FREE.pick(count) : picks.remove();
-    try (LocalClusters clusters = prepare(ports, DeathGuard.best());
+    // the member starts slowly, so it is still running when the other etcd first responds
+    Path slow =
+        Files.writeString(
+            workRoot.resolve("slow-start"),
+            """
+        #!/bin/sh
+        case "$*" in */own-1/*) sleep 2 ;; esac
+        exec '%s' "$@"
+        """
+                .formatted(EtcdForTests.any().path()));
+    Files.setPosixFilePermissions(slow, PosixFilePermissions.fromString("rwx------"));
+    LocalSettings settings =
+        new LocalSettings(
+            slow,
+            "test",
+            List.of(),
+            workRoot,
+            workRoot.resolve("failed"),
+            null,
+            MemberMachine.SHARED);
+    try (LocalClusters clusters =
+            LocalClusters.prepare(settings, Time.SYSTEM, ports, DeathGuard.best());
         Cluster other = clusters.open(1, "other")) {
       picks.add(List.of(other.endpoints().get(0).uri().getPort(), Ports.FREE.pick(1).get(0)));
 
