@@ -97,4 +97,14 @@ class LoadNoticeTest {
         .contains("Writes: unknown")
         .doesNotContain("at most");
   }
+
+  @Test
+  void includesReplacementsInTheAnnouncedWrites() {
+    Plan plan = TestProfiles.gentle("quick", "runs=3");
+    long ofFourRuns =
+        LoadFootprint.of(TestProfiles.gentle("quick", "runs=4")).raftEntries().orElseThrow();
+
+    assertThat(String.join(" ", notice(plan, 3, false)).replace(",", ""))
+        .contains("at most " + ofFourRuns);
+  }
 }

@@ -49,6 +49,21 @@ class RunScheduleTest {
   }
 
   @Test
+  void allowsReplacementsOnlyWhileTwoRepetitionsFitTheTimeLimit() {
+    RunGoal goal = new RunGoal(null, LIMIT);
+    RunSchedule schedule =
+        new RunSchedule(Optional.of(goal), new RunSchedule.Bounds(0, 3, 3, 1000), time);
+
+    time.advance(Duration.ofMinutes(3));
+    assertThat(schedule.expectedRuns(result(goal, 1, 0), 1)).isEqualTo(3);
+    assertThat(schedule.hasTimeForReplacements()).isTrue();
+
+    time.advance(Duration.ofMinutes(3));
+    assertThat(schedule.expectedRuns(result(goal, 2, 0), 2)).isEqualTo(3);
+    assertThat(schedule.hasTimeForReplacements()).isFalse();
+  }
+
+  @Test
   void neverExceedsTheAnnouncedRuns() {
     assertThat(runs(new RunGoal(null, LIMIT), 4, Duration.ofSeconds(1), 0)).isEqualTo(4);
   }

@@ -90,7 +90,7 @@ final class TimeSplit {
           Figures.ms(quorumMs)
               + " in parallel for the quorum's WAL sync"
               + (roundTripMs == null
-                  ? " (round trip unknown)"
+                  ? " (excluding the round trip)"
                   : " (including a " + Figures.ms(roundTripMs) + " round trip)"));
       pathMs = Math.max(pathMs, quorumMs);
     }

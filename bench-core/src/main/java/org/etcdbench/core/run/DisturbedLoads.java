@@ -206,6 +206,7 @@ final class DisturbedLoads implements AutoCloseable {
                       findings,
                       null,
                       null,
+                      null,
                       null)
                   .at(cluster.hosts().map(MemberHosts::placement).orElse(List.of()));
           session

@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.NoClusters;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
+import org.etcdbench.core.result.MemberHost;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -128,5 +131,28 @@ class ReplacementsTest {
 
     assertThat(positions(row)).containsExactly(2, 4);
     assertThat(row.runs().get(1).replacedRuns().get(0).run().position()).isEqualTo(3);
+  }
+
+  @Test
+  void resumingKeepsTheRunOfALostHostInItsReplacement() {
+    ResultSamples samples = new ResultSamples();
+    RunResult good = samples.run(test(3), 1, 1.6, 0);
+    RunResult lost =
+        samples
+            .run(test(3), 2, 1.6, 0, new Finding(Code.MEMBER_LOST, "m2"))
+            .at(List.of(new MemberHost("m2", "h2", null, true)));
+    Optional<BenchResult> stored = Optional.of(samples.row(test(3), List.of(good, lost)).build());
+    Plan plan = Plans.of(2, test(3));
+    Session session = new Session("id", new NoClusters(), "0", Time.SYSTEM, listening);
+
+    ScenarioResult row =
+        new RepeatedBenchmark(plan, plan, plan.source(), session, stored)
+            .run(1, (soFar, done) -> 2)
+            .result()
+            .scenarios()
+            .get(0);
+
+    assertThat(row.verdict().findings()).extracting(Finding::code).doesNotContain(Code.MEMBER_LOST);
+    assertThat(row.runs().get(1).replacedRuns()).extracting(ReplacedRun::run).containsExactly(lost);
   }
 }

@@ -170,9 +170,18 @@ public record ForecastText(Forecast forecast) {
     List<String> remarks = new ArrayList<>();
     for (Forecast.Test test : forecast.tests()) {
       test.sizes().stream()
-          .flatMap(size -> size.withheld().stream())
+          .flatMap(
+              size ->
+                  size.withheld().stream()
+                      .map(
+                          reason ->
+                              (size.latencyMs().isPresent() ? "Throughput is not" : "Not")
+                                  + " predicted ("
+                                  + test.load()
+                                  + "): "
+                                  + reason))
           .distinct()
-          .forEach(reason -> remarks.add("Not predicted (" + test.load() + "): " + reason));
+          .forEach(remarks::add);
       test.sizes().stream()
           .flatMap(size -> size.limit().stream())
           .filter(limit -> !limit.equals(Forecast.NO_LIMIT))

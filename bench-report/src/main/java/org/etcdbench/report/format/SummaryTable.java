@@ -393,7 +393,7 @@ final class SummaryTable {
   private List<Column<Line>> latencies(List<Line> lines, String unit) {
     List<Column<Line>> columns = new ArrayList<>();
     if (!summary.latency().equals(Metrics.LATENCY_MEAN)
-        && lines.stream().anyMatch(Line::hasOnlyMean)) {
+        && (lines.stream().anyMatch(Line::hasOnlyMean) || isBaseline())) {
       columns.add(Column.figure("mean" + unit, line -> known(Amounts.ms(line.figures().meanMs()))));
     }
     if (lines.stream().anyMatch(line -> Double.isFinite(line.figures().medianMs()))) {
@@ -408,6 +408,13 @@ final class SummaryTable {
           Column.figure("max" + unit, line -> known(Amounts.ms(line.figures().longestMs()))));
     }
     return columns;
+  }
+
+  /** Plain tests at a fixed rate are what {@code predict} starts from, and it predicts the mean. */
+  private boolean isBaseline() {
+    return !summary.compares()
+        && !any(test -> !test.open() || test.part() || !test.times().isEmpty())
+        && allLines().stream().noneMatch(Line::phase);
   }
 
   private String value(Line line, boolean compact) {

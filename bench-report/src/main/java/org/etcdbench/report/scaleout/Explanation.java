@@ -15,6 +15,7 @@ import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.digits.Decimals;
@@ -26,7 +27,8 @@ import org.etcdbench.report.table.PlainTable;
  * Which members set the write latency at each cluster size, and why it changed between sizes.
  *
  * @param sizes ascending; empty if no test of writes has the metrics of all members
- * @param doubts about slowdowns that member count cannot explain, where there are no metrics
+ * @param doubts about slowdowns that member count cannot explain, where there are no metrics; or
+ *     how the members differ between results of the same size
  */
 public record Explanation(List<Size> sizes, List<String> doubts) {
   /**
@@ -111,8 +113,25 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
     doubts = List.copyOf(doubts);
   }
 
-  /** Of a comparison of sizes. It is empty for other comparisons. */
+  /** Of a comparison of sizes or results. It is empty for other comparisons. */
   public static Explanation of(Comparison comparison) {
+    if (comparison.key() instanceof ComparedKey.OfResult) {
+      return new Explanation(
+          List.of(),
+          comparison.groups().stream()
+              .filter(group -> group.rows().size() > 1)
+              .filter(
+                  group ->
+                      group.rows().stream()
+                          .allMatch(
+                              row ->
+                                  MeasuredWrites.mostTelling(Stream.of(row.result())).isPresent()))
+              .min(
+                  Comparator.comparing(
+                      group -> group.rows().get(0).result(), MeasuredWrites.mostTellingFirst()))
+              .map(Explanation::betweenResults)
+              .orElse(List.of()));
+    }
     if (comparison.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isEmpty()) {
       return new Explanation(List.of(), List.of());
     }
@@ -138,6 +157,23 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
         sizes.size() > 1
             ? List.of()
             : groups.stream().flatMap(rows -> doubt(rows).stream()).limit(1).toList());
+  }
+
+  /** Names the leaders only if slow members delayed writes, because equal members lead alike. */
+  private static List<String> betweenResults(Comparison.Group group) {
+    List<String> sentences = new ArrayList<>();
+    List<String> leaders = new ArrayList<>();
+    for (Comparison.Row row : group.rows()) {
+      MeasuredWrites test = MeasuredWrites.of(row.result()).orElseThrow();
+      leaders.add(test.typicalRun().quorum().leader().name());
+      new Size(test, Optional.empty())
+          .cause()
+          .ifPresent(cause -> sentences.add("In " + row.value() + ", " + uncapitalized(cause)));
+    }
+    if (!sentences.isEmpty() && Set.copyOf(leaders).size() > 1) {
+      sentences.add(0, "The leader differs: " + String.join(", then ", leaders) + ".");
+    }
+    return sentences;
   }
 
   private static List<Size> sizes(List<ScenarioResult> rows) {

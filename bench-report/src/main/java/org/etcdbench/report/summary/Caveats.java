@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MemberCpus;
@@ -63,12 +64,24 @@ final class Caveats {
   }
 
   private void add(Finding finding) {
-    if (codes.add(finding.code()) && WARNINGS.contains(finding.code())) {
+    if (codes.add(finding.code()) && WARNINGS.contains(finding.code()) && !misleads(finding)) {
       warnings.add(finding.message());
     }
     if (finding.code() == Finding.Code.SHARED_HOST) {
       shared = finding.message();
     }
+  }
+
+  /** Another TLS port adds no throughput while the leader's link is full. */
+  private boolean misleads(Finding finding) {
+    return finding.code() == Finding.Code.SHARED_TLS_PORT
+        && results.stream()
+            .flatMap(result -> result.scenarios().stream())
+            .flatMap(row -> row.foundCause().stream())
+            .anyMatch(
+                cause ->
+                    cause.kind() == Cause.Kind.LEADER_LINK
+                        || cause.also().contains(Cause.Kind.LEADER_LINK));
   }
 
   /** Of members that others started, some may have machines of their own. */
@@ -88,8 +101,12 @@ final class Caveats {
 
   private List<String> all(Comparison comparison, Optional<String> estimate) {
     List<String> caveats = new ArrayList<>();
-    // the standing of a complete result leads with them
-    if (results.stream().anyMatch(result -> result.status() != BenchResult.Status.COMPLETE)) {
+    // the standing of a complete result leads with them, and a lost host explains them
+    if (results.stream()
+        .anyMatch(
+            result ->
+                result.status() != BenchResult.Status.COMPLETE
+                    && new EarlyStop(result).lostHosts().isEmpty())) {
       caveats.addAll(RequestErrors.of(results).sentences());
     }
     if (codes.contains(Finding.Code.NO_MEMBERS)) {

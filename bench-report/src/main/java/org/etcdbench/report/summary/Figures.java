@@ -2,6 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.Cause;
 
 /**
@@ -43,6 +44,8 @@ public record Figures(
 
   /** The problem of a load that was too much, which still answers the question how much is. */
   static final String OVERLOADED = "overloaded";
+
+  static final String PROBLEM_SEPARATOR = ", ";
 
   /** A cluster that does less than this share of what it was asked does not keep up. */
   private static final double KEPT_SHARE = 0.98;
@@ -103,5 +106,10 @@ public record Figures(
   /** Whether the load at a rate was more than the cluster did. */
   public boolean fellBehind() {
     return runs > 0 && !keptUp() && (usable() || problem.contains(OVERLOADED));
+  }
+
+  /** The individual reasons in {@link #problem}. */
+  Stream<String> problems() {
+    return usable() ? Stream.empty() : Stream.of(problem.split(PROBLEM_SEPARATOR, -1));
   }
 }

@@ -26,8 +26,16 @@ final class NextRun {
 
   /** Finishes an interrupted result where that is possible, and otherwise repeats it. */
   static String again(BenchResult result) {
+    EarlyStop stop = new EarlyStop(result);
+    Optional<String> limit = stop.higherLimit();
+    if (limit.isPresent()) {
+      return text(
+          repeat(result)
+              .map(command -> command.withoutOverrides("stop-if").with("--stop-if", limit.get())));
+    }
     boolean stopped =
-        result.status() == BenchResult.Status.INTERRUPTED
+        stop.resumableOnHosts()
+            || result.status() == BenchResult.Status.INTERRUPTED
             || result.status() == BenchResult.Status.PARTIAL;
     return text(resume(result).filter(command -> stopped).or(() -> repeat(result)));
   }

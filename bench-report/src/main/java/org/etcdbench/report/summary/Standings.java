@@ -9,6 +9,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.Standing.Badge;
 
@@ -37,19 +38,22 @@ final class Standings {
             .findFirst()
             .orElse(null);
     if (partial != null) {
-      return new Standing(Badge.PARTIAL, partial(partial, measured), NextRun.again(partial));
+      return new Standing(
+          Badge.PARTIAL,
+          (results.size() > 1 ? partial.id() + ": " : "") + partial(partial),
+          NextRun.again(partial));
     }
     if (measured.isEmpty()) {
       return nothingMeasured(results);
     }
-    List<Figures> bad = tests.stream().flatMap(test -> bad(test).stream()).toList();
-    if (!bad.isEmpty()) {
+    if (tests.stream().anyMatch(test -> !bad(test).isEmpty())) {
       RequestErrors errors = RequestErrors.of(results);
       return new Standing(
           Badge.INVALID,
           Stream.of(
                   errors.sentences().stream(),
-                  Stream.of(invalid(bad, tests)),
+                  Stream.of(invalid(tests)),
+                  new EarlyStop(last).limitAdvice().stream(),
                   steal(results).stream())
               .flatMap(sentences -> sentences)
               .collect(Collectors.joining(" ")),
@@ -137,13 +141,17 @@ final class Standings {
         + " per test";
   }
 
-  private static String partial(BenchResult result, List<Figures> measured) {
-    int runs = measured.stream().mapToInt(Figures::runs).sum();
+  private static String partial(BenchResult result) {
+    int runs =
+        result.scenarios().stream()
+            .filter(row -> !row.scenario().partOfAnother())
+            .mapToInt(ScenarioResult::runCount)
+            .sum();
     String after =
         runs == 0 ? " before anything was measured" : " after " + Decimals.count(runs, "run");
     return switch (result.status()) {
       case INTERRUPTED -> "Stopped by the user" + after + ".";
-      case FAILED -> "Stopped by an error" + after + ".";
+      case FAILED -> new EarlyStop(result).describe(after);
       case PARTIAL, COMPLETE ->
           "Not finished: " + (runs == 0 ? "no runs" : Decimals.count(runs, "run")) + " so far.";
     };
@@ -158,9 +166,14 @@ final class Standings {
         .toList();
   }
 
-  private static String invalid(List<Figures> bad, List<TestRow> tests) {
+  private static String invalid(List<TestRow> tests) {
+    List<Figures> bad =
+        tests.stream()
+            .flatMap(test -> test.figures().stream())
+            .filter(figures -> !figures.usable())
+            .toList();
     long all = tests.stream().mapToLong(test -> test.figures().size()).sum();
-    List<String> reasons = bad.stream().map(Figures::problem).distinct().toList();
+    List<String> reasons = bad.stream().flatMap(Figures::problems).distinct().toList();
     String why =
         reasons.stream().limit(MOST_REASONS).collect(Collectors.joining("; "))
             + (reasons.size() > MOST_REASONS ? "; ..." : "");

@@ -183,7 +183,7 @@ class SizeAnswerTest {
     assertThat(summary.headline().lines().get(0).text())
         .contains("5,004/s", "3,086/s")
         .doesNotContain("%")
-        .endsWith("(2)");
+        .endsWith("(s)");
     assertThat(summary.caveats())
         .anyMatch(text -> text.startsWith("Estimated change on separate machines"));
   }

@@ -47,7 +47,8 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
           "Every write waits for the disk of the leader, "
               + quorum.leader().name()
               + ". "
-              + evidence());
+              + evidence()
+              + betterLeader().map(" "::concat).orElse(""));
     }
     long fast = quorum.inOrder().stream().filter(one -> !slow.includes(one)).count();
     String quality =
@@ -64,6 +65,15 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
             + quality
             + ". "
             + evidence());
+  }
+
+  /** Empty if writes would wait for slow members under any leader. */
+  private Optional<String> betterLeader() {
+    return quorum.followers().stream()
+        .filter(one -> !slow.includes(one))
+        .min(Comparator.comparingDouble(one -> quorum.ledBy(one).commitMs()))
+        .filter(best -> latencyWith(quorum.ledBy(best)) <= (1 - NOTABLE_SHARE) * latencyMs)
+        .map(best -> "Move the leadership to " + best.name() + " with etcdctl move-leader.");
   }
 
   /** The slow members with their times, as sentences. Member names keep their case. */

@@ -1,0 +1,122 @@
+package org.etcdbench.report.summary;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ResultKind;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.scenario.Durations;
+
+/** Why a benchmark stopped by itself, as far as its runs show. */
+record EarlyStop(BenchResult result) {
+  private static final String STOP_IF = "stop-if=";
+  private static final Pattern LIMIT = Pattern.compile(">\\s*([\\w.]+)");
+  private static final Duration DEFAULT_LIMIT = Duration.ofMillis(100);
+  private static final Duration MAX_LIMIT = Duration.ofMinutes(1);
+
+  /** A stopped run is short, so a complete benchmark sees slower requests than it did. */
+  private static final int HEADROOM = 4;
+
+  /**
+   * The reason and what to do about it.
+   *
+   * @param when such as {@code " after 2 runs"}
+   */
+  String describe(String when) {
+    List<String> hosts = lostHosts();
+    if (!hosts.isEmpty()) {
+      return "Stopped"
+          + when
+          + ", because the SSH connection to "
+          + Title.listed(hosts)
+          + " was lost. Restore it before you continue.";
+    }
+    String protective = "Stopped" + when + " to protect other clients";
+    if (exceededLimit()) {
+      return protective + ". " + limitAdvice().orElseThrow();
+    }
+    return stoppedByElection()
+        ? protective + ", because the leader changed. If that recurs, lower the load."
+        : "Stopped by an error" + when + ".";
+  }
+
+  List<String> lostHosts() {
+    return runs().flatMap(run -> run.lostHosts().stream()).distinct().toList();
+  }
+
+  /** What to do if the probe exceeded its limit; empty if it did not. */
+  Optional<String> limitAdvice() {
+    return Optional.of(
+            "Reads were slower than --stop-if allows. Lower the load, or raise the limit if other clients tolerate that.")
+        .filter(advice -> exceededLimit());
+  }
+
+  /** A value of {@code --stop-if} that leaves room for the load that exceeded the last one. */
+  Optional<String> higherLimit() {
+    if (!exceededLimit()) {
+      return Optional.empty();
+    }
+    double slowestNs =
+        runs()
+            .flatMap(run -> run.iterations().stream())
+            .flatMap(iteration -> iteration.outcomes().stream())
+            .mapToDouble(outcome -> outcome.service().maxNs())
+            .filter(Double::isFinite)
+            .max()
+            .orElse(0);
+    double neededNs = HEADROOM * Math.max(slowestNs, (double) givenLimit().toNanos());
+    Duration limit =
+        LongStream.of(500, 1_000, 2_000, 5_000, 10_000, 30_000)
+            .mapToObj(Duration::ofMillis)
+            .filter(round -> round.toNanos() >= neededNs)
+            .findFirst()
+            .orElse(MAX_LIMIT);
+    return Optional.of("p99>" + Durations.format(limit));
+  }
+
+  /** Whether it failed on hosts, and no member crashed in a run that resuming would keep. */
+  boolean resumableOnHosts() {
+    return result.status() == BenchResult.Status.FAILED
+        && runs().anyMatch(run -> !run.placement().isEmpty())
+        && runs().noneMatch(run -> has(run, Finding.Code.MEMBER_LOST) && run.lostHosts().isEmpty());
+  }
+
+  private Duration givenLimit() {
+    return result.profile().overrides().stream()
+        .filter(override -> override.startsWith(STOP_IF))
+        .flatMap(override -> LIMIT.matcher(override).results())
+        .map(limit -> Durations.parse(limit.group(1)))
+        .max(Comparator.naturalOrder())
+        .orElse(DEFAULT_LIMIT);
+  }
+
+  private boolean exceededLimit() {
+    return runs().anyMatch(run -> has(run, Finding.Code.PROBE_LATENCY));
+  }
+
+  private boolean stoppedByElection() {
+    return result.environment().existingCluster()
+        && !result.profile().overrides().contains(STOP_IF + "never")
+        && runs()
+            .max(Comparator.comparingInt(RunResult::position))
+            .filter(last -> has(last, Finding.Code.LEADER_CHANGED))
+            .isPresent();
+  }
+
+  /** Searches and disturbances continue after such findings, so theirs explain no stop. */
+  private Stream<RunResult> runs() {
+    return result.kind() == ResultKind.RUN
+        ? result.scenarios().stream().flatMap(row -> row.runs().stream())
+        : Stream.empty();
+  }
+
+  private static boolean has(RunResult run, Finding.Code code) {
+    return run.findings().stream().anyMatch(finding -> finding.code() == code);
+  }
+}
