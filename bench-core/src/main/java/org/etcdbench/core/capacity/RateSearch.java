@@ -35,6 +35,12 @@ public final class RateSearch implements Search {
   /** Trials alternate between these quantiles, so that there is evidence on both sides. */
   private static final double[] PROBED_QUANTILES = {0.35, 0.65};
 
+  /** Trials that pass easily say little about the limit, so the next one is at this quantile. */
+  private static final double EXPLORING_QUANTILE = 0.85;
+
+  /** A trial passes easily if it uses less than this share of the allowed lateness. */
+  private static final double EASY_EXCESS = 0.1;
+
   /** Fewer trials can give a narrow interval by chance. */
   private static final int MIN_TRIALS = 6;
 
@@ -240,8 +246,14 @@ public final class RateSearch implements Search {
     if (confirming || located()) {
       return confirm(allowed(toConfirm(fit.get().estimate())));
     }
-    double quantile = PROBED_QUANTILES[trials.size() % PROBED_QUANTILES.length];
+    double quantile = passesEasily() ? EXPLORING_QUANTILE : PROBED_QUANTILES[trials.size() % PROBED_QUANTILES.length];
     return shortTrial(allowed(fit.get().quantile(quantile)), TrialReason.BETWEEN);
+  }
+
+  /** Whether the last two trials did. */
+  private boolean passesEasily() {
+    return trials.subList(trials.size() - 2, trials.size()).stream()
+        .allMatch(trial -> !trial.overloaded() && trial.excess(criteria) < EASY_EXCESS);
   }
 
   /**

@@ -57,7 +57,12 @@ public record Trial(
 
   /** Whether more requests were late than a criterion allows, however narrowly. */
   boolean missed(List<Criterion> criteria) {
+    return overloaded || excess(criteria) > 1;
+  }
+
+  /** The {@link Lateness#excess} of the worst criterion. */
+  double excess(List<Criterion> criteria) {
     int worst = worst(criteria);
-    return overloaded || lateness.get(worst).excess(criteria.get(worst)) > 1;
+    return lateness.get(worst).excess(criteria.get(worst));
   }
 }
