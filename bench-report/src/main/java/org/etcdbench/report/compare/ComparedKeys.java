@@ -71,7 +71,7 @@ final class ComparedKeys {
     };
   }
 
-  private static boolean connectsOncePerMember(ScenarioResult row) {
+  static boolean connectsOncePerMember(ScenarioResult row) {
     return row.importedRow().isEmpty()
         && row.scenario().load() instanceof OpenLoad load
         && load.conns() == row.scenario().members();

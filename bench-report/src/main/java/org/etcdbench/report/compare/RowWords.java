@@ -60,7 +60,11 @@ public final class RowWords {
             .filter(key -> varies(key, wholes))
             .collect(Collectors.toCollection(() -> EnumSet.noneOf(ScenarioKey.class)));
     List<Load> loads = rows.stream().map(row -> row.scenario().load()).distinct().toList();
-    if (namesLoad ? connsTellApart(loads) : conns(loads) > 1) {
+    // with one connection to each member, no single number describes all compared sizes
+    boolean connsFollowSize =
+        leftOut.contains(ScenarioKey.MEMBERS)
+            && rows.stream().allMatch(ComparedKeys::connectsOncePerMember);
+    if (!connsFollowSize && (namesLoad ? connsTellApart(loads) : conns(loads) > 1)) {
       named.add(ScenarioKey.CONNS);
     }
     named.add(ScenarioKey.VARIANT);
