@@ -46,6 +46,7 @@ class KubernetesAnswerTest {
 
     assertThat(Double.parseDouble(answer.sentence().replaceAll("(?s).*nodes=(\\d+).*", "$1")))
         .isBetween(0.9 * nodes, nodes);
+    assertThat(answer.remarks()).anyMatch(remark -> remark.contains("compactions"));
   }
 
   @Test

@@ -36,6 +36,15 @@ class CapacityTextTest {
   }
 
   @Test
+  void namesTheRangeOfTheMachinesSpeedOnlyIfItVaried() {
+    assertThat(
+            CapacityAnswer.of(result(CapacitySamples.drifting(8000.0, 12_000.0))).get(0).remarks())
+        .anyMatch(remark -> remark.contains("80% to 120%"));
+    assertThat(CapacityAnswer.of(result(CapacitySamples.drifting(8000.0, 8100.0))).get(0).remarks())
+        .noneMatch(remark -> remark.contains("speed"));
+  }
+
+  @Test
   void anOlderResultGetsItsEstimateFromThePassingAndFailingRates() throws IOException {
     StringBuilder out = new StringBuilder();
 

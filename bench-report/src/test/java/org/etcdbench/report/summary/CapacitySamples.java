@@ -2,6 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
@@ -99,6 +100,43 @@ public final class CapacitySamples {
             trial(4900, TrialVerdict.UNDECIDED, 10, TrialExclusion.GENERATOR, 1),
             trial(4700, TrialVerdict.HOLDS, 40, null, 1)),
         new CapacityEstimate(5300, 4750, 5900));
+  }
+
+  /** The fitted search, with one trial at each throughput of the reference load. */
+  public static CapacityResult drifting(Double... referencePerSec) {
+    CapacityResult fitted = fitted();
+    List<CapacityTrial> trials =
+        Stream.of(referencePerSec)
+            .map(
+                perSec ->
+                    new CapacityTrial(
+                        5000,
+                        1,
+                        TrialReason.BETWEEN,
+                        TrialVerdict.HOLDS,
+                        false,
+                        10,
+                        0.1,
+                        2,
+                        6.0,
+                        15.8,
+                        null,
+                        null,
+                        null,
+                        perSec))
+            .toList();
+    return new CapacityResult(
+        fitted.scenario(),
+        1,
+        fitted.targets(),
+        null,
+        fitted.holdsPerSec(),
+        fitted.failsPerSec(),
+        false,
+        End.COMPLETE,
+        "",
+        trials,
+        fitted.estimate());
   }
 
   private static CapacityTrial trial(
