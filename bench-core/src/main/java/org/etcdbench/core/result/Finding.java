@@ -165,7 +165,9 @@ public record Finding(Code code, String message) {
     /**
      * An observation paused its load for other clients, so outages in that time were not measured.
      */
-    LOAD_PAUSED(Severity.NOTE);
+    LOAD_PAUSED(Severity.NOTE),
+    /** Delays of the load generator distorted some latencies; see {@link Verdict#withheld}. */
+    LATENCY_WITHHELD(Severity.NOTE);
 
     private final Severity severity;
 

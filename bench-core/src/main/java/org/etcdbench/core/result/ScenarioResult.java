@@ -28,13 +28,16 @@ public record ScenarioResult(
     @Nullable Cause cause,
     @Nullable ImportedRow imported) {
 
-  /**
-   * How far throughput × mean latency may be from the number of clients, in percent, where windows
-   * are long against the requests in them.
-   */
+  /** How far an imported row's throughput × mean latency may be from its clients, in percent. */
   public static final double LITTLES_LAW_LIMIT_PCT = 2;
 
-  /** Copies the list. */
+  /**
+   * The limit for a measured row. Both figures come from the same requests, so a deviation only
+   * shows how much the edges of the windows changed one of them.
+   */
+  private static final double MEASURED_LITTLES_LAW_LIMIT_PCT = 10;
+
+/** Copies the list. */
   public ScenarioResult {
     Objects.requireNonNull(scenario, "scenario is null");
     Objects.requireNonNull(verdict, "verdict is null");
@@ -177,20 +180,18 @@ public record ScenarioResult(
   }
 
   /**
-   * How far throughput × mean latency may be from the number of clients, in percent: {@link
-   * #LITTLES_LAW_LIMIT_PCT}, or what the requests at the edges of short windows may make of it by
-   * chance, or what the rounding of another tool's figures leaves open.
+   * How far throughput × mean latency may be from the number of clients, in percent. The limit is
+   * higher for short windows, whose edges matter more, and for rounded figures of another tool.
    */
   public double littlesLawLimitPct() {
-    double openPct =
-        imported == null
-            ? WindowEdges.mostPct(
-                measuredRuns().stream().flatMap(run -> run.measured().stream()).toList())
-            : imported.figures().roundingPct();
-    return Math.max(LITTLES_LAW_LIMIT_PCT, openPct);
+    if (imported != null) {
+      return Math.max(LITTLES_LAW_LIMIT_PCT, imported.figures().roundingPct());
+    }
+    return Math.max(MEASURED_LITTLES_LAW_LIMIT_PCT,
+        WindowEdges.mostPct(measuredRuns().stream().flatMap(run -> run.measured().stream()).toList()));
   }
 
-  /**
+/**
    * How far throughput × mean latency is from the number of clients, in percent: 100 · (X·W ÷ L −
    * 1), over all ended requests of all measured windows (Little 1961, L = λW). NaN if nothing was
    * measured, and under an open load, which has no clients, of one kind of a mix, which has not all

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import org.etcdbench.core.scenario.Slo;
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -7,15 +9,27 @@ import java.util.stream.Collectors;
  * Whether numbers may be used: {@code VALID}, or the reasons why not, and what else to know.
  *
  * @param findings in the order in which they were made; those of one code may repeat
+ * @param withheld latencies of a valid test that the load generator raised by more than 10%, so
+ *     that they are only upper bounds; null if there are none
  */
-public record Verdict(List<Finding> findings) {
-
-  /** Copies the list. */
+public record Verdict(List<Finding> findings, @Nullable List<Slo.Figure> withheld) {
+  /** Copies the lists. */
   public Verdict {
     findings = List.copyOf(findings);
+    withheld = withheld == null || withheld.isEmpty() ? null : List.copyOf(withheld);
   }
 
-  /** Whether no finding invalidates the numbers. */
+  /** Creates a verdict that withholds no figure. */
+  public Verdict(List<Finding> findings) {
+    this(findings, null);
+  }
+
+  /** Returns whether this figure must not be used, although the test's other figures may be. */
+  public boolean withholds(Slo.Figure figure) {
+    return withheld != null && withheld.contains(figure);
+  }
+
+/** Whether no finding invalidates the numbers. */
   public boolean valid() {
     return findings.stream().noneMatch(Finding::invalidates);
   }

@@ -1,5 +1,8 @@
 package org.etcdbench.core.verdict;
 
+import org.etcdbench.core.scenario.Slo;
+import java.util.Collection;
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,11 +29,14 @@ import org.etcdbench.core.scenario.Outcome;
 
 /** Asks of a row whether its numbers are the cluster's, or the load generator's own. */
 public final class GeneratorChecks {
+  /**
+   * The share by which a figure must have changed before a check rejects it. Two starts of the same
+   * cluster often differ by this much.
+   */
+  static final double MATERIAL_SHARE = 0.1;
+
   /** Beyond this its queueing shows in latencies. */
   static final double BUSIEST_THREAD_LIMIT_PCT = 70;
-
-  /** What was due and was not sent by the end of the window. */
-  static final double LEAST_SENT_PCT = 99;
 
   /** What a request may be late, unless it is little against the response time. */
   static final long START_DELAY_LIMIT_NS = 1_000_000;
@@ -40,10 +46,7 @@ public final class GeneratorChecks {
   /** Percentiles to judge start delay by: the highest that enough requests lie beyond. */
   private static final double[] START_DELAY_PERCENTILES = {99.9, 99, 90};
 
-  private static final int LEAST_BEYOND = 10;
-
-  /** Between what is under way at the end if the cluster keeps up, and if it falls behind. */
-  private static final double FALLS_BEHIND = 1.5;
+  
 
   /** Requests that may wait for a slot before that, and not the generator, makes them late. */
   private static final double FEW_WAITED = 0.001;
@@ -66,38 +69,40 @@ public final class GeneratorChecks {
    */
   private static final double UNSEEN_LOOKS = 7;
 
-  /**
-   * What is due in the last moments of a window may still be under way when it closes, though the
-   * cluster keeps up: etcd itself calls a request slow from 100 ms on. Of a window of 10 s that is
-   * 1 % of the requests, of a shorter one more.
-   */
-  private static final double LAST_MOMENTS_NS = 100e6;
-
   private static final double NS_PER_MS = 1e6;
 
   private final List<IterationResult> measured;
 
-  /** By what factor a start delay may exceed its limit, and still be only a note. */
-  private final int excusedFactor;
+  /** The iterations of all runs, grouped as reports pool them: by phase, or else all together. */
+  private final Collection<List<IterationResult>> phases;
+
+  /** Start delays up to this length change no verdict. */
+  private final long floorNs;
 
   private GeneratorChecks(ScenarioResult row, int excusedFactor) {
-    this.excusedFactor = excusedFactor;
+    boolean phased = !row.scenario().phases().isEmpty();
+    this.floorNs = excusedFactor * START_DELAY_LIMIT_NS;
     this.measured = row.measuredRuns().stream().flatMap(run -> run.measured().stream()).toList();
+    this.phases = measured.stream().collect(Collectors.groupingBy(one -> phased ? one.index() : 1)).values();
   }
 
-  /** What is wrong, in order of the checks; empty if nothing is. */
+  private GeneratorChecks(ScenarioResult row) {
+    this(row, row.runs().stream().anyMatch(RunResult::sharedGeneratorsHost) ? SHARED_HOST_FACTOR : 1);
+  }
+
+  /** Returns the findings in the order of the checks. */
   public static List<Finding> of(ScenarioResult row) {
-    boolean sharedHost = row.runs().stream().anyMatch(RunResult::sharedGeneratorsHost);
-    GeneratorChecks checks = new GeneratorChecks(row, sharedHost ? SHARED_HOST_FACTOR : 1);
+    GeneratorChecks checks = new GeneratorChecks(row);
     List<Finding> findings = new ArrayList<>();
     if (!row.scenario().operation().takesTurns()) {
       checks.inFlight().ifPresent(findings::add);
     }
     if (row.scenario().driver() != DriverKind.LOOPBACK) {
-      checks.worst(GeneratorChecks::cpu, GeneratorChecks::busiestPct).ifPresent(findings::add);
+      checks.inAnyPhase(GeneratorChecks::cpu).ifPresent(findings::add);
     }
-    checks.worst(checks::rate, GeneratorChecks::unsentPct).ifPresent(findings::add);
-    checks.worst(checks::delay, GeneratorChecks::delayNs).ifPresent(findings::add);
+    checks.inAnyPhase(phase -> BacklogChecks.of(phase, checks.floorNs)).ifPresent(findings::add);
+    // if even the median is distorted, no latency is left to report
+    checks.delay(Slo.Figure.P50).ifPresent(findings::add);
     checks.waited().ifPresent(findings::add);
     return findings;
   }
@@ -106,19 +111,34 @@ public final class GeneratorChecks {
   static List<Finding> ofDisturbed(ScenarioResult row) {
     GeneratorChecks checks = new GeneratorChecks(row, DISTURBED_FACTOR);
     return Stream.of(
-            checks.worst(GeneratorChecks::cpu, GeneratorChecks::busiestPct),
-            checks.worst(checks::delay, GeneratorChecks::delayNs),
+            checks.inAnyPhase(GeneratorChecks::cpu),
+            checks.delay(Slo.Figure.P50, Slo.Figure.P90, Slo.Figure.P99, Slo.Figure.P999),
             checks.waited())
         .flatMap(Optional::stream)
         .toList();
   }
 
-  /** Little's law, L = X · W (1961), with L counted apart from what is recorded. */
+  /** The latencies that the generator's delays raised materially, in any phase. */
+  static List<Slo.Figure> distorted(ScenarioResult row) {
+    GeneratorChecks checks = new GeneratorChecks(row);
+    List<DelayEffect> effects = new ArrayList<>();
+    checks.phases.forEach(phase -> effects.add(StartDelayEffect.of(phase, checks.floorNs)));
+    if (!checks.measured.stream().allMatch(StartDelayEffect::covers)) {
+      PauseChecks.effect(row).ifPresent(effects::add);
+    }
+    return Stream.of(Slo.Figure.values()).filter(figure -> effects.stream().anyMatch(effect -> effect.distorts(figure))).toList();
+  }
+
+  private Optional<Finding> inAnyPhase(Function<List<IterationResult>, Optional<Finding>> check) {
+    return phases.stream().flatMap(phase -> check.apply(phase).stream()).findFirst();
+  }
+
+/** Little's law, L = X · W (1961), with L counted apart from what is recorded. */
   private Optional<Finding> inFlight() {
     UnderWay all = new UnderWay();
     measured.forEach(all::add);
     double offNs = Math.abs(all.recordedNs - all.sampledNs);
-    boolean off = offNs > all.sampledNs * ScenarioResult.LITTLES_LAW_LIMIT_PCT / 100;
+    boolean off = offNs > all.sampledNs * MATERIAL_SHARE;
     if (!off
         || all.samples < LEAST_SAMPLES
         || offNs <= CHANCE * Math.sqrt(all.varianceNs2) + all.edgesNs + all.lateNs + all.unseenNs) {
@@ -183,8 +203,11 @@ public final class GeneratorChecks {
     }
   }
 
-  static Optional<Finding> cpu(IterationResult iteration) {
-    double pct = busiestPct(iteration);
+  /** Iterations are weighted by their length, as they are in the figures. */
+  static Optional<Finding> cpu(List<IterationResult> iterations) {
+    List<GeneratorResult> costs = iterations.stream().flatMap(one -> one.recordedGenerator().stream()).toList();
+    double pct = costs.stream().mapToDouble(cost -> cost.busiestThreadPct() * cost.elapsedNs()).sum()
+        / costs.stream().mapToDouble(GeneratorResult::elapsedNs).sum();
     return pct > BUSIEST_THREAD_LIMIT_PCT
         ? Optional.of(
             new Finding(
@@ -197,151 +220,32 @@ public final class GeneratorChecks {
         : Optional.empty();
   }
 
-  private static double busiestPct(IterationResult iteration) {
-    return iteration.recordedGenerator().map(GeneratorResult::busiestThreadPct).orElse(0.0);
-  }
-
-  /** What a check says of the iteration that it finds worst, and of how many it speaks. */
-  private Optional<Finding> worst(
-      Function<IterationResult, Optional<Finding>> check,
-      ToDoubleFunction<IterationResult> badness) {
-    List<IterationResult> bad =
-        measured.stream().filter(iteration -> check.apply(iteration).isPresent()).toList();
-    return bad.stream()
-        .max(Comparator.comparingDouble(badness))
-        .flatMap(check)
-        .map(finding -> new Finding(finding.code(), finding.message() + where(bad.size())));
-  }
-
-  private String where(int bad) {
-    return measured.size() == 1
-        ? ""
-        : String.format(
-            Locale.ROOT, " (in %d of %d iterations; worst shown)", bad, measured.size());
-  }
-
-  private Optional<Finding> rate(IterationResult iteration) {
-    Optional<ScheduleResult> schedule = iteration.schedule();
-    if (schedule.isEmpty()) {
+  /** Late sending is a note, unless it distorts one of the essential figures. */
+  private Optional<Finding> delay(Slo.Figure... essential) {
+    StartDelayEffect effect = StartDelayEffect.of(measured, floorNs);
+    OptionalDouble highest = DoubleStream.of(START_DELAY_PERCENTILES).filter(effect::supports).findFirst();
+    if (highest.isEmpty()) {
       return Optional.empty();
     }
-    boolean unsent =
-        schedule.get().sentPct() < LEAST_SENT_PCT
-            && schedule.get().due() - schedule.get().sent() > mayWait(iteration, schedule.get());
-    return unsent
-        ? Optional.of(notSent(iteration, schedule.get()))
-        : notDone(iteration, schedule.get());
-  }
-
-  /**
-   * How many requests a generator may have yet to send when a window closes, though none is later
-   * than it may be: those that are due in such a time, by chance some more, and one that is due
-   * just then. Of a few hundred requests that is more than 1 %.
-   */
-  private double mayWait(IterationResult iteration, ScheduleResult schedule) {
-    double lateNs = START_DELAY_LIMIT_NS * (double) excusedFactor;
-    double waiting = due(iteration, schedule, lateNs);
-    return waiting + CHANCE * Math.sqrt(waiting) + 1;
-  }
-
-  /** How many requests are due in a stretch of this length, on average. */
-  private static double due(IterationResult iteration, ScheduleResult schedule, double ns) {
-    return schedule.due() * ns / Math.max(1, iteration.windowNs());
-  }
-
-  private static Finding notSent(IterationResult iteration, ScheduleResult schedule) {
-    boolean slots = schedule.waited() > 0;
-    String message =
-        String.format(
-            Locale.ROOT,
-            "%.1f%% of the %d scheduled requests were not sent in time: %s",
-            unsentPct(iteration),
-            schedule.due(),
-            slots
-                ? "max-in-flight was reached and up to "
-                    + schedule.mostBacklog()
-                    + " requests were queued"
-                : "the generator could not keep up");
-    return new Finding(slots ? Code.OVERLOADED : Code.GENERATOR_LIMITED, message);
-  }
-
-  /**
-   * At the end of a window as many requests are under way as on average, if the cluster keeps up;
-   * if it falls behind evenly, twice as many. A slow moment just then is no falling behind.
-   */
-  private static Optional<Finding> notDone(IterationResult iteration, ScheduleResult schedule) {
-    Optional<InFlight> seen =
-        iteration.recordedGenerator().flatMap(GeneratorResult::sampledInFlight);
-    double usual = seen.map(InFlight::mean).orElse(0.0);
-    double sampling = CHANCE * seen.map(InFlight::standardError).orElse(0.0);
-    double most = FALLS_BEHIND * (usual + sampling) + CHANCE * Math.sqrt(usual) + 1;
-    double onePercent = schedule.due() * (100 - LEAST_SENT_PCT) / 100;
-    double moment = due(iteration, schedule, LAST_MOMENTS_NS);
-    return schedule.endedLate() <= Math.max(most, Math.max(onePercent, moment))
-        ? Optional.empty()
-        : Optional.of(
-            new Finding(
-                Code.OVERLOADED,
-                String.format(
-                    Locale.ROOT,
-                    "the cluster fell behind: %d of the %d scheduled requests finished after the measurement window, compared with an average of %.0f in flight",
-                    schedule.endedLate(),
-                    schedule.due(),
-                    usual)));
-  }
-
-  private static double unsentPct(IterationResult iteration) {
-    return 100 - iteration.schedule().map(ScheduleResult::sentPct).orElse(100.0);
-  }
-
-  /** Only where no request waited for a slot: such a wait is the cluster's doing. */
-  private Optional<Finding> delay(IterationResult iteration) {
-    Optional<ScheduleResult> schedule = iteration.schedule();
-    if (schedule.isEmpty() || waited(schedule.get()) || iteration.ok().count() == 0) {
+    double percentile = highest.getAsDouble();
+    double delayNs = effect.startDelay().percentileNs(percentile);
+    double limitNs = Math.max(START_DELAY_LIMIT_NS, START_DELAY_SHARE_OF_P50 * effect.response().percentileNs(50));
+    if (!(delayNs > limitNs)) {
       return Optional.empty();
     }
-    Latency delays = startDelays(iteration);
-    OptionalDouble percentile = judgedBy(delays.count());
-    double limitNs =
-        Math.max(START_DELAY_LIMIT_NS, START_DELAY_SHARE_OF_P50 * iteration.ok().percentileNs(50));
-    if (percentile.isEmpty() || !(delays.percentileNs(percentile.getAsDouble()) > limitNs)) {
-      return Optional.empty();
-    }
-    boolean excused =
-        delays.percentileNs(percentile.getAsDouble()) <= excusedFactor * limitNs
-            || GeneratorInfluence.negligible(iteration, percentile.getAsDouble());
     return Optional.of(
         new Finding(
-            excused ? Code.SENT_LATE : Code.GENERATOR_LIMITED,
+            Stream.of(essential).anyMatch(effect::distorts) ? Code.GENERATOR_LIMITED : Code.SENT_LATE,
             String.format(
                 Locale.ROOT,
                 "requests were sent late: start delay p%s is %.3f ms (limit %.3f ms); response times include this delay",
-                percentile.getAsDouble() == 99.9 ? "99.9" : (int) percentile.getAsDouble(),
-                delays.percentileNs(percentile.getAsDouble()) / NS_PER_MS,
+                percentile == 99.9 ? "99.9" : (int) percentile,
+                delayNs / NS_PER_MS,
                 limitNs / NS_PER_MS)));
   }
 
-  static boolean waited(ScheduleResult schedule) {
+static boolean waited(ScheduleResult schedule) {
     return schedule.waited() > FEW_WAITED * schedule.due();
-  }
-
-  private static OptionalDouble judgedBy(long requests) {
-    return DoubleStream.of(START_DELAY_PERCENTILES)
-        .filter(percentile -> requests * (100 - percentile) / 100 >= LEAST_BEYOND - 1e-6)
-        .findFirst();
-  }
-
-  private static double delayNs(IterationResult iteration) {
-    Latency delays = startDelays(iteration);
-    return judgedBy(delays.count()).stream().map(delays::percentileNs).findFirst().orElse(0);
-  }
-
-  private static Latency startDelays(IterationResult iteration) {
-    return Latency.merge(
-        iteration.outcomes().stream()
-            .filter(outcome -> outcome.outcome() == Outcome.OK)
-            .flatMap(outcome -> outcome.recordedStartDelay().stream())
-            .toList());
   }
 
   private Optional<Finding> waited() {

@@ -11,38 +11,15 @@ import org.etcdbench.core.scenario.Outcome;
 
 /** How much the load generator, rather than the cluster, contributed to a run's latencies. */
 public final class GeneratorInfluence {
-  /** Latencies differ by more than this between two starts of the same cluster. */
-  private static final double NEGLIGIBLE_FACTOR = 1.1;
-
-  private static final double[] REPORTED_PERCENTILES = {50, 90, 99, 99.9};
-
   private GeneratorInfluence() {}
-
-  /** Whether start delay raises no reported latency, up to this percentile, by more than 10%. */
-  static boolean negligible(IterationResult iteration, double highestPercentile) {
-    return iteration.outcomes().stream()
-        .filter(outcome -> outcome.outcome() == Outcome.OK)
-        .allMatch(
-            ok ->
-                ok.response().meanNs() <= NEGLIGIBLE_FACTOR * ok.service().meanNs()
-                    && DoubleStream.of(REPORTED_PERCENTILES)
-                        .filter(percentile -> percentile <= highestPercentile)
-                        .allMatch(
-                            percentile ->
-                                ok.response().percentileNs(percentile)
-                                    <= NEGLIGIBLE_FACTOR * ok.service().percentileNs(percentile)));
-  }
 
   /**
    * Why the generator was at its own limit; empty if it was not. It then reads responses late too,
    * so even service times are not the cluster's alone.
    */
   public static Optional<String> saturation(RunResult run) {
-    return run.measured().stream()
-        .flatMap(iteration -> GeneratorChecks.cpu(iteration).stream())
-        .map(Finding::message)
-        .findFirst();
-  }
+    return GeneratorChecks.cpu(run.measured()).map(Finding::message);
+}
 
   /**
    * Of the requests that failed or took longer than the limit, the share that would have done so

@@ -1,5 +1,8 @@
 package org.etcdbench.core.verdict;
 
+import org.etcdbench.core.scenario.Slo;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,7 +21,7 @@ import org.etcdbench.core.scenario.Scenario;
 public final class Judge {
   /** These count the requests of all kinds, and so hold for none alone. */
   private static final Set<Code> OF_ALL_KINDS =
-      EnumSet.of(Code.ERRORS, Code.SOME_ERRORS, Code.WORKERS, Code.WORKER_APART);
+      EnumSet.of(Code.ERRORS, Code.SOME_ERRORS, Code.WORKERS, Code.WORKER_APART, Code.LATENCY_WITHHELD);
 
   private final double maxErrorPct;
   private final boolean equalMembers;
@@ -50,7 +53,7 @@ public final class Judge {
     if (equalMembers) {
       MemberCpuChecks.of(unjudged).ifPresent(findings::add);
     }
-    Verdict verdict = new Verdict(findings.stream().distinct().toList());
+    Verdict verdict = verdict(unjudged, findings.stream().distinct().toList());
     ScenarioResult judged = new ScenarioResult(scenario, runs, verdict, null, null);
     return new ScenarioResult(scenario, runs, verdict, Causes.of(judged).orElse(null), null);
   }
@@ -77,8 +80,22 @@ public final class Judge {
             whole.verdict().findings().stream()
                 .filter(finding -> !OF_ALL_KINDS.contains(finding.code()))
                 .toList());
-    errors(new ScenarioResult(part, runs, new Verdict(List.of()), null, null), findings);
-    return new ScenarioResult(part, runs, new Verdict(findings), null, null);
+    ScenarioResult unjudged = new ScenarioResult(part, runs, new Verdict(List.of()), null, null);
+    errors(unjudged, findings);
+    return new ScenarioResult(part, runs, verdict(unjudged, findings), null, null);
+  }
+
+  /** Withholds the distorted latencies of a test that is otherwise valid. */
+  private static Verdict verdict(ScenarioResult row, List<Finding> findings) {
+    Verdict whole = new Verdict(findings);
+    List<Slo.Figure> distorted = whole.valid() ? GeneratorChecks.distorted(row) : List.of();
+    if (distorted.isEmpty()) {
+      return whole;
+    }
+    Finding note = new Finding(Code.LATENCY_WITHHELD,
+        String.format(Locale.ROOT, "delays of the load generator may account for more than %.0f%% of these latencies, so they are withheld: %s",
+            100 * GeneratorChecks.MATERIAL_SHARE, distorted.stream().map(Slo.Figure::label).collect(Collectors.joining(", "))));
+    return new Verdict(Stream.concat(findings.stream(), Stream.of(note)).toList(), distorted);
   }
 
   private void errors(ScenarioResult scenario, List<Finding> findings) {

@@ -70,6 +70,8 @@ final class GateCells {
     if (rows > 0) {
       parts.add("the error rate of " + Decimals.count(rows, "test") + " is unknown");
     }
+    int withheld = report.errors().stream().mapToInt(of -> of.row().withheld().size()).sum();
+    if (withheld > 0) { parts.add(Decimals.count(withheld, "metric") + " could not be checked"); }
     long figures = report.count(GateVerdict.INCONCLUSIVE);
     parts.add(figures + " of " + all + " may be worse than the tolerance allows");
     return String.join("; ", parts);
@@ -125,7 +127,10 @@ final class GateCells {
                 + metric.name()
                 + " of "
                 + Decimals.count(tests, "test")
-                + ". To check it, increase measurement.time.");
+                + ". To check it, increase measurement.time."); }
+      long withheld = report.errors().stream().filter(of -> of.row().withheld().contains(metric)).count();
+      if (withheld > 0) {
+        notes.add("Not checked (distorted by load generator delays): " + metric.name() + " of " + Decimals.count(withheld, "test") + ". To check it, run on an idle machine.");
       }
     }
     return notes;

@@ -1,5 +1,6 @@
 package org.etcdbench.report.format;
 
+import org.etcdbench.report.metric.Metric;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +56,9 @@ public final class GateJUnit {
     for (GatedErrors errors : report.errors()) {
       String name = errors.row().lasting() + " errors";
       cases.add(testCase(className, name, GateCells.cells(errors), false, outcome(errors)));
+      for (Metric metric : errors.row().withheld()) {
+        cases.add(testCase(className, errors.row().lasting() + " " + metric.name(), List.of(), false, new JUnitXml.Outcome.Skipped("withheld because of load generator delays")));
+      }
     }
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("Result", report.result());

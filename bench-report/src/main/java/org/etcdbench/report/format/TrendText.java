@@ -139,7 +139,7 @@ public final class TrendText {
     }
     if (unsupported > 0) {
       text.append(" Excluded: ").append(count(unsupported, "point", "points"));
-      text.append(" based on too few requests.");
+      text.append(" based on too few requests, or withheld.");
     }
     if (gone > 0) {
       text.append(" Not counted: ").append(count(gone, "series", "series"));

@@ -57,7 +57,7 @@ public record GateReport(
 
   /**
    * A regression if there is any, or a row with more errors than may be; else inconclusive if
-   * anything is; else a pass.
+   * anything is, or if a metric is withheld; else a pass.
    */
   public GateVerdict verdict() {
     for (GateVerdict verdict : List.of(GateVerdict.REGRESSION, GateVerdict.INCONCLUSIVE)) {
@@ -65,7 +65,7 @@ public record GateReport(
         return verdict;
       }
     }
-    return GateVerdict.PASS;
+    return errors.stream().allMatch(of -> of.row().withheld().isEmpty()) ? GateVerdict.PASS : GateVerdict.INCONCLUSIVE;
   }
 
   /** Of how many rows the errors have this verdict. */

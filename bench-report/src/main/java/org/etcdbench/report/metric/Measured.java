@@ -1,5 +1,6 @@
 package org.etcdbench.report.metric;
 
+import org.etcdbench.core.result.Verdict;
 import com.google.common.collect.MapMaker;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Measured {
   private static final double NS_PER_S = 1e9;
+ private static final Verdict UNJUDGED = new Verdict(List.of());
 
   /** The fastest requests met no queue. */
   private static final double UNQUEUED_PERCENTILE = 1;
@@ -38,20 +40,23 @@ public final class Measured {
 
   private final List<IterationResult> iterations;
   private final @Nullable ImportedFigures given;
+ private final Verdict verdict;
 
   // decoded when somebody asks: it takes long, and most do not
   private @Nullable TimeDistribution response;
   private @Nullable TimeDistribution service;
   private @Nullable TimeDistribution startDelay;
 
-  private Measured(List<IterationResult> iterations) {
+  private Measured(List<IterationResult> iterations) { this(iterations, UNJUDGED); }
+
+ private Measured(List<IterationResult> iterations, Verdict verdict) { this.verdict = verdict;
     this.iterations = List.copyOf(iterations);
     this.given = null;
   }
 
   private Measured(ImportedFigures given) {
     this.iterations = List.of();
-    this.given = given;
+    this.given = given; this.verdict = UNJUDGED;
   }
 
   /** What an iteration measured. */
@@ -74,7 +79,7 @@ public final class Measured {
         unknown ->
             row.importedRow()
                 .map(imported -> new Measured(imported.figures()))
-                .orElseGet(() -> new Measured(measured(row).toList())));
+                .orElseGet(() -> new Measured(measured(row).toList(), row.verdict())));
   }
 
   /**
@@ -100,8 +105,9 @@ public final class Measured {
    * @param phase from 1, as the iterations that measured it are numbered
    */
   public static Measured ofPhase(ScenarioResult row, int phase) {
-    return new Measured(measured(row).filter(i -> i.index() == phase).toList());
-  }
+    return new Measured(measured(row).filter(i -> i.index() == phase).toList(), row.verdict()); }
+
+ Verdict verdict() { return verdict; }
 
   private static Stream<IterationResult> measured(ScenarioResult row) {
     return row.measuredRuns().stream().flatMap(run -> run.measured().stream());

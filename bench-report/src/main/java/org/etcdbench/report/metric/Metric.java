@@ -1,5 +1,7 @@
 package org.etcdbench.report.metric;
 
+import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.scenario.Slo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,11 +63,19 @@ public record Metric(
   }
 
   /**
-   * The value; NaN where it rests on fewer than {@link #leastOk} successful requests. Where another
+   * The value; NaN where it rests on fewer than {@link #leastOk} successful requests, or is withheld. Where another
    * tool does not say on how many, it is taken as it is.
    */
   public double ifSupported(Measured measured) {
-    return measured.okCount() < leastOk ? Double.NaN : of(measured);
+    return measured.okCount() < leastOk || withheldBy(measured.verdict()) ? Double.NaN : of(measured); }
+
+  /**
+   * Returns whether the verdict withholds this metric. A service time is withheld together with its
+   * response time, because a delayed generator also reads responses late.
+   */
+  public boolean withheldBy(Verdict verdict) {
+    List<Slo.Figure> withheld = verdict.withheld();
+    return withheld != null && withheld.stream().anyMatch(figure -> name.equals(figure.metric()) || name.equals("service." + figure.label()));
   }
 
   /** One value per run that measured something: the scores that intervals are made of. */
@@ -100,9 +110,10 @@ public record Metric(
 
   /**
    * One value per run that measured something; NaN for a run that has fewer than {@link #leastOk}
-   * successful requests.
+   * successful requests, and for every run if the metric is withheld.
    */
   public List<Double> supportedOverRuns(ScenarioResult row) {
-    return Measured.runs(row).stream().map(this::ifSupported).toList();
+    boolean withheld = withheldBy(row.verdict());
+    return Measured.runs(row).stream().map(run -> withheld ? Double.NaN : ifSupported(run)).toList();
   }
 }

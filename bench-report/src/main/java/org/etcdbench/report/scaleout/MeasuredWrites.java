@@ -1,5 +1,6 @@
 package org.etcdbench.report.scaleout;
 
+import org.etcdbench.core.scenario.Slo;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,7 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
   /** Empty unless the row is a valid test of plain writes with the metrics of all voters. */
   static Optional<MeasuredWrites> of(ScenarioResult row) {
     List<QuorumRun> runs =
-        isPlainWrite(row) && row.verdict().valid() ? QuorumRun.of(row) : List.of();
+        isPlainWrite(row) && hasUsableMean(row) ? QuorumRun.of(row) : List.of();
     return runs.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -53,7 +54,9 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
                         .toList())));
   }
 
-  static boolean isPlainWrite(ScenarioResult row) {
+  static boolean hasUsableMean(ScenarioResult row) { return row.verdict().valid() && !row.verdict().withholds(Slo.Figure.MEAN); }
+
+ static boolean isPlainWrite(ScenarioResult row) {
     return row.scenario().operation() == Operation.PUT && !row.scenario().partOfAnother();
   }
 

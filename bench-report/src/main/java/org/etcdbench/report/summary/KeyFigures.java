@@ -41,7 +41,9 @@ final class KeyFigures {
     this.ratios =
         key.filter(ScenarioKey.RATE::equals).isEmpty()
             && comparison.groups().stream().anyMatch(group -> group.rows().size() > 1);
-    this.latency = prefersP99() ? Metrics.LATENCY_P99 : Metrics.LATENCY_MEAN;
+    Metric preferred = prefersP99() ? Metrics.LATENCY_P99 : Metrics.LATENCY_MEAN;
+    boolean withheld = rows().filter(row -> inHeadline(row.scenario()) && timed(row.scenario())).anyMatch(row -> preferred.withheldBy(row.verdict()));
+    this.latency = ratios && withheld ? Metrics.LATENCY_P50 : preferred;
   }
 
   /** The latency that the summary shows. */
@@ -51,7 +53,7 @@ final class KeyFigures {
 
   /** A comparison shows the mean, unless every test is about latency and every run has a p99. */
   private boolean prefersP99() {
-    if (rows().noneMatch(row -> known(Metrics.LATENCY_MEAN, row))) {
+    if (rows().noneMatch(row -> Double.isFinite(Metrics.LATENCY_MEAN.of(Measured.of(row))))) {
       return true;
     }
     if (!ratios) {
@@ -167,8 +169,7 @@ final class KeyFigures {
   private Stream<Metric> metrics(Comparison.Row row) {
     return Stream.of(
         timed(row.result().scenario()) ? latency : Metrics.QPS,
-        Metrics.LATENCY_MEAN,
-        Metrics.LATENCY_P99);
+        Metrics.LATENCY_MEAN, Metrics.LATENCY_P99);
   }
 
   private Optional<KeyFigure> alone(Comparison.Group group, Comparison.Row row) {

@@ -1,5 +1,8 @@
 package org.etcdbench.report.summary;
 
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.GeneratorPauses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,13 +69,22 @@ final class Objectives {
 
   private static Outcome outcome(Slo slo, String value, List<ScenarioResult> rows, RowWords words) {
     Outcome worst = new Outcome(value, Verdict.UNKNOWN, Double.NaN, "", 0);
-    boolean allKnown = !rows.isEmpty();
+    Optional<Outcome> undecided = Optional.empty();
+ boolean allKnown = !rows.isEmpty();
     for (ScenarioResult row : rows) {
       double figure = figure(slo, row);
       String test = RowWords.capitalized(words.of(row));
       if (Double.isNaN(figure) && metBySlowest(slo, row)) {
         figure = slowestMs(row);
         test += ", slowest request";
+      }
+      if (row.verdict().withholds(slo.figure())) {
+        figure = Metrics.byName(slo.figure().metric()).of(Measured.of(row)) / Decimals.NS_PER_MS;
+        test = RowWords.capitalized(words.of(row)) + ", including load generator delays";
+        if (!slo.isMetBy(figure) && !missedWithoutDelays(slo, row, figure)) {
+          undecided = Optional.of(new Outcome(value, Verdict.UNKNOWN, figure, test, 0));
+          continue;
+        }
       }
       if (isLatency(slo) && row.throttled()) {
         test += ", throttled";
@@ -86,9 +98,15 @@ final class Objectives {
             new Outcome(value, slo.isMetBy(figure) ? Verdict.MET : Verdict.MISSED, figure, test, 0);
       }
     }
-    return allKnown || worst.verdict() == Verdict.MISSED
-        ? worst
-        : new Outcome(value, Verdict.UNKNOWN, worst.worst(), worst.test(), 0);
+    if (worst.verdict() == Verdict.MISSED) { return worst; }
+    return undecided.orElse(allKnown ? worst : new Outcome(value, Verdict.UNKNOWN, worst.worst(), worst.test(), 0));
+  }
+
+  /** Whether a withheld latency misses its target even after subtracting the longest delay. */
+  private static boolean missedWithoutDelays(Slo slo, ScenarioResult row, double latencyMs) {
+    long startDelayNs = row.okStartDelay().map(Latency::maxNs).orElse(0L);
+    long longestNs = row.runs().stream().flatMap(run -> run.observations().flatMap(Observations::generatorPauses).stream()).mapToLong(GeneratorPauses::longestNs).reduce(startDelayNs, Math::max);
+    return !slo.isMetBy(latencyMs - longestNs / Decimals.NS_PER_MS);
   }
 
   /**

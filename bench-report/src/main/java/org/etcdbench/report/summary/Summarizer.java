@@ -188,7 +188,13 @@ final class Summarizer {
         result.foundCause().map(Summarizer::bottlenecks).orElse(List.of()),
         phases(result),
         ms(Metrics.LATENCY_MEAN, measured),
-        measured.servedPerSec());
+        servedPerSec(result, measured)); }
+
+  /** A valid test was not overloaded, so requests that completed after its windows count too. */
+  private static double servedPerSec(ScenarioResult row, Measured measured) {
+    return measured.schedule().filter(schedule -> row.verdict().valid() && schedule.due() > 0)
+        .map(schedule -> measured.offeredPerSec() * measured.okCount() / schedule.due())
+        .orElseGet(measured::servedPerSec);
   }
 
   private static double ms(Metric metric, Measured measured) {
@@ -258,7 +264,7 @@ final class Summarizer {
               List.of(),
               List.of(),
               ms(Metrics.LATENCY_MEAN, measured),
-              measured.servedPerSec()));
+              servedPerSec(row, measured)));
     }
     return figures;
   }

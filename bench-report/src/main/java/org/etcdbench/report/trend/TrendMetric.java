@@ -72,11 +72,11 @@ public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value
     return metric.name();
   }
 
-  /** The value; empty where there is none, or it rests on too few requests, or has no logarithm. */
+  /** The value; empty if it is missing, withheld, not positive, or from too few requests. */
   OptionalDouble of(ScenarioSummary row) {
     double score = value.applyAsDouble(row);
     boolean usable =
-        row.latency().count() >= metric.leastOk() && score > 0 && Double.isFinite(score);
+        row.latency().count() >= metric.leastOk() && score > 0 && Double.isFinite(score) && !metric.withheldBy(row.verdict());
     return usable ? OptionalDouble.of(score) : OptionalDouble.empty();
   }
 

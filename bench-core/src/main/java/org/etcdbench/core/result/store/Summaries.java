@@ -43,7 +43,7 @@ public final class Summaries {
   public static final String FILE = "summary.cache";
 
   /** To be raised when a summary gets another field. */
-  private static final int VERSION = 2;
+  private static final int VERSION = 3;
 
   private static final int LATENCY_BYTES = 7 * Long.BYTES;
 
@@ -172,7 +172,7 @@ public final class Summaries {
       putLatency(out, row.startDelay());
       putJson(
           out,
-          new Verdict(row.verdict().findings().stream().filter(Finding::invalidates).toList()));
+          new Verdict(row.verdict().findings().stream().filter(Finding::invalidates).toList(), row.verdict().withheld()));
     }
     putJson(out, summary.searches());
     DisturbResult disturbance = summary.disturbance();
