@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.RowWords;
@@ -28,19 +29,23 @@ final class Answer {
   private final String latencyName;
   private final List<TestRow> tests;
   private final Map<KeyFigure, Figures> throughputs;
+  private final Set<Figures> singleClient;
 
   /**
    * Of some tests.
    *
    * @param members how many the cluster has; empty where that varies or is not known
    * @param throughputs the key figures that are throughputs, with their rows of the table
+   * @param singleClient the figures of tests with one client
    */
   Answer(
       ComparedKey key,
       String members,
       Metric latency,
       List<TestRow> tests,
-      Map<KeyFigure, Figures> throughputs) {
+      Map<KeyFigure, Figures> throughputs,
+      Set<Figures> singleClient) {
+    this.singleClient = Set.copyOf(singleClient);
     this.key = key;
     this.members = members.isEmpty() ? "The cluster" : members;
     this.latencyName = latency.name().replace("latency.", "");
@@ -64,7 +69,7 @@ final class Answer {
     tests.stream()
         .filter(test -> !test.part())
         .forEach(test -> rates(test, test.figures(), kept, tooMuch));
-    return keepsUp(kept, tooMuch);
+    return keepsUp(members, kept, tooMuch);
   }
 
   private void rates(TestRow test, List<Figures> figures, List<String> kept, List<String> tooMuch) {
@@ -127,12 +132,12 @@ final class Answer {
             + worst);
   }
 
-  private String keepsUp(List<String> kept, List<String> tooMuch) {
+  private String keepsUp(String subject, List<String> kept, List<String> tooMuch) {
     String not = tooMuch.isEmpty() ? "" : "but not with " + Title.listed(tooMuch);
     if (kept.isEmpty()) {
-      return not.isEmpty() ? "" : members + " did not keep up with " + Title.listed(tooMuch) + ".";
+      return not.isEmpty() ? "" : subject + " did not keep up with " + Title.listed(tooMuch) + ".";
     }
-    return members
+    return subject
         + " kept up with "
         + Title.listed(kept)
         + (not.isEmpty() ? "" : ", " + not)
@@ -149,58 +154,87 @@ final class Answer {
     return test.marks().contains(Mark.THROTTLED) ? ", throttled" : "";
   }
 
-  /** Of tests that nothing is compared with. */
+  /** Of tests that have no comparison. Each compared value gets its own sentences. */
   private String alone() {
-    List<String> kept = new ArrayList<>();
-    List<String> tooMuch = new ArrayList<>();
-    tests.stream()
-        .filter(test -> test.open() && test.times().isEmpty())
-        .forEach(
-            test ->
-                test.figures()
-                    .forEach(
-                        one ->
-                            rates(
-                                test,
-                                one.phases().isEmpty() || !(one.usable() || one.fellBehind())
-                                    ? List.of(one)
-                                    : one.phases(),
-                                kept,
-                                tooMuch)));
-
     List<TestRow> timed = tests.stream().filter(test -> !test.times().isEmpty()).toList();
-    return Stream.of(
-            Times.sentence(timed),
-            handled(),
-            kept.isEmpty() && tooMuch.isEmpty() ? "" : keepsUp(kept, tooMuch))
+    Map<String, List<Rate>> byValue =
+        tests.stream()
+            .flatMap(test -> test.figures().stream().map(one -> new Rate(test, one)))
+            .collect(
+                Collectors.groupingBy(
+                    rate -> rate.figures().value(), LinkedHashMap::new, Collectors.toList()));
+    List<String> sentences = new ArrayList<>(List.of(Times.sentence(timed)));
+    byValue.forEach(
+        (value, rates) -> {
+          String subject = byValue.size() == 1 ? members : subject(value);
+          sentences.add(handled(subject, rates));
+          sentences.add(sustained(subject, rates));
+        });
+    return sentences.stream()
         .filter(sentence -> !sentence.isEmpty())
         .collect(Collectors.joining(" "));
+  }
+
+  private String subject(String value) {
+    if (value.isEmpty()) {
+      return members;
+    }
+    String named = Title.named(key, value);
+    return key.ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent()
+        ? named
+        : members + " (" + named + ")";
+  }
+
+  /** Which fixed rates the cluster kept up with. */
+  private String sustained(String subject, List<Rate> measured) {
+    List<String> kept = new ArrayList<>();
+    List<String> tooMuch = new ArrayList<>();
+    for (Rate rate : measured) {
+      Figures one = rate.figures();
+      if (rate.test().open() && rate.test().times().isEmpty()) {
+        boolean whole = one.phases().isEmpty() || !(one.usable() || one.fellBehind());
+        rates(rate.test(), whole ? List.of(one) : one.phases(), kept, tooMuch);
+      }
+    }
+    return keepsUp(subject, kept, tooMuch);
   }
 
   private record Rate(TestRow test, Figures figures) {}
 
   /** The throughput of each operation under closed loads: its key figure, or else its highest. */
-  private String handled() {
+  private String handled(String subject, List<Rate> measured) {
+    List<Rate> closed = measured.stream().filter(rate -> !rate.test().open()).toList();
     List<Rate> all =
-        tests.stream()
-            .filter(test -> !test.open())
-            .flatMap(test -> test.figures().stream().map(one -> new Rate(test, one)))
+        closed.stream()
             .filter(rate -> rate.figures().usable() && Double.isFinite(rate.figures().perSec()))
             .toList();
     List<Rate> keys =
         all.stream().filter(rate -> throughputs.containsValue(rate.figures())).toList();
     Map<String, Rate> shown = highest(keys.isEmpty() ? all : keys);
-    List<String> parts =
-        shown.values().stream()
-            .map(
-                rate ->
-                    Amounts.number(rate.figures().perSec())
-                        + " "
-                        + RowWords.perSecond(rate.test().operation().toLowerCase(Locale.ROOT))
-                        + latency(rate.test(), rate.figures()))
-            .toList();
-    String verb = shown.equals(highest(all)) ? " handled up to " : " handled ";
-    return parts.isEmpty() ? "" : members + verb + Title.listed(parts) + ".";
+    // one client waits for each response, so its rate shows latency and not a limit of the cluster
+    List<String> single = texts(shown, singleClient::contains);
+    List<String> concurrent = texts(shown, Predicate.not(singleClient::contains));
+    boolean highest = all.size() == closed.size() && shown.equals(highest(all));
+    List<String> clauses = new ArrayList<>();
+    if (!concurrent.isEmpty()) {
+      clauses.add((highest ? "handled up to " : "handled ") + Title.listed(concurrent));
+    }
+    if (!single.isEmpty()) {
+      clauses.add("served a single client at " + Title.listed(single));
+    }
+    return clauses.isEmpty() ? "" : subject + " " + String.join(", and ", clauses) + ".";
+  }
+
+  private List<String> texts(Map<String, Rate> rates, Predicate<Figures> which) {
+    return rates.values().stream()
+        .filter(rate -> which.test(rate.figures()))
+        .map(
+            rate ->
+                Amounts.number(rate.figures().perSec())
+                    + " "
+                    + RowWords.perSecond(rate.test().operation().toLowerCase(Locale.ROOT))
+                    + latency(rate.test(), rate.figures()))
+        .toList();
   }
 
   private static Map<String, Rate> highest(List<Rate> rates) {

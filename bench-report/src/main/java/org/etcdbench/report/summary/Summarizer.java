@@ -5,10 +5,12 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -91,7 +93,13 @@ final class Summarizer {
                 comparison.groups().stream().flatMap(group -> group.rows().stream()).toList());
     Headline headline = headlines.headline(List.of(sufficient, uncompared(told), tolerance));
     Answer answer =
-        new Answer(comparison.key(), members(), latency, told, throughputs(figures, testOf));
+        new Answer(
+            comparison.key(),
+            members(),
+            latency,
+            told,
+            throughputs(figures, testOf),
+            singleClient(test));
     return new Summary(
         Title.of(results, comparison),
         Standings.of(results, wholes),
@@ -107,7 +115,30 @@ final class Summarizer {
         Caveats.of(results, comparison, OwnMachines.estimate(keyFigures, figures)),
         notes(),
         headline,
-        Stream.concat(explanation.answer().stream(), explanation.risk().stream()).toList());
+        aboutMembers(explanation));
+  }
+
+  /** Results from before and after a scale-out get estimated causes even if no member is slow. */
+  private List<String> aboutMembers(Explanation explanation) {
+    List<String> sentences = new ArrayList<>(explanation.answer());
+    if (sentences.isEmpty() && results.size() > 1) {
+      explanation.sizes().stream()
+          .reduce((smaller, larger) -> larger)
+          .flatMap(Explanation.Size::change)
+          .ifPresent(sentences::add);
+    }
+    explanation.risk().ifPresent(sentences::add);
+    return sentences;
+  }
+
+  private Set<Figures> singleClient(Function<Comparison.Group, TestRow> test) {
+    return comparison.groups().stream()
+        .flatMap(
+            group ->
+                group.rows().stream()
+                    .filter(row -> row.result().clients().equals(OptionalInt.of(1)))
+                    .flatMap(row -> test.apply(group).of(row.value()).stream()))
+        .collect(Collectors.toSet());
   }
 
   /** Between results, a sentence about one cluster would not say which of them it describes. */
@@ -211,7 +242,7 @@ final class Summarizer {
             .filter(Finding::invalidates)
             .map(finding -> words(finding.code()))
             .distinct()
-            .collect(Collectors.joining(", "));
+            .collect(Collectors.joining(Figures.PROBLEM_SEPARATOR));
     return problems.isEmpty() && !row.measuredAnything() ? "no data" : problems;
   }
 
@@ -269,17 +300,37 @@ final class Summarizer {
     return figures;
   }
 
-  /** What limited most figures first; in how many, unless in all. */
+  /** Between results, it says which bottleneck belongs to which side if they differ. */
   private String bottleneck(List<TestRow> tests) {
+    List<Figures> all = tests.stream().flatMap(test -> test.figures().stream()).toList();
+    Map<String, String> byValue = new LinkedHashMap<>();
+    for (String value : comparison.values()) {
+      byValue.put(
+          value, mostFrequent(all.stream().filter(one -> one.value().equals(value)).toList()));
+    }
+    if (results.size() == 1 || Set.copyOf(byValue.values()).size() == 1) {
+      return mostFrequent(all);
+    }
+    String before = comparison.key() instanceof ComparedKey.OfResult ? " in " : " with ";
+    return byValue.entrySet().stream()
+        .filter(side -> !side.getValue().isEmpty())
+        .map(side -> side.getValue() + before + Title.named(comparison.key(), side.getKey()))
+        .collect(Collectors.joining("; "));
+  }
+
+  /** What limited most figures first; in how many, unless in all. */
+  private String mostFrequent(List<Figures> measured) {
     List<Cause.Kind> kinds =
-        tests.stream()
-            .flatMap(test -> test.figures().stream())
-            .filter(Figures::usable)
-            .flatMap(figures -> figures.bottlenecks().stream().limit(1))
+        measured.stream()
+            .flatMap(
+                figures ->
+                    figures.bottlenecks().stream()
+                        .limit(1)
+                        .filter(kind -> figures.usable() || kind == Cause.Kind.GENERATOR))
             .toList();
     List<Cause.Kind> found = kinds.stream().filter(kind -> kind != Cause.Kind.NONE).toList();
     if (found.isEmpty()) {
-      return kinds.isEmpty() ? "" : "none found";
+      return kinds.isEmpty() || !measured.stream().allMatch(Figures::usable) ? "" : "none found";
     }
     return found.stream()
         .collect(

@@ -28,13 +28,16 @@ final class Title {
   /** Such as {@code 7 members compared with 3}. */
   static String compared(Comparison comparison) {
     List<String> values = comparison.values();
-    String others = listed(values.subList(1, values.size()));
-    String plural = comparison.key().label();
-    return (counts(comparison.key())
-            ? others + " " + (others.equals("1") ? plural.replaceFirst("s$", "") : plural)
-            : name(comparison.key()) + others)
+    return named(comparison.key(), listed(values.subList(1, values.size())))
         + " compared with "
         + values.get(0);
+  }
+
+  /** Such as {@code 7 members} or {@code value size 256}. */
+  static String named(ComparedKey key, String value) {
+    return counts(key)
+        ? value + " " + (value.equals("1") ? key.label().replaceFirst("s$", "") : key.label())
+        : name(key) + value;
   }
 
   /** Whether values of this key are said before it: {@code 7 members}. */

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -116,5 +119,32 @@ class ExplanationTest {
     ReportFormats.byName("html").write(slowMajority(), page);
 
     assertThat(page.toString()).contains("After m4: quorum of 4.");
+  }
+
+  @Test
+  void estimatesCausesBetweenResultsOfEqualMembers() {
+    List<BenchResult> results =
+        List.of(
+            new WriteSamples().row(ONE, 4, 3, 3, 3).build(),
+            new WriteSamples().row(ONE, 7, 3, 3, 3, 3, 3).build());
+    Comparison sizes = Comparison.by(new ComparedKey.OfScenario(ScenarioKey.MEMBERS), results);
+
+    assertThat(Summary.of(sizes, results).explanation())
+        .singleElement()
+        .asString()
+        .contains("disks 0.0");
+  }
+
+  @Test
+  void namesASlowLeaderBetweenResultsOfTheSameSize() {
+    List<BenchResult> results =
+        List.of(
+            new WriteSamples().row(ONE, 4, 3, 3, 28).build(),
+            new WriteSamples().row(ONE, 30, 28, 3, 3).build());
+
+    assertThat(Explanation.of(Comparison.by(new ComparedKey.OfResult(), results)).answer())
+        .singleElement()
+        .asString()
+        .contains("m1 takes 28 ms");
   }
 }

@@ -184,7 +184,7 @@ class SummaryTest {
     assertThat(summary.standing().badge()).isEqualTo(Badge.PARTIAL);
     assertThat(summary.standing().reason()).isEqualTo("Stopped by the user after 2 runs.");
     assertThat(summary.answer())
-        .matches("3 members handled up to 6\\d\\d writes/s \\(p99 .* ms\\)\\.");
+        .matches("3 members served a single client at 6\\d\\d writes/s \\(p99 .* ms\\)\\.");
     assertThat(Summary.of(new ResultSamples().build()).standing().reason())
         .isEqualTo("Nothing was measured.");
   }
