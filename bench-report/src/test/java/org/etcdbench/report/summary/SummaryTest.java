@@ -173,6 +173,20 @@ class SummaryTest {
   }
 
   @Test
+  void doesNotCountAnInterruptedRunAsFinished() {
+    List<RunResult> runs =
+        new ResultSamples().row(ResultSamples.put(3), 2, 1.6).build().scenarios().get(0).runs();
+    RunResult interrupted = runs.get(1).with(new Finding(Finding.Code.INTERRUPTED, "interrupted"));
+    BenchResult result =
+        new ResultSamples()
+            .status(BenchResult.Status.INTERRUPTED)
+            .row(ResultSamples.put(3), List.of(runs.get(0), interrupted))
+            .build();
+
+    assertThat(Summary.of(result).standing().reason()).contains("during run 2");
+  }
+
+  @Test
   void saysHowFarAStoppedRunCame() {
     BenchResult result =
         new ResultSamples()
