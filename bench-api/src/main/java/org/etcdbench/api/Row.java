@@ -26,7 +26,8 @@ import org.etcdbench.report.summary.DefaultQuota;
  * <p>Invalid measurements cannot be read. Their accessors throw a {@link BenchException} if
  * requests failed or etcd violated a correctness guarantee, and an {@link InconclusiveException} if
  * the validity checks of the measurement itself failed. Latencies also throw an {@link
- * InconclusiveException} if they include the pauses of a CPU quota that was not requested, or if delays of the load generator distorted them.
+ * InconclusiveException} if they include the pauses of a CPU quota that was not requested, or if
+ * delays of the load generator distorted them.
  */
 public final class Row {
   /** Findings that a busy machine cannot explain. */
@@ -160,7 +161,11 @@ public final class Row {
   ScenarioResult usableFor(Metric metric) {
     ScenarioResult usable = usable();
     if (metric.withheldBy(usable.verdict())) {
-      throw new InconclusiveException(metric.name() + " of " + name() + " is withheld, because delays of the load generator distorted it; run again on an idle machine");
+      throw new InconclusiveException(
+          metric.name()
+              + " of "
+              + name()
+              + " is withheld, because delays of the load generator distorted it; run again on an idle machine");
     }
     if (metric.unit() == Metric.Unit.NS && DefaultQuota.throttled(result, usable)) {
       throw new InconclusiveException(

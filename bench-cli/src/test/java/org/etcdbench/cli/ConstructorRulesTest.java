@@ -32,7 +32,8 @@ class ConstructorRulesTest {
           "Run/0",
           "Session/5",
           "SshSettings/1",
-          "Surroundings/3", "Verdict/1");
+          "Surroundings/3",
+          "Verdict/1");
 
   @Test
   void theProductCallsNoConstructorThatIsKeptForCompatibility() {

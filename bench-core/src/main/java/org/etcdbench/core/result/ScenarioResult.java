@@ -37,7 +37,7 @@ public record ScenarioResult(
    */
   private static final double MEASURED_LITTLES_LAW_LIMIT_PCT = 10;
 
-/** Copies the list. */
+  /** Copies the list. */
   public ScenarioResult {
     Objects.requireNonNull(scenario, "scenario is null");
     Objects.requireNonNull(verdict, "verdict is null");
@@ -187,11 +187,13 @@ public record ScenarioResult(
     if (imported != null) {
       return Math.max(LITTLES_LAW_LIMIT_PCT, imported.figures().roundingPct());
     }
-    return Math.max(MEASURED_LITTLES_LAW_LIMIT_PCT,
-        WindowEdges.mostPct(measuredRuns().stream().flatMap(run -> run.measured().stream()).toList()));
+    return Math.max(
+        MEASURED_LITTLES_LAW_LIMIT_PCT,
+        WindowEdges.mostPct(
+            measuredRuns().stream().flatMap(run -> run.measured().stream()).toList()));
   }
 
-/**
+  /**
    * How far throughput × mean latency is from the number of clients, in percent: 100 · (X·W ÷ L −
    * 1), over all ended requests of all measured windows (Little 1961, L = λW). NaN if nothing was
    * measured, and under an open load, which has no clients, of one kind of a mix, which has not all

@@ -1,9 +1,9 @@
 package org.etcdbench.core.result;
 
-import org.etcdbench.core.scenario.Slo;
-import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.etcdbench.core.scenario.Slo;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether numbers may be used: {@code VALID}, or the reasons why not, and what else to know.
@@ -29,7 +29,7 @@ public record Verdict(List<Finding> findings, @Nullable List<Slo.Figure> withhel
     return withheld != null && withheld.contains(figure);
   }
 
-/** Whether no finding invalidates the numbers. */
+  /** Whether no finding invalidates the numbers. */
   public boolean valid() {
     return findings.stream().noneMatch(Finding::invalidates);
   }

@@ -16,8 +16,10 @@ import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.verdict.Judge;
 
 /**
@@ -51,7 +53,16 @@ final class Replacements {
   static Replacements of(Plan plan, ToIntFunction<Scenario> allowed) {
     Judge judge = new Judge(plan.maxErrorPct(), false);
     return new Replacements(
-        allowed, (test, run) -> judge.judge(test, List.of(run)).verdict().findings());
+        allowed, (test, run) -> findings(judge.judge(test, List.of(run)).verdict()));
+  }
+
+  /** A run whose mean is withheld is valid, but it can distort the mean of the whole test. */
+  private static List<Finding> findings(Verdict verdict) {
+    return verdict.withholds(Slo.Figure.MEAN)
+        ? List.of(
+            new Finding(
+                Code.GENERATOR_LIMITED, "delays of the load generator distorted the mean latency"))
+        : verdict.findings();
   }
 
   /**

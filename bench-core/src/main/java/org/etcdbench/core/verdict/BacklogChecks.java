@@ -1,9 +1,9 @@
 package org.etcdbench.core.verdict;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Comparator;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.GeneratorResult;
@@ -32,21 +32,40 @@ final class BacklogChecks {
    * @param allowedDelayNs how late the generator may send a request
    */
   static Optional<Finding> of(List<IterationResult> iterations, long allowedDelayNs) {
-    List<Backlog> all = iterations.stream().flatMap(one -> one.schedule().map(schedule -> new Backlog(one, schedule)).stream()).toList();
+    List<Backlog> all =
+        iterations.stream()
+            .flatMap(one -> one.schedule().map(schedule -> new Backlog(one, schedule)).stream())
+            .toList();
     long due = all.stream().mapToLong(one -> one.schedule().due()).sum();
-    long unsent = all.stream().filter(one -> one.generatorFellBehind(allowedDelayNs)).mapToLong(Backlog::inGenerator).sum();
+    long unsent =
+        all.stream()
+            .filter(one -> one.generatorFellBehind(allowedDelayNs))
+            .mapToLong(Backlog::inGenerator)
+            .sum();
     if (unsent > GeneratorChecks.MATERIAL_SHARE * due) {
-      return Optional.of(new Finding(Code.GENERATOR_LIMITED, notSent(unsent, due) + "the generator could not keep up"));
+      return Optional.of(
+          new Finding(
+              Code.GENERATOR_LIMITED, notSent(unsent, due) + "the generator could not keep up"));
     }
     List<Backlog> large = all.stream().filter(Backlog::isLarge).toList();
-    boolean material = large.stream().mapToLong(Backlog::inCluster).sum() > GeneratorChecks.MATERIAL_SHARE * due;
+    boolean material =
+        large.stream().mapToLong(Backlog::inCluster).sum() >= GeneratorChecks.MATERIAL_SHARE * due;
     List<Backlog> overloaded = large.stream().filter(one -> material || one.isSustained()).toList();
-    String where = all.size() == 1 ? "" : " (in " + overloaded.size() + " of " + all.size() + " iterations; worst shown)";
-    return overloaded.stream().max(Comparator.comparingLong(Backlog::inCluster)).map(worst -> new Finding(Code.OVERLOADED, worst.message() + where));
+    String where =
+        all.size() == 1
+            ? ""
+            : " (in " + overloaded.size() + " of " + all.size() + " iterations; worst shown)";
+    return overloaded.stream()
+        .max(Comparator.comparingLong(Backlog::inCluster))
+        .map(worst -> new Finding(Code.OVERLOADED, worst.message() + where));
   }
 
   private static String notSent(long unsent, long due) {
-    return String.format(Locale.ROOT, "%.1f%% of the %d scheduled requests were not sent in time: ", 100.0 * unsent / due, due);
+    return String.format(
+        Locale.ROOT,
+        "%.1f%% of the %d scheduled requests were not sent in time: ",
+        100.0 * unsent / due,
+        due);
   }
 
   /** The requests that were due in a window and had not completed at its end. */
@@ -86,11 +105,17 @@ final class BacklogChecks {
 
     String message() {
       if (unsent() > inGenerator()) {
-        return notSent(unsent(), schedule.due()) + "max-in-flight was reached and up to " + schedule.mostBacklog() + " requests were queued";
+        return notSent(unsent(), schedule.due())
+            + "max-in-flight was reached and up to "
+            + schedule.mostBacklog()
+            + " requests were queued";
       }
-      return String.format(Locale.ROOT,
+      return String.format(
+          Locale.ROOT,
           "the cluster fell behind: %d of the %d scheduled requests finished after the measurement window, compared with an average of %.0f in flight",
-          schedule.endedLate(), schedule.due(), meanInFlight());
+          schedule.endedLate(),
+          schedule.due(),
+          meanInFlight());
     }
 
     private Optional<InFlight> inFlight() {

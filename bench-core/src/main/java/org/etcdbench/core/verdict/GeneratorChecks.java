@@ -1,17 +1,14 @@
 package org.etcdbench.core.verdict;
 
-import org.etcdbench.core.scenario.Slo;
-import java.util.Collection;
-import java.util.stream.Collectors;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
@@ -25,7 +22,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.DriverKind;
-import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Slo;
 
 /** Asks of a row whether its numbers are the cluster's, or the load generator's own. */
 public final class GeneratorChecks {
@@ -45,8 +42,6 @@ public final class GeneratorChecks {
 
   /** Percentiles to judge start delay by: the highest that enough requests lie beyond. */
   private static final double[] START_DELAY_PERCENTILES = {99.9, 99, 90};
-
-  
 
   /** Requests that may wait for a slot before that, and not the generator, makes them late. */
   private static final double FEW_WAITED = 0.001;
@@ -83,11 +78,14 @@ public final class GeneratorChecks {
     boolean phased = !row.scenario().phases().isEmpty();
     this.floorNs = excusedFactor * START_DELAY_LIMIT_NS;
     this.measured = row.measuredRuns().stream().flatMap(run -> run.measured().stream()).toList();
-    this.phases = measured.stream().collect(Collectors.groupingBy(one -> phased ? one.index() : 1)).values();
+    this.phases =
+        measured.stream().collect(Collectors.groupingBy(one -> phased ? one.index() : 1)).values();
   }
 
   private GeneratorChecks(ScenarioResult row) {
-    this(row, row.runs().stream().anyMatch(RunResult::sharedGeneratorsHost) ? SHARED_HOST_FACTOR : 1);
+    this(
+        row,
+        row.runs().stream().anyMatch(RunResult::sharedGeneratorsHost) ? SHARED_HOST_FACTOR : 1);
   }
 
   /** Returns the findings in the order of the checks. */
@@ -126,14 +124,16 @@ public final class GeneratorChecks {
     if (!checks.measured.stream().allMatch(StartDelayEffect::covers)) {
       PauseChecks.effect(row).ifPresent(effects::add);
     }
-    return Stream.of(Slo.Figure.values()).filter(figure -> effects.stream().anyMatch(effect -> effect.distorts(figure))).toList();
+    return Stream.of(Slo.Figure.values())
+        .filter(figure -> effects.stream().anyMatch(effect -> effect.distorts(figure)))
+        .toList();
   }
 
   private Optional<Finding> inAnyPhase(Function<List<IterationResult>, Optional<Finding>> check) {
     return phases.stream().flatMap(phase -> check.apply(phase).stream()).findFirst();
   }
 
-/** Little's law, L = X · W (1961), with L counted apart from what is recorded. */
+  /** Little's law, L = X · W (1961), with L counted apart from what is recorded. */
   private Optional<Finding> inFlight() {
     UnderWay all = new UnderWay();
     measured.forEach(all::add);
@@ -205,9 +205,11 @@ public final class GeneratorChecks {
 
   /** Iterations are weighted by their length, as they are in the figures. */
   static Optional<Finding> cpu(List<IterationResult> iterations) {
-    List<GeneratorResult> costs = iterations.stream().flatMap(one -> one.recordedGenerator().stream()).toList();
-    double pct = costs.stream().mapToDouble(cost -> cost.busiestThreadPct() * cost.elapsedNs()).sum()
-        / costs.stream().mapToDouble(GeneratorResult::elapsedNs).sum();
+    List<GeneratorResult> costs =
+        iterations.stream().flatMap(one -> one.recordedGenerator().stream()).toList();
+    double pct =
+        costs.stream().mapToDouble(cost -> cost.busiestThreadPct() * cost.elapsedNs()).sum()
+            / costs.stream().mapToDouble(GeneratorResult::elapsedNs).sum();
     return pct > BUSIEST_THREAD_LIMIT_PCT
         ? Optional.of(
             new Finding(
@@ -223,19 +225,24 @@ public final class GeneratorChecks {
   /** Late sending is a note, unless it distorts one of the essential figures. */
   private Optional<Finding> delay(Slo.Figure... essential) {
     StartDelayEffect effect = StartDelayEffect.of(measured, floorNs);
-    OptionalDouble highest = DoubleStream.of(START_DELAY_PERCENTILES).filter(effect::supports).findFirst();
+    OptionalDouble highest =
+        DoubleStream.of(START_DELAY_PERCENTILES).filter(effect::supports).findFirst();
     if (highest.isEmpty()) {
       return Optional.empty();
     }
     double percentile = highest.getAsDouble();
     double delayNs = effect.startDelay().percentileNs(percentile);
-    double limitNs = Math.max(START_DELAY_LIMIT_NS, START_DELAY_SHARE_OF_P50 * effect.response().percentileNs(50));
+    double limitNs =
+        Math.max(
+            START_DELAY_LIMIT_NS, START_DELAY_SHARE_OF_P50 * effect.response().percentileNs(50));
     if (!(delayNs > limitNs)) {
       return Optional.empty();
     }
     return Optional.of(
         new Finding(
-            Stream.of(essential).anyMatch(effect::distorts) ? Code.GENERATOR_LIMITED : Code.SENT_LATE,
+            Stream.of(essential).anyMatch(effect::distorts)
+                ? Code.GENERATOR_LIMITED
+                : Code.SENT_LATE,
             String.format(
                 Locale.ROOT,
                 "requests were sent late: start delay p%s is %.3f ms (limit %.3f ms); response times include this delay",
@@ -244,7 +251,7 @@ public final class GeneratorChecks {
                 limitNs / NS_PER_MS)));
   }
 
-static boolean waited(ScheduleResult schedule) {
+  static boolean waited(ScheduleResult schedule) {
     return schedule.waited() > FEW_WAITED * schedule.due();
   }
 

@@ -2,7 +2,6 @@ package org.etcdbench.core.verdict;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.OutcomeResult;
@@ -19,7 +18,7 @@ public final class GeneratorInfluence {
    */
   public static Optional<String> saturation(RunResult run) {
     return GeneratorChecks.cpu(run.measured()).map(Finding::message);
-}
+  }
 
   /**
    * Of the requests that failed or took longer than the limit, the share that would have done so

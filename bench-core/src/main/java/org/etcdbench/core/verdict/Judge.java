@@ -1,13 +1,12 @@
 package org.etcdbench.core.verdict;
 
-import org.etcdbench.core.scenario.Slo;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.cause.Causes;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
@@ -16,12 +15,14 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
 
 /** Says whether the numbers of a row may be used. */
 public final class Judge {
   /** These count the requests of all kinds, and so hold for none alone. */
   private static final Set<Code> OF_ALL_KINDS =
-      EnumSet.of(Code.ERRORS, Code.SOME_ERRORS, Code.WORKERS, Code.WORKER_APART, Code.LATENCY_WITHHELD);
+      EnumSet.of(
+          Code.ERRORS, Code.SOME_ERRORS, Code.WORKERS, Code.WORKER_APART, Code.LATENCY_WITHHELD);
 
   private final double maxErrorPct;
   private final boolean equalMembers;
@@ -92,9 +93,14 @@ public final class Judge {
     if (distorted.isEmpty()) {
       return whole;
     }
-    Finding note = new Finding(Code.LATENCY_WITHHELD,
-        String.format(Locale.ROOT, "delays of the load generator may account for more than %.0f%% of these latencies, so they are withheld: %s",
-            100 * GeneratorChecks.MATERIAL_SHARE, distorted.stream().map(Slo.Figure::label).collect(Collectors.joining(", "))));
+    Finding note =
+        new Finding(
+            Code.LATENCY_WITHHELD,
+            String.format(
+                Locale.ROOT,
+                "delays of the load generator may account for more than %.0f%% of these latencies, so they are withheld: %s",
+                100 * GeneratorChecks.MATERIAL_SHARE,
+                distorted.stream().map(Slo.Figure::label).collect(Collectors.joining(", "))));
     return new Verdict(Stream.concat(findings.stream(), Stream.of(note)).toList(), distorted);
   }
 

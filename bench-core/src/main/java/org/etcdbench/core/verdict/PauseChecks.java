@@ -1,17 +1,16 @@
 package org.etcdbench.core.verdict;
 
-import org.etcdbench.core.scenario.OpenLoad;
-import java.util.function.ToDoubleFunction;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.GeneratorPauses;
-import org.etcdbench.core.result.GeneratorPauses.Collector;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.OpenLoad;
 
 /** Reports the generator's pauses, and invalidates a closed load whose throughput they reduced. */
 final class PauseChecks {
@@ -43,33 +42,51 @@ final class PauseChecks {
 
   /** Empty if no pause was notable. */
   static Optional<Finding> of(ScenarioResult row) {
-    double lostShare = row.scenario().load() instanceof OpenLoad ? 0 : effect(row).map(DelayEffect::shareOfMean).orElse(0.0);
+    double lostShare =
+        row.scenario().load() instanceof OpenLoad
+            ? 0
+            : effect(row).map(DelayEffect::shareOfMean).orElse(0.0);
     if (lostShare > GeneratorChecks.MATERIAL_SHARE) {
-      return Optional.of(new Finding(Code.GENERATOR_LIMITED,
-          String.format(Locale.ROOT, "pauses of the load generator reduced throughput by an estimated %.0f%% (limit %.0f%%); %s",
-              100 * lostShare, 100 * GeneratorChecks.MATERIAL_SHARE, evidence(row))));
+      return Optional.of(
+          new Finding(
+              Code.GENERATOR_LIMITED,
+              String.format(
+                  Locale.ROOT,
+                  "pauses of the load generator reduced throughput by an estimated %.0f%% (limit %.0f%%); %s",
+                  100 * lostShare,
+                  100 * GeneratorChecks.MATERIAL_SHARE,
+                  evidence(row))));
     }
     return row.runs().stream().anyMatch(PauseChecks::hasLongOne)
-        ? Optional.of(new Finding(Code.GENERATOR_PAUSED, evidence(row))) : Optional.empty();
+        ? Optional.of(new Finding(Code.GENERATOR_PAUSED, evidence(row)))
+        : Optional.empty();
   }
 
   private static String evidence(ScenarioResult row) {
     RunResult most = worst(row, PauseChecks::pausedPct);
     RunResult longest = worst(row, GeneratorPauses::longestNs);
     GeneratorPauses pauses = PauseEffect.pauses(most).orElseThrow();
-    return String.format(Locale.ROOT,
+    return String.format(
+        Locale.ROOT,
         "in run %d the load generator was paused for %.2f%% of the time, including %.2f%% for garbage collection; the longest pause was %.1f ms, in run %d (p99 latency %.1f ms)",
-        most.run(), pausedPct(pauses), pauses.gcPct(), PauseEffect.pauses(longest).orElseThrow().longestNs() / NS_PER_MS,
-        longest.run(), longest.ok().percentileNs(P99) / NS_PER_MS);
+        most.run(),
+        pausedPct(pauses),
+        pauses.gcPct(),
+        PauseEffect.pauses(longest).orElseThrow().longestNs() / NS_PER_MS,
+        longest.run(),
+        longest.ok().percentileNs(P99) / NS_PER_MS);
   }
 
-private static RunResult worst(ScenarioResult row, ToDoubleFunction<GeneratorPauses> measure) {
-    return row.runs().stream().filter(run -> PauseEffect.pauses(run).isPresent())
-        .max(Comparator.comparingDouble(run -> measure.applyAsDouble(PauseEffect.pauses(run).orElseThrow())))
+  private static RunResult worst(ScenarioResult row, ToDoubleFunction<GeneratorPauses> measure) {
+    return row.runs().stream()
+        .filter(run -> PauseEffect.pauses(run).isPresent())
+        .max(
+            Comparator.comparingDouble(
+                run -> measure.applyAsDouble(PauseEffect.pauses(run).orElseThrow())))
         .orElseThrow();
   }
 
-/** The samples include garbage collections, but can miss short ones. */
+  /** The samples include garbage collections, but can miss short ones. */
   private static double pausedPct(GeneratorPauses pauses) {
     double hiccupPct = pauses.hiccupPct();
     return Double.isNaN(hiccupPct) ? pauses.gcPct() : Math.max(hiccupPct, pauses.gcPct());

@@ -1,8 +1,8 @@
 package org.etcdbench.core.verdict;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.HdrHistogram.HistogramIterationValue;
@@ -48,18 +48,27 @@ final class PauseEffect implements DelayEffect {
 
   /** Pauses shorter than {@code floorNs} are ignored. */
   PauseEffect(ScenarioResult row, long floorNs) {
-    List<Hiccups> runs = row.runs().stream().flatMap(run -> pauses(run).stream()).map(GeneratorPauses::hiccups).toList();
+    List<Hiccups> runs =
+        row.runs().stream()
+            .flatMap(run -> pauses(run).stream())
+            .map(GeneratorPauses::hiccups)
+            .toList();
     this.lateSamples = runs.stream().map(PauseEffect::lateSamples).toList();
     this.samples = runs.stream().mapToLong(Hiccups::looks).sum();
     long longestNs = runs.stream().mapToLong(Hiccups::maxNs).max().orElse(0);
     this.floorNs = floorNs;
     this.latency = row.ok();
-    this.exposureNs = row.scenario().load() instanceof OpenLoad ? longestNs : Math.min((double) longestNs, latency.meanNs());
+    this.exposureNs =
+        row.scenario().load() instanceof OpenLoad
+            ? longestNs
+            : Math.min((double) longestNs, latency.meanNs());
   }
 
   /** Empty if the run was too short or was not observed. */
   static Optional<GeneratorPauses> pauses(RunResult run) {
-    return run.observations().flatMap(Observations::generatorPauses).filter(pauses -> pauses.elapsedNs() >= SHORTEST_RUN_NS);
+    return run.observations()
+        .flatMap(Observations::generatorPauses)
+        .filter(pauses -> pauses.elapsedNs() >= SHORTEST_RUN_NS);
   }
 
   /** G is convex, so linear interpolation gives an upper bound. */
@@ -72,14 +81,18 @@ final class PauseEffect implements DelayEffect {
     points.put(10 * NS_PER_MS, (double) hiccups.over10Ms());
     points.put(100 * NS_PER_MS, (double) hiccups.over100Ms());
     points.put(hiccups.maxNs() + 1, 0.0);
-    return new LinearInterpolator().interpolate(
-        points.keySet().stream().mapToDouble(Long::doubleValue).toArray(),
-        points.values().stream().mapToDouble(Double::doubleValue).toArray());
+    return new LinearInterpolator()
+        .interpolate(
+            points.keySet().stream().mapToDouble(Long::doubleValue).toArray(),
+            points.values().stream().mapToDouble(Double::doubleValue).toArray());
   }
 
   private double lateSamples(double delayNs) {
     double ns = Math.max((double) floorNs, delayNs);
-    return lateSamples.stream().filter(run -> run.isValidPoint(ns)).mapToDouble(run -> run.value(ns)).sum();
+    return lateSamples.stream()
+        .filter(run -> run.isValidPoint(ns))
+        .mapToDouble(run -> run.value(ns))
+        .sum();
   }
 
   private boolean hasEvidence() {
@@ -87,12 +100,16 @@ final class PauseEffect implements DelayEffect {
   }
 
   /** A closed load loses up to the same share of its throughput. */
-@Override public double shareOfMean() {
+  @Override
+  public double shareOfMean() {
     if (!hasEvidence()) {
       return 0;
     }
     double stepNs = exposureNs / INTEGRATION_STEPS;
-    double delayNs = IntStream.range(0, INTEGRATION_STEPS).mapToDouble(step -> lateSamples((step + 0.5) * stepNs) / samples * stepNs).sum();
+    double delayNs =
+        IntStream.range(0, INTEGRATION_STEPS)
+            .mapToDouble(step -> lateSamples((step + 0.5) * stepNs) / samples * stepNs)
+            .sum();
     return Math.min(1, delayNs / latency.meanNs());
   }
 
@@ -100,19 +117,22 @@ final class PauseEffect implements DelayEffect {
    * Whether the percentile would be materially lower without the requests that pauses pushed above
    * that lower value.
    */
-  @Override public boolean raises(double percentile) {
+  @Override
+  public boolean raises(double percentile) {
     if (!hasEvidence()) {
       return false;
     }
     double measuredNs = latency.percentileNs(percentile);
-    double lowerNs = measuredNs - Math.max((double) floorNs, GeneratorChecks.MATERIAL_SHARE * measuredNs);
+    double lowerNs =
+        measuredNs - Math.max((double) floorNs, GeneratorChecks.MATERIAL_SHARE * measuredNs);
     double below = 0;
     double pushedAbove = 0;
     for (HistogramIterationValue bucket : latency.decode().recordedValues()) {
       double gapNs = lowerNs - bucket.getValueIteratedTo();
       if (gapNs >= 0) {
         below += bucket.getCountAtValueIteratedTo();
-        pushedAbove += bucket.getCountAtValueIteratedTo() * shareDelayed(Math.max((double) floorNs, gapNs));
+        pushedAbove +=
+            bucket.getCountAtValueIteratedTo() * shareDelayed(Math.max((double) floorNs, gapNs));
       }
     }
     return below + UNCERTAINTY_FACTOR * pushedAbove > percentile / 100 * latency.count();
@@ -122,5 +142,8 @@ final class PauseEffect implements DelayEffect {
     return Math.max(0, lateSamples(delayNs) - lateSamples(delayNs + exposureNs)) / samples;
   }
 
-@Override public long requests() { return latency.count(); }
+  @Override
+  public long requests() {
+    return latency.count();
+  }
 }

@@ -2,8 +2,8 @@ package org.etcdbench.core.verdict;
 
 import java.util.List;
 import org.HdrHistogram.HistogramIterationValue;
-import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.Outcome;
 
@@ -13,12 +13,16 @@ import org.etcdbench.core.scenario.Outcome;
  *
  * @param floorNs delays up to this length are ignored
  */
-record StartDelayEffect(Latency response, Latency service, Latency startDelay, long floorNs) implements DelayEffect {
+record StartDelayEffect(Latency response, Latency service, Latency startDelay, long floorNs)
+    implements DelayEffect {
   /** Omits iterations in which requests waited for slots, because the cluster causes that wait. */
   static StartDelayEffect of(List<IterationResult> iterations, long floorNs) {
-    List<OutcomeResult> ok = iterations.stream().filter(StartDelayEffect::covers)
+    List<OutcomeResult> ok =
+        iterations.stream()
+            .filter(StartDelayEffect::covers)
             .flatMap(iteration -> iteration.outcomes().stream())
-            .filter(outcome -> outcome.outcome() == Outcome.OK).toList();
+            .filter(outcome -> outcome.outcome() == Outcome.OK)
+            .toList();
     return new StartDelayEffect(
         Latency.merge(ok.stream().map(OutcomeResult::response).toList()),
         Latency.merge(ok.stream().map(OutcomeResult::service).toList()),
@@ -45,7 +49,8 @@ record StartDelayEffect(Latency response, Latency service, Latency startDelay, l
   @Override
   public boolean raises(double percentile) {
     double measuredNs = response.percentileNs(percentile);
-    return measuredNs - service.percentileNs(percentile) > Math.max((double) floorNs, GeneratorChecks.MATERIAL_SHARE * measuredNs);
+    return measuredNs - service.percentileNs(percentile)
+        > Math.max((double) floorNs, GeneratorChecks.MATERIAL_SHARE * measuredNs);
   }
 
   @Override

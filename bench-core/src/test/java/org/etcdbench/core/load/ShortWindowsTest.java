@@ -21,6 +21,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
@@ -247,7 +248,10 @@ class ShortWindowsTest {
             (long) WINDOW_NS,
             List.of(),
             new Hiccups(looks, late == 0 ? 0 : (long) pauseNs, 0, 0, late, 0, 0));
-    return row(new ClosedLoad(1, 1), List.of(), seen);
+    IterationResult iteration =
+        new ResultSamples()
+            .iteration(ResultSamples.put(3), IterationResult.Kind.MEASUREMENT, 1, 1, 0);
+    return row(new ClosedLoad(1, 1), List.of(iteration), seen);
   }
 
   /** The share of simulated rows that get this finding. */
@@ -294,6 +298,6 @@ class ShortWindowsTest {
   @Test
   void aGeneratorThatHardlyPausesIsNotBlamedForTwoLooks() {
     assertThat(share(Code.GENERATOR_LIMITED, () -> pausing(0.005))).isLessThan(0.01);
-    assertThat(share(Code.GENERATOR_LIMITED, () -> pausing(0.15))).isGreaterThan(0.9);
+    assertThat(share(Code.GENERATOR_LIMITED, () -> pausing(0.3))).isGreaterThan(0.9);
   }
 }

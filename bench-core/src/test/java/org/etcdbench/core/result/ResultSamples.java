@@ -20,6 +20,7 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 
 /**
@@ -133,6 +134,17 @@ public final class ResultSamples {
       iterations.add(iteration(scenario, IterationResult.Kind.MEASUREMENT, i, ofRun, timeouts));
     }
     return run(run, iterations, findings);
+  }
+
+  /** Withholds these figures of the last row. */
+  public ResultSamples withholding(Slo.Figure... figures) {
+    ScenarioResult last = rows.remove(rows.size() - 1);
+    rows.add(
+        new ScenarioResult(
+            last.scenario(),
+            last.runs(),
+            new Verdict(last.verdict().findings(), List.of(figures))));
+    return this;
   }
 
   /** A run of these iterations. */

@@ -143,7 +143,7 @@ class GeneratorChecksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.9, true", "1.965, false", "2.035, false", "2.1, true", "4, true"})
+  @CsvSource({"1.8, true", "1.9, false", "2.1, false", "2.3, true", "4, true"})
   void comparesWhatItRecordedWithWhatWasSeenUnderWay(double seen, boolean off) {
     inFlight = new InFlight(5000, seen, 0.005, 0);
 
@@ -198,7 +198,7 @@ class GeneratorChecksTest {
             org.assertj.core.groups.Tuple.tuple(
                 Code.GENERATOR_LIMITED,
                 "requests were sent late: start delay p99.9 is 1.500 ms (limit 1.000 ms); response times include this delay"));
-    assertThat(findings(4).get(0).message()).endsWith(" (in 4 of 4 iterations; worst shown)");
+    assertThat(findings(4)).isEqualTo(findings(1));
   }
 
   @ParameterizedTest
@@ -237,13 +237,13 @@ class GeneratorChecksTest {
 
   @Test
   void callsItselfLimitedWhenItDidNotSendWithSlotsToSpare() {
-    schedule = new ScheduleResult(REQUESTS, 9800, 100, 100, 0, 200);
+    schedule = new ScheduleResult(REQUESTS, 8000, 100, 100, 0, 2000);
 
     assertThat(findings(1))
         .containsExactly(
             new Finding(
                 Code.GENERATOR_LIMITED,
-                "2.0% of the 10000 scheduled requests were not sent in time: the generator"
+                "20.0% of the 10000 scheduled requests were not sent in time: the generator"
                     + " could not keep up"));
   }
 
@@ -306,5 +306,26 @@ class GeneratorChecksTest {
 
     inFlight = new InFlight(30, 9, 0, 0);
     assertThat(findings(1)).extracting(Finding::code).containsExactly(Code.LITTLES_LAW);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 6, false", "10, 40, false", "10, 60, true", "300, 16, true"})
+  void aFinalBacklogIsAnOverloadOnlyIfItIsSustainedOrLarge(
+      long latencyMs, long late, boolean overloaded) {
+    requests = 500;
+    serviceNs = latencyMs * 1_000_000;
+    inFlight = null;
+    schedule = new ScheduleResult(500, 500, late, late, 0, 1);
+
+    assertThat(findings(1))
+        .extracting(Finding::code)
+        .isEqualTo(overloaded ? List.of(Code.OVERLOADED) : List.of());
+  }
+
+  @Test
+  void aPauseOfTheGeneratorAtTheEndIsNotAnOverload() {
+    schedule = new ScheduleResult(REQUESTS, 9500, 502, 502, 0, 500);
+
+    assertThat(findings(1)).isEmpty();
   }
 }

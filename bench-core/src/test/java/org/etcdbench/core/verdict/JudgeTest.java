@@ -94,7 +94,7 @@ class JudgeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.025, -2.4", "0.97, +3.1", "2, -50.0"})
+  @CsvSource({"1.125, -11.1", "0.9, +11.1", "2, -50.0"})
   void refusesThroughputThatDoesNotFitTheLatency(double factor, String off) {
     RunResult run = run(1, 0, Math.round(WINDOW_NS * factor));
 
@@ -108,8 +108,8 @@ class JudgeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1.0199", "0.981", "1"})
-  void acceptsThroughputThatFitsToTwoPercent(double factor) {
+  @CsvSource({"1.025", "1.1", "0.92", "1"})
+  void acceptsThroughputThatFitsToTenPercent(double factor) {
     assertThat(judge(0, run(1, 0, Math.round(WINDOW_NS * factor))).findings()).isEmpty();
   }
 

@@ -70,24 +70,9 @@ class PauseChecksTest {
   }
 
   @Test
-  void blamesTheGeneratorWhenPausesMayBeTheTail() {
-    assertThat(findings(List.of(hiccups(11, 2 * MS))))
-        .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.code()).isEqualTo(Code.GENERATOR_LIMITED);
-              assertThat(finding.message())
-                  .startsWith(
-                      "in run 1 the load generator was paused for 1.10% of the time (limit 1%), including 0.00% for garbage collection; the longest pause was 2.0 ms, in run 1 (p99 latency ");
-            });
-  }
-
-  @Test
-  void countsGarbageCollectionThatTheLooksMissed() {
-    assertThat(findings(List.of(collections(101 * MS, 2 * MS, LOOKS))))
-        .extracting(Finding::code)
-        .containsExactly(Code.GENERATOR_LIMITED);
-    assertThat(findings(List.of(collections(101 * MS, 2 * MS, 0))))
+  void invalidatesAClosedLoadOnlyIfPausesTookATenthOfItsThroughput() {
+    assertThat(findings(List.of(hiccups(50, 5 * MS)))).isEmpty();
+    assertThat(findings(List.of(hiccups(150, 5 * MS))))
         .extracting(Finding::code)
         .containsExactly(Code.GENERATOR_LIMITED);
   }
@@ -113,7 +98,7 @@ class PauseChecksTest {
 
   @Test
   void namesTheWorstRun() {
-    assertThat(findings(List.of(hiccups(20, 2 * MS), hiccups(30, 2 * MS), hiccups(0, 0))))
+    assertThat(findings(List.of(hiccups(20, 2 * MS), hiccups(30, LONG_NS), hiccups(0, 0))))
         .singleElement()
         .satisfies(
             finding -> assertThat(finding.message()).startsWith("in run 2 ").contains("3.00"));
@@ -121,14 +106,13 @@ class PauseChecksTest {
 
   /** The longest pause of the row need not be in the run that stood still most. */
   @Test
-  void namesTheLongestPauseWithItsRunAndThatTheLimitIsWaived() {
+  void namesTheLongestPauseWithItsRun() {
     assertThat(findings(List.of(hiccups(300, 20 * MS), hiccups(200, 226 * MS)), "m1"))
         .singleElement()
         .satisfies(
             finding ->
                 assertThat(finding.message())
-                    .startsWith(
-                        "in run 1 the load generator was paused for 30.00% of the time (limit 1%, not enforced because members share its machine)")
+                    .startsWith("in run 1 the load generator was paused for 30.00% of the time")
                     .contains("; the longest pause was 226.0 ms, in run 2 (p99 latency "));
   }
 

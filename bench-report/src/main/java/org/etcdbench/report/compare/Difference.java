@@ -145,8 +145,12 @@ public record Difference(
     if (scores.length == 0) {
       return Optional.of("nothing was measured");
     }
-    if (metric.withheldBy(row.verdict())) { return Optional.of("withheld because of load generator delays"); }
- if (Arrays.stream(scores).anyMatch(Double::isNaN)) { return Optional.of(row.importedRow().isPresent()
+    if (metric.withheldBy(row.verdict())) {
+      return Optional.of("withheld because of load generator delays");
+    }
+    if (Arrays.stream(scores).anyMatch(Double::isNaN)) {
+      return Optional.of(
+          row.importedRow().isPresent()
               ? "not in the imported data"
               : "a run has too few requests for this metric");
     }

@@ -174,7 +174,9 @@ final class ComparisonTable {
 
   /** Whether it looks as if it broke Little's law, and need not, for its figures are rounded. */
   private static boolean withinRounding(Row row) {
-    return row.result().importedRow().isPresent() && !breaksLittlesLaw(row) && Math.abs(row.result().littlesLawPct()) > ScenarioResult.LITTLES_LAW_LIMIT_PCT;
+    return row.result().importedRow().isPresent()
+        && !breaksLittlesLaw(row)
+        && Math.abs(row.result().littlesLawPct()) > ScenarioResult.LITTLES_LAW_LIMIT_PCT;
   }
 
   private static boolean hasOneRun(Row row) {
@@ -182,7 +184,10 @@ final class ComparisonTable {
   }
 
   private static boolean lacksQuantile(Row row) {
-    return Stream.of(Metrics.LATENCY_P50, Metrics.LATENCY_P99).filter(metric -> !metric.withheldBy(row.result().verdict())).anyMatch(metric -> Double.isNaN(row.value(metric)) && !Double.isNaN(metric.of(row.measured())));
+    return Stream.of(Metrics.LATENCY_P50, Metrics.LATENCY_P99)
+        .filter(metric -> !metric.withheldBy(row.result().verdict()))
+        .anyMatch(
+            metric -> Double.isNaN(row.value(metric)) && !Double.isNaN(metric.of(row.measured())));
   }
 
   /** What must be known of its figures, in lines. */

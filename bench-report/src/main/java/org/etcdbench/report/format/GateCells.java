@@ -71,7 +71,9 @@ final class GateCells {
       parts.add("the error rate of " + Decimals.count(rows, "test") + " is unknown");
     }
     int withheld = report.errors().stream().mapToInt(of -> of.row().withheld().size()).sum();
-    if (withheld > 0) { parts.add(Decimals.count(withheld, "metric") + " could not be checked"); }
+    if (withheld > 0) {
+      parts.add(Decimals.count(withheld, "metric") + " could not be checked");
+    }
     long figures = report.count(GateVerdict.INCONCLUSIVE);
     parts.add(figures + " of " + all + " may be worse than the tolerance allows");
     return String.join("; ", parts);
@@ -127,10 +129,17 @@ final class GateCells {
                 + metric.name()
                 + " of "
                 + Decimals.count(tests, "test")
-                + ". To check it, increase measurement.time."); }
-      long withheld = report.errors().stream().filter(of -> of.row().withheld().contains(metric)).count();
+                + ". To check it, increase measurement.time.");
+      }
+      long withheld =
+          report.errors().stream().filter(of -> of.row().withheld().contains(metric)).count();
       if (withheld > 0) {
-        notes.add("Not checked (distorted by load generator delays): " + metric.name() + " of " + Decimals.count(withheld, "test") + ". To check it, run on an idle machine.");
+        notes.add(
+            "Not checked (distorted by load generator delays): "
+                + metric.name()
+                + " of "
+                + Decimals.count(withheld, "test")
+                + ". To check it, run on an idle machine.");
       }
     }
     return notes;

@@ -1,6 +1,5 @@
 package org.etcdbench.report.format;
 
-import org.etcdbench.report.metric.Metric;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +14,7 @@ import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
+import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.text.JUnitXml;
 
 /**
@@ -57,7 +57,13 @@ public final class GateJUnit {
       String name = errors.row().lasting() + " errors";
       cases.add(testCase(className, name, GateCells.cells(errors), false, outcome(errors)));
       for (Metric metric : errors.row().withheld()) {
-        cases.add(testCase(className, errors.row().lasting() + " " + metric.name(), List.of(), false, new JUnitXml.Outcome.Skipped("withheld because of load generator delays")));
+        cases.add(
+            testCase(
+                className,
+                errors.row().lasting() + " " + metric.name(),
+                List.of(),
+                false,
+                new JUnitXml.Outcome.Skipped("withheld because of load generator delays")));
       }
     }
     Map<String, String> properties = new LinkedHashMap<>();

@@ -92,7 +92,7 @@ public final class GateJson {
     node.put("limit", errors.limit());
     ArrayNode skipped = node.putArray("skipped_metrics");
     errors.row().skipped().forEach(metric -> skipped.add(metric.name()));
- errors.row().withheld().forEach(metric -> skipped.add(metric.name()));
+    errors.row().withheld().forEach(metric -> skipped.add(metric.name()));
   }
 
   private static void put(ObjectNode node, String name, OptionalDouble value) {

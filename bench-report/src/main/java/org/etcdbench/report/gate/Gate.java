@@ -143,12 +143,17 @@ public final class Gate {
     List<String> lacks = new ArrayList<>();
     // a test that lacks a percentile can still be judged by its other metrics
     List<Metric> supported =
-        rules.metrics().stream().filter(metric -> !GatedRow.tooFewRequests(metric, row)).filter(metric -> !metric.withheldBy(row.verdict())).toList();
+        rules.metrics().stream()
+            .filter(metric -> !GatedRow.tooFewRequests(metric, row))
+            .filter(metric -> !metric.withheldBy(row.verdict()))
+            .toList();
     for (Metric metric : supported.isEmpty() ? rules.metrics() : supported) {
       boolean known =
           metric.supportedOverRuns(row).stream()
               .allMatch(score -> score > 0 && Double.isFinite(score));
-      if (metric.withheldBy(row.verdict())) { lacks.add(label + ": " + metric.name() + " is withheld because of load generator delays"); } else if (!known) {
+      if (metric.withheldBy(row.verdict())) {
+        lacks.add(label + ": " + metric.name() + " is withheld because of load generator delays");
+      } else if (!known) {
         lacks.add(
             label + ": a run has no " + metric.name() + ", or too few requests to compute it");
       }
@@ -166,7 +171,8 @@ public final class Gate {
     for (Comparison.Group group : comparison.shared().groups()) {
       Comparison.Row base = of(group, 0).get(0);
       Comparison.Row other = of(group, 1).get(0);
-      GatedRow row = GatedRow.of(group.label(), List.of(base.result()), other.result(), rules.metrics());
+      GatedRow row =
+          GatedRow.of(group.label(), List.of(base.result()), other.result(), rules.metrics());
       row.checked(rules.metrics())
           .forEach(metric -> candidates.add(candidate(row, base, other, metric)));
       errors.add(GatedErrors.of(row, base.result(), other.result(), rules.maxErrorRate()));

@@ -65,7 +65,9 @@ public record GateReport(
         return verdict;
       }
     }
-    return errors.stream().allMatch(of -> of.row().withheld().isEmpty()) ? GateVerdict.PASS : GateVerdict.INCONCLUSIVE;
+    return errors.stream().allMatch(of -> of.row().withheld().isEmpty())
+        ? GateVerdict.PASS
+        : GateVerdict.INCONCLUSIVE;
   }
 
   /** Of how many rows the errors have this verdict. */

@@ -1,9 +1,9 @@
 package org.etcdbench.report.gate;
 
 import java.util.ArrayList;
-import java.util.function.Predicate;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
@@ -18,17 +18,23 @@ import org.etcdbench.report.metric.Metric;
  *     keep a history by name
  * @param throttled whether its latency includes pauses imposed by a CPU quota
  * @param skipped metrics that were not checked, because a run had too few requests for them
- * @param withheld metrics that were not checked, because delays of the load generator distorted them
+ * @param withheld metrics that were not checked, because delays of the load generator distorted
+ *     them
  */
-public record GatedRow(String label, String lasting, boolean throttled, List<Metric> skipped, List<Metric> withheld) {
+public record GatedRow(
+    String label, String lasting, boolean throttled, List<Metric> skipped, List<Metric> withheld) {
   /** Checks that nothing is missing. */
   public GatedRow {
     Objects.requireNonNull(label, "label is null");
     Objects.requireNonNull(lasting, "lasting is null");
-    skipped = List.copyOf(skipped); withheld = List.copyOf(withheld); }
+    skipped = List.copyOf(skipped);
+    withheld = List.copyOf(withheld);
+  }
 
   /** Creates a row without withheld metrics. */
-  public GatedRow(String label, String lasting, boolean throttled, List<Metric> skipped) { this(label, lasting, throttled, skipped, List.of()); }
+  public GatedRow(String label, String lasting, boolean throttled, List<Metric> skipped) {
+    this(label, lasting, throttled, skipped, List.of());
+  }
 
   /** Of a row that was not throttled and has every metric. */
   public GatedRow(String label, String lasting) {
@@ -36,7 +42,8 @@ public record GatedRow(String label, String lasting, boolean throttled, List<Met
   }
 
   /** Creates a row that is compared with these baselines, the newest last. */
-  static GatedRow of(String label, List<ScenarioResult> baselines, ScenarioResult now, List<Metric> metrics) {
+  static GatedRow of(
+      String label, List<ScenarioResult> baselines, ScenarioResult now, List<Metric> metrics) {
     List<Metric> skipped = new ArrayList<>();
     List<Metric> withheld = new ArrayList<>();
     for (Metric metric : metrics) {
@@ -52,13 +59,14 @@ public record GatedRow(String label, String lasting, boolean throttled, List<Met
   }
 
   /** Whether the row has the metric, but from too few requests to rely on. */
-static boolean tooFewRequests(Metric metric, ScenarioResult row) {
+  static boolean tooFewRequests(Metric metric, ScenarioResult row) {
     return metric.of(Measured.of(row)) > 0
         && Measured.runs(row).stream().anyMatch(run -> Double.isNaN(metric.ifSupported(run)));
   }
 
   /** Those of the metrics that are checked. */
   Stream<Metric> checked(List<Metric> metrics) {
-    return metrics.stream().filter(metric -> !skipped.contains(metric) && !withheld.contains(metric));
+    return metrics.stream()
+        .filter(metric -> !skipped.contains(metric) && !withheld.contains(metric));
   }
 }

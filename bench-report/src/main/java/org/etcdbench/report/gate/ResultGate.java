@@ -157,9 +157,12 @@ public final class ResultGate {
     for (Comparison.Group group : comparison.shared().groups()) {
       ScenarioResult before = Gate.of(group, 0).get(0).result();
       ScenarioResult now = Gate.of(group, 1).get(0).result();
-      List<ScenarioResult> earlier = usable().stream().flatMap(of -> row(of, now).stream()).toList();
-      GatedRow row = GatedRow.of(group.label(), earlier.isEmpty() ? List.of(before) : earlier, now, rules.metrics());
-row.checked(rules.metrics()).forEach(metric -> figures.add(figure(row, now, metric)));
+      List<ScenarioResult> earlier =
+          usable().stream().flatMap(of -> row(of, now).stream()).toList();
+      GatedRow row =
+          GatedRow.of(
+              group.label(), earlier.isEmpty() ? List.of(before) : earlier, now, rules.metrics());
+      row.checked(rules.metrics()).forEach(metric -> figures.add(figure(row, now, metric)));
       errors.add(GatedErrors.of(row, before, now, rules.maxErrorRate()));
     }
     List<Prediction> predictions = figures.stream().map(this::prediction).toList();

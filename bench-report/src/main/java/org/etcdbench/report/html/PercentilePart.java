@@ -38,8 +38,10 @@ final class PercentilePart {
         if (!points.isEmpty()) {
           String value = Words.value(reading.key(), row.value());
           String name = row.valid() ? value : value + " (invalid)";
-          if (row.result().verdict().withheld() != null) { name += " (with generator delays)"; }
- curves.add(new Curve(name, points));
+          if (row.result().verdict().withheld() != null) {
+            name += " (with generator delays)";
+          }
+          curves.add(new Curve(name, points));
           lines.add(line(name, points));
         }
       }

@@ -1,6 +1,5 @@
 package org.etcdbench.report.metric;
 
-import org.etcdbench.core.result.Verdict;
 import com.google.common.collect.MapMaker;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
+import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Measured {
   private static final double NS_PER_S = 1e9;
- private static final Verdict UNJUDGED = new Verdict(List.of());
+  private static final Verdict UNJUDGED = new Verdict(List.of());
 
   /** The fastest requests met no queue. */
   private static final double UNQUEUED_PERCENTILE = 1;
@@ -40,23 +40,27 @@ public final class Measured {
 
   private final List<IterationResult> iterations;
   private final @Nullable ImportedFigures given;
- private final Verdict verdict;
+  private final Verdict verdict;
 
   // decoded when somebody asks: it takes long, and most do not
   private @Nullable TimeDistribution response;
   private @Nullable TimeDistribution service;
   private @Nullable TimeDistribution startDelay;
 
-  private Measured(List<IterationResult> iterations) { this(iterations, UNJUDGED); }
+  private Measured(List<IterationResult> iterations) {
+    this(iterations, UNJUDGED);
+  }
 
- private Measured(List<IterationResult> iterations, Verdict verdict) { this.verdict = verdict;
+  private Measured(List<IterationResult> iterations, Verdict verdict) {
+    this.verdict = verdict;
     this.iterations = List.copyOf(iterations);
     this.given = null;
   }
 
   private Measured(ImportedFigures given) {
     this.iterations = List.of();
-    this.given = given; this.verdict = UNJUDGED;
+    this.given = given;
+    this.verdict = UNJUDGED;
   }
 
   /** What an iteration measured. */
@@ -105,9 +109,12 @@ public final class Measured {
    * @param phase from 1, as the iterations that measured it are numbered
    */
   public static Measured ofPhase(ScenarioResult row, int phase) {
-    return new Measured(measured(row).filter(i -> i.index() == phase).toList(), row.verdict()); }
+    return new Measured(measured(row).filter(i -> i.index() == phase).toList(), row.verdict());
+  }
 
- Verdict verdict() { return verdict; }
+  Verdict verdict() {
+    return verdict;
+  }
 
   private static Stream<IterationResult> measured(ScenarioResult row) {
     return row.measuredRuns().stream().flatMap(run -> run.measured().stream());

@@ -1,13 +1,13 @@
 package org.etcdbench.report.metric;
 
-import org.etcdbench.core.result.Verdict;
-import org.etcdbench.core.scenario.Slo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.stats.Sample;
 
 /**
@@ -63,11 +63,14 @@ public record Metric(
   }
 
   /**
-   * The value; NaN where it rests on fewer than {@link #leastOk} successful requests, or is withheld. Where another
-   * tool does not say on how many, it is taken as it is.
+   * The value; NaN where it rests on fewer than {@link #leastOk} successful requests, or is
+   * withheld. Where another tool does not say on how many, it is taken as it is.
    */
   public double ifSupported(Measured measured) {
-    return measured.okCount() < leastOk || withheldBy(measured.verdict()) ? Double.NaN : of(measured); }
+    return measured.okCount() < leastOk || withheldBy(measured.verdict())
+        ? Double.NaN
+        : of(measured);
+  }
 
   /**
    * Returns whether the verdict withholds this metric. A service time is withheld together with its
@@ -75,7 +78,10 @@ public record Metric(
    */
   public boolean withheldBy(Verdict verdict) {
     List<Slo.Figure> withheld = verdict.withheld();
-    return withheld != null && withheld.stream().anyMatch(figure -> name.equals(figure.metric()) || name.equals("service." + figure.label()));
+    return withheld != null
+        && withheld.stream()
+            .anyMatch(
+                figure -> name.equals(figure.metric()) || name.equals("service." + figure.label()));
   }
 
   /** One value per run that measured something: the scores that intervals are made of. */
@@ -114,6 +120,8 @@ public record Metric(
    */
   public List<Double> supportedOverRuns(ScenarioResult row) {
     boolean withheld = withheldBy(row.verdict());
-    return Measured.runs(row).stream().map(run -> withheld ? Double.NaN : ifSupported(run)).toList();
+    return Measured.runs(row).stream()
+        .map(run -> withheld ? Double.NaN : ifSupported(run))
+        .toList();
   }
 }

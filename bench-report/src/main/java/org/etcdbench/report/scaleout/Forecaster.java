@@ -128,7 +128,8 @@ public final class Forecaster {
     if (rows.isEmpty() || result.kind() == ResultKind.DISTURBANCE) {
       return "it has no test of puts to the leader; measure one with run quick, and include every member in --endpoints";
     }
-    return rows.stream().noneMatch(MeasuredWrites::hasUsableMean) ? "its tests of puts to the leader are invalid or have no usable mean latency; run it again"
+    return rows.stream().noneMatch(MeasuredWrites::hasUsableMean)
+        ? "its tests of puts to the leader are invalid or have no usable mean latency; run it again"
         : "it lacks the metrics of some members; run it again with every member in --endpoints, without --no-metrics, and with --metrics-urls if they are served elsewhere";
   }
 

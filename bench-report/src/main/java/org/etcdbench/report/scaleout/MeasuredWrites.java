@@ -1,6 +1,5 @@
 package org.etcdbench.report.scaleout;
 
-import org.etcdbench.core.scenario.Slo;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 
 /**
@@ -39,8 +39,7 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
 
   /** Empty unless the row is a valid test of plain writes with the metrics of all voters. */
   static Optional<MeasuredWrites> of(ScenarioResult row) {
-    List<QuorumRun> runs =
-        isPlainWrite(row) && hasUsableMean(row) ? QuorumRun.of(row) : List.of();
+    List<QuorumRun> runs = isPlainWrite(row) && hasUsableMean(row) ? QuorumRun.of(row) : List.of();
     return runs.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -54,9 +53,11 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
                         .toList())));
   }
 
-  static boolean hasUsableMean(ScenarioResult row) { return row.verdict().valid() && !row.verdict().withholds(Slo.Figure.MEAN); }
+  static boolean hasUsableMean(ScenarioResult row) {
+    return row.verdict().valid() && !row.verdict().withholds(Slo.Figure.MEAN);
+  }
 
- static boolean isPlainWrite(ScenarioResult row) {
+  static boolean isPlainWrite(ScenarioResult row) {
     return row.scenario().operation() == Operation.PUT && !row.scenario().partOfAnother();
   }
 

@@ -17,6 +17,7 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.digits.Decimals;
@@ -123,6 +124,7 @@ final class Caveats {
     if (codes.contains(Finding.Code.CLUSTERS_INTERFERED)) {
       caveats.add("The machine was nearly saturated, so the clusters may have slowed each other.");
     }
+    withheld().ifPresent(caveats::add);
     otherPrograms().ifPresent(caveats::add);
     replaced().ifPresent(caveats::add);
     caveats.addAll(workers());
@@ -153,6 +155,29 @@ final class Caveats {
         ? Optional.empty()
         : Optional.of(
             "Replaced " + Decimals.count(runs.size(), "run") + " in which " + reasons + ".");
+  }
+
+  private Optional<String> withheld() {
+    List<List<Slo.Figure>> byTest =
+        results.stream()
+            .flatMap(result -> result.scenarios().stream())
+            .flatMap(row -> Stream.ofNullable(row.verdict().withheld()))
+            .toList();
+    String figures =
+        byTest.stream()
+            .flatMap(List::stream)
+            .distinct()
+            .sorted()
+            .map(Slo.Figure::label)
+            .collect(Collectors.joining(", "));
+    return byTest.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Withheld in "
+                + Decimals.count(byTest.size(), "measurement")
+                + " because of load generator delays: "
+                + figures
+                + ".");
   }
 
   /** Each worker's latency where there are few tests, and in any case those that are far off. */

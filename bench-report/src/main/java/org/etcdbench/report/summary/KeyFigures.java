@@ -42,7 +42,10 @@ final class KeyFigures {
         key.filter(ScenarioKey.RATE::equals).isEmpty()
             && comparison.groups().stream().anyMatch(group -> group.rows().size() > 1);
     Metric preferred = prefersP99() ? Metrics.LATENCY_P99 : Metrics.LATENCY_MEAN;
-    boolean withheld = rows().filter(row -> inHeadline(row.scenario()) && timed(row.scenario())).anyMatch(row -> preferred.withheldBy(row.verdict()));
+    boolean withheld =
+        rows()
+            .filter(row -> inHeadline(row.scenario()) && timed(row.scenario()))
+            .anyMatch(row -> preferred.withheldBy(row.verdict()));
     this.latency = ratios && withheld ? Metrics.LATENCY_P50 : preferred;
   }
 
@@ -169,7 +172,8 @@ final class KeyFigures {
   private Stream<Metric> metrics(Comparison.Row row) {
     return Stream.of(
         timed(row.result().scenario()) ? latency : Metrics.QPS,
-        Metrics.LATENCY_MEAN, Metrics.LATENCY_P99);
+        Metrics.LATENCY_MEAN,
+        Metrics.LATENCY_P99);
   }
 
   private Optional<KeyFigure> alone(Comparison.Group group, Comparison.Row row) {

@@ -1,6 +1,5 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.core.scenario.Slo;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.digits.Amounts;
@@ -57,9 +57,11 @@ record KubernetesAnswer(ScenarioResult row) {
       return some.response().quantileNs(P99_PERMILLE) / Decimals.NS_PER_MS;
     }
 
-    boolean late() { return p99Ms() > limitMs; }
+    boolean late() {
+      return p99Ms() > limitMs;
+    }
 
-/** One bad run can decide the p99 of all runs together. */
+    /** One bad run can decide the p99 of all runs together. */
     String lateRuns() {
       long late = runs.stream().filter(run -> p99Ms(run) > limitMs).count();
       return runs.size() == 1 ? "" : " (in " + late + " of " + runs.size() + " runs)";
@@ -166,11 +168,17 @@ record KubernetesAnswer(ScenarioResult row) {
             .filter(Finding::invalidates)
             .allMatch(finding -> TOO_MUCH.contains(finding.code()));
     boolean complete = phases().size() == row.scenario().phases().size() && row.verdict().valid();
-    return Optional.of(miss().isEmpty()).filter(met -> met ? complete && phases().stream().noneMatch(PhaseResult::late) : trusted); }
+    return Optional.of(miss().isEmpty())
+        .filter(met -> met ? complete && phases().stream().noneMatch(PhaseResult::late) : trusted);
+  }
 
-  /** A withheld p99 is an upper bound, so it counts as a miss only if the service time is late too. */
+  /**
+   * A withheld p99 is an upper bound, so it counts as a miss only if the service time is late too.
+   */
   private boolean lateInCluster(PhaseResult phase) {
-    return phase.late() && (!row.verdict().withholds(Slo.Figure.P99) || Metrics.SERVICE_P99.of(phase.measured()) / Decimals.NS_PER_MS > phase.limitMs());
+    return phase.late()
+        && (!row.verdict().withholds(Slo.Figure.P99)
+            || Metrics.SERVICE_P99.of(phase.measured()) / Decimals.NS_PER_MS > phase.limitMs());
   }
 
   private String verdict() {

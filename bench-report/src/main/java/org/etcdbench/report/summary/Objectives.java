@@ -1,12 +1,12 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.core.result.Latency;
-import org.etcdbench.core.result.Observations;
-import org.etcdbench.core.result.GeneratorPauses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.GeneratorPauses;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
@@ -70,7 +70,7 @@ final class Objectives {
   private static Outcome outcome(Slo slo, String value, List<ScenarioResult> rows, RowWords words) {
     Outcome worst = new Outcome(value, Verdict.UNKNOWN, Double.NaN, "", 0);
     Optional<Outcome> undecided = Optional.empty();
- boolean allKnown = !rows.isEmpty();
+    boolean allKnown = !rows.isEmpty();
     for (ScenarioResult row : rows) {
       double figure = figure(slo, row);
       String test = RowWords.capitalized(words.of(row));
@@ -98,14 +98,21 @@ final class Objectives {
             new Outcome(value, slo.isMetBy(figure) ? Verdict.MET : Verdict.MISSED, figure, test, 0);
       }
     }
-    if (worst.verdict() == Verdict.MISSED) { return worst; }
-    return undecided.orElse(allKnown ? worst : new Outcome(value, Verdict.UNKNOWN, worst.worst(), worst.test(), 0));
+    if (worst.verdict() == Verdict.MISSED) {
+      return worst;
+    }
+    return undecided.orElse(
+        allKnown ? worst : new Outcome(value, Verdict.UNKNOWN, worst.worst(), worst.test(), 0));
   }
 
   /** Whether a withheld latency misses its target even after subtracting the longest delay. */
   private static boolean missedWithoutDelays(Slo slo, ScenarioResult row, double latencyMs) {
     long startDelayNs = row.okStartDelay().map(Latency::maxNs).orElse(0L);
-    long longestNs = row.runs().stream().flatMap(run -> run.observations().flatMap(Observations::generatorPauses).stream()).mapToLong(GeneratorPauses::longestNs).reduce(startDelayNs, Math::max);
+    long longestNs =
+        row.runs().stream()
+            .flatMap(run -> run.observations().flatMap(Observations::generatorPauses).stream())
+            .mapToLong(GeneratorPauses::longestNs)
+            .reduce(startDelayNs, Math::max);
     return !slo.isMetBy(latencyMs - longestNs / Decimals.NS_PER_MS);
   }
 

@@ -150,7 +150,8 @@ final class Standings {
     String after =
         runs == 0 ? " before anything was measured" : " after " + Decimals.count(runs, "run");
     return switch (result.status()) {
-      case INTERRUPTED -> "Stopped by the user" + duringRun(result).filter(during -> runs > 0).orElse(after) + ".";
+      case INTERRUPTED ->
+          "Stopped by the user" + duringRun(result).filter(during -> runs > 0).orElse(after) + ".";
       case FAILED -> new EarlyStop(result).describe(after);
       case PARTIAL, COMPLETE ->
           "Not finished: " + (runs == 0 ? "no runs" : Decimals.count(runs, "run")) + " so far.";
@@ -158,13 +159,18 @@ final class Standings {
   }
 
   /** An interrupted run has figures, but is not finished: a resumption repeats it. */
-private static Optional<String> duringRun(BenchResult result) {
-return result.scenarios().stream().flatMap(row -> row.runs().stream())
-.filter(run -> run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED))
-.findFirst().map(run -> " during run " + run.run());
-}
+  private static Optional<String> duringRun(BenchResult result) {
+    return result.scenarios().stream()
+        .flatMap(row -> row.runs().stream())
+        .filter(
+            run ->
+                run.findings().stream()
+                    .anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED))
+        .findFirst()
+        .map(run -> " during run " + run.run());
+  }
 
-/** Of loads at rates, the highest one may be too much for the cluster. */
+  /** Of loads at rates, the highest one may be too much for the cluster. */
   private static List<Figures> bad(TestRow test) {
     boolean answered = test.open() && test.figures().stream().anyMatch(Figures::usable);
     return test.figures().stream()

@@ -35,6 +35,9 @@ import org.etcdbench.report.scaleout.Explanation;
 
 /** Puts a summary together, each part by whoever knows it. */
 final class Summarizer {
+  /** The share of requests that a brief stall may delay beyond the window of a valid test. */
+  private static final double STALL_SHARE = 0.1;
+
   private final List<BenchResult> results;
   private final Comparison comparison;
   private final List<Slo> slos;
@@ -219,11 +222,15 @@ final class Summarizer {
         result.foundCause().map(Summarizer::bottlenecks).orElse(List.of()),
         phases(result),
         ms(Metrics.LATENCY_MEAN, measured),
-        servedPerSec(result, measured)); }
+        servedPerSec(result, measured));
+  }
 
   /** A valid test was not overloaded, so requests that completed after its windows count too. */
   private static double servedPerSec(ScenarioResult row, Measured measured) {
-    return measured.schedule().filter(schedule -> row.verdict().valid() && schedule.due() > 0)
+    return measured
+        .schedule()
+        .filter(
+            schedule -> row.verdict().valid() && schedule.okLate() < STALL_SHARE * schedule.due())
         .map(schedule -> measured.offeredPerSec() * measured.okCount() / schedule.due())
         .orElseGet(measured::servedPerSec);
   }

@@ -76,7 +76,10 @@ public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value
   OptionalDouble of(ScenarioSummary row) {
     double score = value.applyAsDouble(row);
     boolean usable =
-        row.latency().count() >= metric.leastOk() && score > 0 && Double.isFinite(score) && !metric.withheldBy(row.verdict());
+        row.latency().count() >= metric.leastOk()
+            && score > 0
+            && Double.isFinite(score)
+            && !metric.withheldBy(row.verdict());
     return usable ? OptionalDouble.of(score) : OptionalDouble.empty();
   }
 

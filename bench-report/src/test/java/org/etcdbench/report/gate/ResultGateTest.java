@@ -11,6 +11,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
 import org.junit.jupiter.api.Test;
 
 /** Nights of a put whose mean latency is given in ms, one after the other. */
@@ -47,6 +48,34 @@ class ResultGateTest {
   @Test
   void passesANightLikeTheOthers() {
     assertThat(judge(nights(QUIET), 1.6).verdict()).isEqualTo(GateVerdict.PASS);
+  }
+
+  @Test
+  void aNightWithAWithheldMetricCanFailButNotPass() {
+    GateBaseline baseline = new GateBaseline(nights(QUIET), List.of(), List.of());
+
+    assertThat(List.of(1.6, 1.9))
+        .map(
+            meanMs ->
+                new ResultGate(
+                    baseline, withoutP99(meanMs), RULES, StartSpreads.parse(List.of()), List.of()))
+        .allSatisfy(gate -> assertThat(gate.invalid()).isEmpty())
+        .map(gate -> gate.judge().verdict())
+        .containsExactly(GateVerdict.INCONCLUSIVE, GateVerdict.REGRESSION);
+  }
+
+  @Test
+  void aBaselineWithAWithheldMetricCountsForItsOtherMetrics() {
+    List<BenchResult> nights = new ArrayList<>(nights(QUIET));
+    nights.add(withoutP99(1.6));
+
+    assertThat(judge(nights, 1.6).figures())
+        .map(figure -> figure.candidate().baseRuns())
+        .containsExactly(9, 8);
+  }
+
+  private static BenchResult withoutP99(double meanMs) {
+    return night(20, new ResultSamples().row(PUT, 5, meanMs).withholding(Slo.Figure.P99).build());
   }
 
   @Test

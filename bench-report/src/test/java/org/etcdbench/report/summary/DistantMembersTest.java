@@ -48,6 +48,11 @@ class DistantMembersTest {
     assertThat(answer(5, 40)).contains("did not keep up with 200 writes/s");
   }
 
+  @Test
+  void aBriefStallAtTheEndOfAValidTestIsNoBacklog() {
+    assertThat(answer(5, 16)).contains("kept up with 200 writes/s");
+  }
+
   /** Of two seconds at 200 requests per second, of which some ended after the window. */
   private static String answer(double meanMs, int late) {
     ResultSamples samples = new ResultSamples();

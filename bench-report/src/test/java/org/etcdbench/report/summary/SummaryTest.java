@@ -306,4 +306,18 @@ class SummaryTest {
             List.of(Objective.Verdict.MET, Objective.Verdict.UNKNOWN),
             List.of(Objective.Verdict.MET, Objective.Verdict.MISSED));
   }
+
+  @Test
+  void aWithheldLatencyIsNotShownButCanMeetATargetAsAnUpperBound() {
+    BenchResult result =
+        new ResultSamples().row(ResultSamples.put(3), 5, 1.6).withholding(Slo.Figure.MEAN).build();
+    Summary summary = Summary.of(result, List.of(Slo.parse("mean<2ms")));
+    Figures figures = summary.tests().get(0).figures().get(0);
+
+    assertThat(figures.meanMs()).isNaN();
+    assertThat(figures.perSec()).isBetween(600.0, 650.0);
+    assertThat(summary.standing().badge()).isEqualTo(Badge.RESULT);
+    assertThat(summary.objectives().get(0).outcomes().get(0).verdict())
+        .isEqualTo(Objective.Verdict.MET);
+  }
 }

@@ -172,7 +172,9 @@ public final class Summaries {
       putLatency(out, row.startDelay());
       putJson(
           out,
-          new Verdict(row.verdict().findings().stream().filter(Finding::invalidates).toList(), row.verdict().withheld()));
+          new Verdict(
+              row.verdict().findings().stream().filter(Finding::invalidates).toList(),
+              row.verdict().withheld()));
     }
     putJson(out, summary.searches());
     DisturbResult disturbance = summary.disturbance();
