@@ -46,11 +46,16 @@ record StartDelayEffect(Latency response, Latency service, Latency startDelay, l
     return lateNs == 0 ? 0 : Math.min(1, lateNs / response.sumNs());
   }
 
+  /**
+   * A pause also raises the service time of the requests in flight, which hides the difference in
+   * the far tail. A percentile therefore counts as raised if start delays alone reach half of it.
+   */
   @Override
   public boolean raises(double percentile) {
     double measuredNs = response.percentileNs(percentile);
-    return measuredNs - service.percentileNs(percentile)
-        > Math.max((double) floorNs, GeneratorChecks.MATERIAL_SHARE * measuredNs);
+    double addedNs = measuredNs - service.percentileNs(percentile);
+    return addedNs > Math.max((double) floorNs, GeneratorChecks.MATERIAL_SHARE * measuredNs)
+        || startDelay.percentileNs(percentile) > Math.max((double) floorNs, measuredNs / 2);
   }
 
   @Override
