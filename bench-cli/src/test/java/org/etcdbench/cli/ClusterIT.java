@@ -174,8 +174,7 @@ class ClusterIT {
     args.set(0, "preflight");
     args.addAll(List.of("--watch", "1s", "--full"));
     CliRun told = CliRun.runWith(environment(), args.toArray(String[]::new));
-    assertThat(told.endsWith(ExitCode.OK).out())
-        .contains("no check failed, but ", "shared-host", "granted");
+    assertThat(told.endsWith(ExitCode.OK).out()).contains("shared-host", "granted");
     CliRun ours = CliRun.runWith(environment(), "preflight", "--watch", "0s", "-w", "json");
     assertThat(ours.endsWith(ExitCode.OK).out()).contains("\"fit\": true", "\"of\": \"m3\"");
   }

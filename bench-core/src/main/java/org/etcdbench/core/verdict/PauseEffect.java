@@ -1,13 +1,12 @@
 package org.etcdbench.core.verdict;
 
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.HdrHistogram.HistogramIterationValue;
-import org.apache.commons.math3.analysis.interpolation.LinearInterpolator;
-import org.apache.commons.math3.analysis.polynomials.PolynomialSplineFunction;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.GeneratorPauses.Hiccups;
 import org.etcdbench.core.result.Latency;
@@ -37,7 +36,7 @@ final class PauseEffect implements DelayEffect {
   private static final int INTEGRATION_STEPS = 200;
 
   /** For each run, the number of samples that were late by at least each delay. */
-  private final List<PolynomialSplineFunction> lateSamples;
+  private final List<NavigableMap<Long, Double>> lateSamples;
 
   private final long samples;
   private final long floorNs;
@@ -53,7 +52,7 @@ final class PauseEffect implements DelayEffect {
             .flatMap(run -> pauses(run).stream())
             .map(GeneratorPauses::hiccups)
             .toList();
-    this.lateSamples = runs.stream().map(PauseEffect::lateSamples).toList();
+    this.lateSamples = runs.stream().map(PauseEffect::points).toList();
     this.samples = runs.stream().mapToLong(Hiccups::looks).sum();
     long longestNs = runs.stream().mapToLong(Hiccups::maxNs).max().orElse(0);
     this.floorNs = floorNs;
@@ -71,8 +70,7 @@ final class PauseEffect implements DelayEffect {
         .filter(pauses -> pauses.elapsedNs() >= SHORTEST_RUN_NS);
   }
 
-  /** G is convex, so linear interpolation gives an upper bound. */
-  private static PolynomialSplineFunction lateSamples(Hiccups hiccups) {
+  private static NavigableMap<Long, Double> points(Hiccups hiccups) {
     NavigableMap<Long, Double> points = new TreeMap<>();
     points.put(hiccups.p999Ns(), 0.001 * hiccups.looks());
     points.put(hiccups.p99Ns(), 0.01 * hiccups.looks());
@@ -81,18 +79,23 @@ final class PauseEffect implements DelayEffect {
     points.put(10 * NS_PER_MS, (double) hiccups.over10Ms());
     points.put(100 * NS_PER_MS, (double) hiccups.over100Ms());
     points.put(hiccups.maxNs() + 1, 0.0);
-    return new LinearInterpolator()
-        .interpolate(
-            points.keySet().stream().mapToDouble(Long::doubleValue).toArray(),
-            points.values().stream().mapToDouble(Double::doubleValue).toArray());
+    return points;
   }
 
   private double lateSamples(double delayNs) {
-    double ns = Math.max((double) floorNs, delayNs);
-    return lateSamples.stream()
-        .filter(run -> run.isValidPoint(ns))
-        .mapToDouble(run -> run.value(ns))
-        .sum();
+    long ns = Math.max(floorNs, Math.round(delayNs));
+    return lateSamples.stream().mapToDouble(run -> interpolate(run, ns)).sum();
+  }
+
+  /** G is convex, so linear interpolation gives an upper bound. */
+  private static double interpolate(NavigableMap<Long, Double> points, long ns) {
+    Map.Entry<Long, Double> from = points.floorEntry(ns);
+    Map.Entry<Long, Double> to = points.higherEntry(ns);
+    if (from == null || to == null) {
+      return 0;
+    }
+    double share = (double) (ns - from.getKey()) / (to.getKey() - from.getKey());
+    return from.getValue() + share * (to.getValue() - from.getValue());
   }
 
   private boolean hasEvidence() {
