@@ -6,13 +6,13 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.HdrHistogram.HistogramIterationValue;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.GeneratorPauses.Hiccups;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.internal.LatencySums;
 import org.etcdbench.core.scenario.OpenLoad;
 
 /**
@@ -128,16 +128,11 @@ final class PauseEffect implements DelayEffect {
     double measuredNs = latency.percentileNs(percentile);
     double lowerNs =
         measuredNs - Math.max((double) floorNs, GeneratorChecks.MATERIAL_SHARE * measuredNs);
-    double below = 0;
-    double pushedAbove = 0;
-    for (HistogramIterationValue bucket : latency.decode().recordedValues()) {
-      double gapNs = lowerNs - bucket.getValueIteratedTo();
-      if (gapNs >= 0) {
-        below += bucket.getCountAtValueIteratedTo();
-        pushedAbove +=
-            bucket.getCountAtValueIteratedTo() * shareDelayed(Math.max((double) floorNs, gapNs));
-      }
-    }
+    double below = LatencySums.of(latency, ns -> ns <= lowerNs ? 1 : 0);
+    double pushedAbove =
+        LatencySums.of(
+            latency,
+            ns -> ns <= lowerNs ? shareDelayed(Math.max((double) floorNs, lowerNs - ns)) : 0);
     return below + UNCERTAINTY_FACTOR * pushedAbove > percentile / 100 * latency.count();
   }
 

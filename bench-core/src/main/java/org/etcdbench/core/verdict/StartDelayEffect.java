@@ -1,10 +1,10 @@
 package org.etcdbench.core.verdict;
 
 import java.util.List;
-import org.HdrHistogram.HistogramIterationValue;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.internal.LatencySums;
 import org.etcdbench.core.scenario.Outcome;
 
 /**
@@ -37,12 +37,7 @@ record StartDelayEffect(Latency response, Latency service, Latency startDelay, l
 
   @Override
   public double shareOfMean() {
-    double lateNs = 0;
-    for (HistogramIterationValue bucket : startDelay.decode().recordedValues()) {
-      if (bucket.getValueIteratedTo() > floorNs) {
-        lateNs += (double) bucket.getValueIteratedTo() * bucket.getCountAtValueIteratedTo();
-      }
-    }
+    double lateNs = LatencySums.of(startDelay, ns -> ns > floorNs ? ns : 0);
     return lateNs == 0 ? 0 : Math.min(1, lateNs / response.sumNs());
   }
 
