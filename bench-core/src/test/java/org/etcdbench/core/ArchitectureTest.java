@@ -102,6 +102,7 @@ class ArchitectureTest {
         knows("result.store..", "result", "result.member..", "scenario..", "text.."),
         knows("result.member.."),
         knows("result.log.."),
+        knows("result.internal", "result"),
         knows("cause..", "result", "result.member..", "scenario.."),
         knows("record..", "result", "scenario.."),
         knows(
@@ -170,6 +171,7 @@ class ArchitectureTest {
             "driver",
             "observe..",
             "result",
+            "result.internal",
             "result.member..",
             "scenario..",
             "time.."),

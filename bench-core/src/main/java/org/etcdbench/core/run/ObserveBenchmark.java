@@ -151,11 +151,11 @@ public final class ObserveBenchmark {
     double atSeconds = (fromNs - stage.originNs()) / NS_PER_S;
     if (!continues(stage)) {
       // an outage at the very end must be reported, although no member change was seen yet
-      slowdowns.add(new SeenChange(atSeconds, "requests were slow at the end"));
+      slowdowns.add(new SeenChange(atSeconds, "requests were slow at the end", null, null));
       return;
     }
     listener.paused(why);
-    slowdowns.add(new SeenChange(atSeconds, "slow requests paused the load"));
+    slowdowns.add(new SeenChange(atSeconds, "slow requests paused the load", null, null));
     boolean resumed = false;
     try {
       stage.loads().end(stage.timeline().down());

@@ -33,7 +33,7 @@ final class Trickle {
   private static final double NS_PER_S = 1e9;
 
   private static final String REFERENCE_KEYS = "_reference/";
-  private static final Data REFERENCE_DATA = new Data(8, 8, 100, KeyOrder.SEQUENTIAL, 1);
+  private static final Data REFERENCE_DATA = new Data(8, 8, 100, KeyOrder.SEQUENTIAL, 1, null);
 
   private final Time time;
   private final Cluster cluster;
