@@ -46,7 +46,6 @@ public sealed interface Experiment {
    */
   record Disturb(boolean allowQuorumLoss, List<Compare.Variant> variants) implements Experiment {
 
-    /** Copies the list. */
     public Disturb {
       variants = List.copyOf(variants);
     }

@@ -17,7 +17,6 @@ import org.etcdbench.core.run.Plan;
  */
 public record RunProfile(String fileName, String text, List<ProfileOverride> overrides) {
 
-  /** Copies the list. */
   public RunProfile {
     overrides = List.copyOf(overrides);
   }

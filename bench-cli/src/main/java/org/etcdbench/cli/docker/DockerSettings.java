@@ -29,7 +29,6 @@ public record DockerSettings(
     @Nullable LocalSecurity security,
     VersionPrefix version,
     CpuDemand demand) {
-  /** Copies the list. */
   public DockerSettings {
     Objects.requireNonNull(image, "image is null");
     Objects.requireNonNull(workRoot, "workRoot is null");

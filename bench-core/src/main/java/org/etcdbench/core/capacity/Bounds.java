@@ -17,7 +17,6 @@ public record Bounds(
   /** Nothing is known yet. */
   public static final Bounds NONE = new Bounds(null, null, List.of());
 
-  /** Copies the list. */
   public Bounds {
     Objects.requireNonNull(undecided, "undecided is null");
     undecided = List.copyOf(undecided);

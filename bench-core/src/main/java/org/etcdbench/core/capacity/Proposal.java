@@ -13,7 +13,6 @@ import org.etcdbench.core.result.TrialReason;
  * @param reason why this rate
  */
 public record Proposal(double perSec, Duration atLeast, Duration longest, TrialReason reason) {
-  /** Checks that nothing is missing. */
   public Proposal {
     Objects.requireNonNull(atLeast, "atLeast is null");
     Objects.requireNonNull(longest, "longest is null");

@@ -12,7 +12,6 @@ import java.util.List;
  * @param lateness for each criterion, over the other trials
  */
 public record RateEvidence(double perSec, int trials, int overloads, List<Lateness> lateness) {
-  /** Copies the list. */
   public RateEvidence {
     lateness = List.copyOf(lateness);
   }

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Trial(
     double perSec, boolean overloaded, List<Lateness> lateness, @Nullable Double referencePerSec) {
-  /** Copies the list. */
   public Trial {
     lateness = List.copyOf(lateness);
   }

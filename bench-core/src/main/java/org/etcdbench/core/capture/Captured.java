@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record Captured(
     @Nullable String profileOrNull, List<String> summary, List<String> keys, boolean interrupted) {
 
-  /** Copies the lists. */
   public Captured {
     summary = List.copyOf(summary);
     keys = List.copyOf(keys);

@@ -9,7 +9,6 @@ import java.util.Objects;
  * @param term the term; equal terms mean that no election took place between
  */
 public record Leadership(String leader, long term) {
-  /** Checks that nothing is missing. */
   public Leadership {
     Objects.requireNonNull(leader, "leader is null");
   }

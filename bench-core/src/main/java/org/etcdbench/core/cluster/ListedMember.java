@@ -15,7 +15,6 @@ import org.etcdbench.core.driver.Endpoint;
  * @param learner whether it has no vote
  */
 public record ListedMember(String id, String name, List<String> clientUrls, boolean learner) {
-  /** Copies the list. */
   public ListedMember {
     Objects.requireNonNull(id, "id is null");
     Objects.requireNonNull(name, "name is null");

@@ -22,7 +22,6 @@ public interface MemberFacts {
    *     members of which it does not tell are missing
    */
   record Facts(OptionalLong quotaBytes, Map<String, Boolean> peers) {
-    /** Copies the map. */
     public Facts {
       peers = Map.copyOf(peers);
     }

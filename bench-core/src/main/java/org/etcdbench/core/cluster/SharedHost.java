@@ -11,7 +11,6 @@ import org.etcdbench.core.driver.Endpoint;
  * @param text who shares a machine with whom, as a sentence
  */
 public record SharedHost(List<String> membersHere, String text) {
-  /** Copies the list. */
   public SharedHost {
     membersHere = List.copyOf(membersHere);
   }

@@ -35,7 +35,6 @@ public record DisturbEvent(Action action, String who, String version, When when)
   private static final Pattern NAME =
       Pattern.compile("[a-z0-9][a-z0-9._-]*(\\+[a-z0-9][a-z0-9._-]*)*");
 
-  /** Checks that nothing is missing. */
   public DisturbEvent {
     Objects.requireNonNull(action, "action is null");
     Objects.requireNonNull(who, "who is null");

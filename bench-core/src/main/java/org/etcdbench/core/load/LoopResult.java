@@ -36,7 +36,6 @@ public record LoopResult(
    */
   public record Part(IterationRecording recording, @Nullable GeneratorResult generator) {}
 
-  /** Copies the list. */
   public LoopResult {
     parts = List.copyOf(parts);
   }

@@ -15,7 +15,6 @@ public record CpuThrottling(
     List<String> processes, double limitCpus, double throttledPct, long throttledNs) {
   private static final double NS_PER_S = 1e9;
 
-  /** Copies the list. */
   public CpuThrottling {
     processes = List.copyOf(processes);
   }

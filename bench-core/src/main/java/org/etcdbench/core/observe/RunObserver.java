@@ -128,7 +128,6 @@ public final class RunObserver implements AutoCloseable {
       boolean whole,
       List<SeriesPoint> points,
       List<CpuThrottling> throttled) {
-    /** Copies the lists. */
     public Observed {
       members = List.copyOf(members);
       logs = List.copyOf(logs);

@@ -21,7 +21,6 @@ public record Silence(
     String reason,
     List<String> leaderChanges) {
 
-  /** Copies the list. */
   public Silence {
     leaderChanges = List.copyOf(leaderChanges);
   }

@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
  *     named m1, m2, …
  */
 public record MemberNames(List<String> existing) {
-  /** Copies the list. */
   public MemberNames {
     existing = List.copyOf(existing);
   }

@@ -12,7 +12,6 @@ import java.util.Objects;
  * @param source the argument as it was given, without {@code -p}
  */
 public record ProfileOverride(String key, List<String> values, String source) {
-  /** Copies the list. */
   public ProfileOverride {
     Objects.requireNonNull(key, "key is null");
     Objects.requireNonNull(source, "source is null");

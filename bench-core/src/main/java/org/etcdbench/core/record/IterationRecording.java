@@ -18,7 +18,6 @@ import org.etcdbench.core.scenario.Outcome;
  */
 public record IterationRecording(
     List<OutcomeResult> outcomes, Map<String, Long> errorTexts, List<IntervalRecording> intervals) {
-  /** Copies the collections. */
   public IterationRecording {
     outcomes = List.copyOf(outcomes);
     errorTexts = Map.copyOf(errorTexts);

@@ -41,7 +41,6 @@ public record BenchResult(
   /** The version of {@code run.json} that this code writes. */
   public static final int SCHEMA_VERSION = 4;
 
-  /** Copies the list. */
   public BenchResult {
     Objects.requireNonNull(id, "id is null");
     Objects.requireNonNull(status, "status is null");
@@ -124,7 +123,6 @@ public record BenchResult(
       @Nullable RunGoal goal,
       @Nullable List<String> resumes,
       @Nullable Invocation invocation) {
-    /** Copies the lists. */
     public ProfileSource {
       Objects.requireNonNull(name, "name is null");
       Objects.requireNonNull(text, "text is null");

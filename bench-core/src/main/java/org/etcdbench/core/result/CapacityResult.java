@@ -41,7 +41,6 @@ public record CapacityResult(
   /** Load varies, and so does a cluster from one start to the next, so a plan leaves headroom. */
   private static final double PLANNING_SHARE = 0.8;
 
-  /** Copies the lists. */
   public CapacityResult {
     Objects.requireNonNull(scenario, "scenario is null");
     Objects.requireNonNull(end, "end is null");

@@ -40,7 +40,6 @@ public record CapacityTrial(
     @Nullable TrialExclusion excluded,
     @Nullable Double stealPct,
     @Nullable Double referencePerSec) {
-  /** Checks that nothing is missing. */
   public CapacityTrial {
     Objects.requireNonNull(reason, "reason is null");
     Objects.requireNonNull(verdict, "verdict is null");

@@ -41,7 +41,6 @@ public record Cause(
   /** In more of its periods, and a member's own times are no longer those of disk and network. */
   public static final double HELD_BACK_LIMIT_PCT = 5;
 
-  /** Copies the collections. */
   public Cause {
     Objects.requireNonNull(kind, "kind is null");
     Objects.requireNonNull(text, "text is null");

@@ -29,7 +29,6 @@ public record ClusterChange(
 
   private static final double PERCENT = 100;
 
-  /** Copies the list. */
   public ClusterChange {
     members = List.copyOf(members);
   }

@@ -37,7 +37,6 @@ public record ClusterSnapshot(
   /** Nothing is known of any member. */
   public static final ClusterSnapshot NONE = of(List.of());
 
-  /** Copies the lists. */
   public ClusterSnapshot {
     members = List.copyOf(members);
     others = List.copyOf(others);

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record DisturbResult(
     List<DisturbStep> steps, @Nullable WriteAudit audit, @Nullable List<StorageRun> storage) {
-  /** Copies the list. */
   public DisturbResult {
     steps = List.copyOf(steps);
     storage = storage == null ? null : List.copyOf(storage);

@@ -33,7 +33,6 @@ public record DisturbStep(
     @Nullable Integer run,
     @Nullable Database database) {
 
-  /** Copies the lists. */
   public DisturbStep {
     Objects.requireNonNull(event, "event is null");
     Objects.requireNonNull(what, "what is null");
@@ -113,7 +112,6 @@ public record DisturbStep(
   public record SeenChange(
       double atSeconds, String what, @Nullable Kind kind, @Nullable String member) {
 
-    /** Checks that nothing is missing. */
     public SeenChange {
       Objects.requireNonNull(what, "what is null");
     }

@@ -267,7 +267,6 @@ public record Environment(
         null);
   }
 
-  /** Copies the list. */
   public Environment {
     Objects.requireNonNull(toolVersion, "toolVersion is null");
     Objects.requireNonNull(driver, "driver is null");

@@ -10,7 +10,6 @@ import java.util.Objects;
  */
 public record Finding(Code code, String message) {
 
-  /** Checks that nothing is missing. */
   public Finding {
     Objects.requireNonNull(code, "code is null");
     Objects.requireNonNull(message, "message is null");

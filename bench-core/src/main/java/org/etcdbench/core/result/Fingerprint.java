@@ -39,7 +39,6 @@ public record Fingerprint(Map<String, String> items) {
   private static final String ABSENT = "none";
   private static final String DRIVER_DETAIL = "driver_detail";
 
-  /** Copies the map. */
   public Fingerprint {
     items = Collections.unmodifiableMap(new LinkedHashMap<>(items));
   }
@@ -52,7 +51,6 @@ public record Fingerprint(Map<String, String> items) {
    * @param other in the other
    */
   public record Mismatch(String name, String value, String other) {
-    /** Checks that nothing is missing. */
     public Mismatch {
       Objects.requireNonNull(name, "name is null");
       Objects.requireNonNull(value, "value is null");

@@ -13,7 +13,6 @@ import java.util.Objects;
  */
 public record GeneratorPauses(long elapsedNs, List<Collector> collectors, Hiccups hiccups) {
 
-  /** Copies the list. */
   public GeneratorPauses {
     if (elapsedNs <= 0) {
       throw new IllegalArgumentException("elapsedNs must be > 0, got: " + elapsedNs);
@@ -55,7 +54,6 @@ public record GeneratorPauses(long elapsedNs, List<Collector> collectors, Hiccup
    * @param maxNs the longest
    */
   public record Collector(String name, long count, long totalNs, long maxNs) {
-    /** Checks the bounds. */
     public Collector {
       Objects.requireNonNull(name, "name is null");
       if (count < 1 || maxNs < 0 || totalNs < maxNs) {
@@ -86,7 +84,6 @@ public record GeneratorPauses(long elapsedNs, List<Collector> collectors, Hiccup
       long over1Ms,
       long over10Ms,
       long over100Ms) {
-    /** Checks the bounds. */
     public Hiccups {
       if (p99Ns < 0 || p999Ns < p99Ns || maxNs < p999Ns) {
         throw new IllegalArgumentException(

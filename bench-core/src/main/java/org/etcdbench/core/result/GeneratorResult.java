@@ -25,7 +25,6 @@ public record GeneratorResult(
 
   private static final double NS_PER_US = 1e3;
 
-  /** Checks the bounds. */
   public GeneratorResult {
     if (elapsedNs < 0 || cpuNs < 0 || requests < 0) {
       throw new IllegalArgumentException(

@@ -44,7 +44,6 @@ public record HostInfo(
 
   private static final double BYTES_PER_GIB = 1L << 30;
 
-  /** Copies the map. */
   public HostInfo {
     Objects.requireNonNull(name, "name is null");
     Objects.requireNonNull(address, "address is null");

@@ -31,7 +31,6 @@ public record HostSetup(Order order, List<HostInfo> hosts) {
     FIXED
   }
 
-  /** Copies the list. */
   public HostSetup {
     Objects.requireNonNull(order, "order is null");
     hosts = List.copyOf(hosts);

@@ -12,7 +12,6 @@ package org.etcdbench.core.result;
  *     free CPU lets the looking thread wait, and requests end meanwhile; at least 0
  */
 public record InFlight(long samples, double mean, double standardError, double meanLateNs) {
-  /** Checks the bounds. */
   public InFlight {
     if (samples < 1) {
       throw new IllegalArgumentException("samples must be >= 1, got: " + samples);

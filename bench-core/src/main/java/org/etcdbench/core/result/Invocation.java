@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Invocation(String command, List<Argument> arguments, List<String> inputFiles) {
 
-  /** Copies the lists. */
   public Invocation {
     Objects.requireNonNull(command, "command is null");
     arguments = List.copyOf(arguments);

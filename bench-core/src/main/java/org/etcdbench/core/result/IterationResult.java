@@ -38,7 +38,6 @@ public record IterationResult(
   private static final Latency NOTHING = Latency.merge(List.of());
   private static final double NS_PER_S = 1e9;
 
-  /** Copies the collections. */
   public IterationResult {
     Objects.requireNonNull(kind, "kind is null");
     Objects.requireNonNull(startedAt, "startedAt is null");

@@ -119,7 +119,6 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
     private static final double NS_PER_S = 1e9;
     private static final double NS_PER_MS = 1e6;
 
-    /** Checks that nothing is missing. */
     public Sample {
       Objects.requireNonNull(at, "at is null");
       Objects.requireNonNull(text, "text is null");

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 public record MachineUse(
     int cpus, double busyPct, double stolenPct, @Nullable Double otherRunsPct) {
 
-  /** Checks the bounds. */
   public MachineUse {
     if (cpus < 1) {
       throw new IllegalArgumentException("cpus must be >= 1, got: " + cpus);

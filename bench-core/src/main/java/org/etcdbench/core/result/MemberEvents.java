@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record MemberEvents(
     String member, long lines, @Nullable String failure, List<LogEvents> events) {
 
-  /** Copies the list. */
   public MemberEvents {
     Objects.requireNonNull(member, "member is null");
     if (lines < 0) {

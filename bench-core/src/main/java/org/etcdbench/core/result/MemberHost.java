@@ -19,7 +19,6 @@ public record MemberHost(
     this(member, host, use, null);
   }
 
-  /** Checks that nothing is missing. */
   public MemberHost {
     Objects.requireNonNull(member, "member is null");
     Objects.requireNonNull(host, "host is null");

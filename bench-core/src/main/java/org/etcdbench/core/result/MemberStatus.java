@@ -39,7 +39,6 @@ public record MemberStatus(
     @Nullable Long revision,
     @Nullable Long quotaBytes) {
 
-  /** Copies the list. */
   public MemberStatus {
     errors = List.copyOf(errors);
   }

@@ -14,7 +14,6 @@ public sealed interface MetricReading {
    *     much
    */
   record Counter(double increase) implements MetricReading {
-    /** Checks the bounds. */
     public Counter {
       atLeastZero("increase", increase);
     }
@@ -118,7 +117,6 @@ public sealed interface MetricReading {
    * @param count observations up to the bound, at least 0
    */
   record Bucket(double le, long count) {
-    /** Checks the bounds. */
     public Bucket {
       if (!Double.isFinite(le)) {
         throw new IllegalArgumentException("le must be finite, got: " + le);

@@ -37,7 +37,6 @@ public record Observations(
     this(members, logs, pauses, machine, serverCount, membersHere, null);
   }
 
-  /** Copies the lists. */
   public Observations {
     members = List.copyOf(members);
     logs = List.copyOf(logs);

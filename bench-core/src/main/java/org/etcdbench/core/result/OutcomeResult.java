@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record OutcomeResult(
     Outcome outcome, Latency response, Latency service, @Nullable Latency startDelay) {
 
-  /** Checks that nothing is missing. */
   public OutcomeResult {
     Objects.requireNonNull(outcome, "outcome is null");
     Objects.requireNonNull(response, "response is null");

@@ -17,7 +17,6 @@ public record PeerDelayResult(
 
   private static final double NS_PER_MS = 1e6;
 
-  /** Checks the bounds. */
   public PeerDelayResult {
     if (!(askedMs > 0 && jitterMs >= 0 && relayCpuPct >= 0)) {
       throw new IllegalArgumentException(

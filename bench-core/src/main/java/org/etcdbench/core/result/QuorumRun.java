@@ -43,7 +43,6 @@ public record QuorumRun(
   private static final double MS_PER_SEC = 1e3;
   private static final double NS_PER_MS = 1e6;
 
-  /** Copies the list. */
   public QuorumRun {
     followers = List.copyOf(followers);
   }

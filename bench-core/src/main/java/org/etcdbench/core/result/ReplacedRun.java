@@ -8,7 +8,6 @@ import java.util.Objects;
  * @param reason the evidence about the load generator or a host
  */
 public record ReplacedRun(Finding reason, RunResult run) {
-  /** Checks that nothing is missing. */
   public ReplacedRun {
     Objects.requireNonNull(reason, "reason is null");
     Objects.requireNonNull(run, "run is null");

@@ -51,7 +51,6 @@ public record RequestImpact(
     @Nullable StepEffect effect,
     @Nullable Double loadPausedSeconds,
     @Nullable Boolean recoveryUnknown) {
-  /** Copies the maps. */
   public RequestImpact {
     Objects.requireNonNull(operation, "operation is null");
     memberGapsMs = Collections.unmodifiableMap(new LinkedHashMap<>(memberGapsMs));

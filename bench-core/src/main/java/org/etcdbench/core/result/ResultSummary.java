@@ -31,7 +31,6 @@ public record ResultSummary(
     @Nullable List<CapacityResult> capacities,
     @Nullable DisturbResult disturbance) {
 
-  /** Copies the lists. */
   public ResultSummary {
     Objects.requireNonNull(id, "id is null");
     Objects.requireNonNull(status, "status is null");

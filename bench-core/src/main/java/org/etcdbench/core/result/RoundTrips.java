@@ -17,7 +17,6 @@ public record RoundTrips(String leader, Map<String, Double> toLeaderMs, double c
   /** Below this, a round trip is mostly the members' own work and not the network. */
   public static final double NEGLIGIBLE_MS = 1;
 
-  /** Copies the map. */
   public RoundTrips {
     Objects.requireNonNull(leader, "leader is null");
     toLeaderMs = Collections.unmodifiableMap(new TreeMap<>(toLeaderMs));

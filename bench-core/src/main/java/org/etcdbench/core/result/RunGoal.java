@@ -17,7 +17,6 @@ public record RunGoal(@Nullable Double precisionPct, Duration maxTime) {
   /** The time limit if only a precision is set. */
   public static final Duration DEFAULT_MAX_TIME = Duration.ofMinutes(30);
 
-  /** Checks the bounds. */
   public RunGoal {
     if (precisionPct != null && !(precisionPct > 0 && precisionPct < 100)) {
       throw new IllegalArgumentException(

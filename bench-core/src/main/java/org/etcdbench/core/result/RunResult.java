@@ -158,7 +158,6 @@ public record RunResult(
         null);
   }
 
-  /** Copies the collections. */
   public RunResult {
     Objects.requireNonNull(startedAt, "startedAt is null");
     if (run < 1) {

@@ -37,7 +37,6 @@ public record ScenarioResult(
    */
   private static final double MEASURED_LITTLES_LAW_LIMIT_PCT = 10;
 
-  /** Copies the list. */
   public ScenarioResult {
     Objects.requireNonNull(scenario, "scenario is null");
     Objects.requireNonNull(verdict, "verdict is null");

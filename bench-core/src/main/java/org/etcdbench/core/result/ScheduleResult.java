@@ -14,7 +14,6 @@ public record ScheduleResult(
     long due, long sent, long endedLate, long okLate, long waited, long mostBacklog) {
   private static final double NS_PER_S = 1e9;
 
-  /** Checks the bounds. */
   public ScheduleResult {
     if (sent < 0 || sent > due || okLate < 0 || okLate > endedLate) {
       throw new IllegalArgumentException(

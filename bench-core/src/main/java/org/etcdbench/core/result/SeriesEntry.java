@@ -10,7 +10,6 @@ import java.util.Objects;
  * @param point what one source did in a second or so
  */
 public record SeriesEntry(String scenario, int run, SeriesPoint point) {
-  /** Checks the bounds. */
   public SeriesEntry {
     Objects.requireNonNull(scenario, "scenario is null");
     Objects.requireNonNull(point, "point is null");

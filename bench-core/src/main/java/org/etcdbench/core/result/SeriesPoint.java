@@ -24,7 +24,6 @@ public record SeriesPoint(Instant at, String source, Map<SeriesColumn, Double> v
 
   private static final String MEMBER = "member:";
 
-  /** Copies the map. */
   public SeriesPoint {
     Objects.requireNonNull(at, "at is null");
     Objects.requireNonNull(source, "source is null");

@@ -13,7 +13,6 @@ import java.util.Objects;
  */
 public record ServerCount(String metric, long client, long server) {
 
-  /** Checks the bounds. */
   public ServerCount {
     Objects.requireNonNull(metric, "metric is null");
     if (client < 0 || server < 0) {

@@ -11,7 +11,6 @@ public record SharedCluster(int cluster, int place) {
   /** Ends what an environment says of its cluster where runs shared clusters. */
   public static final String TOLD = ", shared by the tests of a repetition";
 
-  /** Checks the bounds. */
   public SharedCluster {
     if (cluster < 1 || place < 1) {
       throw new IllegalArgumentException(

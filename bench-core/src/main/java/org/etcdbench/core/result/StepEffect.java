@@ -19,7 +19,6 @@ public record StepEffect(
     double pausedMs,
     List<Check> checks) {
 
-  /** Copies the list. */
   public StepEffect {
     Objects.requireNonNull(conclusion, "conclusion is null");
     checks = List.copyOf(checks);

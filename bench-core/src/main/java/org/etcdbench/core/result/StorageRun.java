@@ -27,7 +27,6 @@ public record StorageRun(
     long inUseBytes,
     List<Phase> phases,
     List<Memory> memory) {
-  /** Copies the lists. */
   public StorageRun {
     Objects.requireNonNull(database, "database is null");
     phases = List.copyOf(phases);
@@ -70,7 +69,6 @@ public record StorageRun(
       @Nullable Double blockedSeconds,
       @Nullable Long bytes,
       List<Requests> requests) {
-    /** Copies the list. */
     public Phase {
       Objects.requireNonNull(kind, "kind is null");
       requests = List.copyOf(requests);
@@ -84,7 +82,6 @@ public record StorageRun(
    */
   public record Requests(
       Operation operation, long ok, long failed, Map<Slo.Figure, Double> responseMs) {
-    /** Copies the map. */
     public Requests {
       Objects.requireNonNull(operation, "operation is null");
       responseMs = Collections.unmodifiableMap(new TreeMap<>(responseMs));

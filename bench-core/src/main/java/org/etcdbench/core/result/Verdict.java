@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  *     that they are only upper bounds; null if there are none
  */
 public record Verdict(List<Finding> findings, @Nullable List<Slo.Figure> withheld) {
-  /** Copies the lists. */
   public Verdict {
     findings = List.copyOf(findings);
     withheld = withheld == null || withheld.isEmpty() ? null : List.copyOf(withheld);

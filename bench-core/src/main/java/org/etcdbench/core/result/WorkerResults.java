@@ -10,7 +10,6 @@ import java.util.List;
  * @param each those that sent the load, in their order
  */
 public record WorkerResults(int started, long startSpreadNs, List<Worker> each) {
-  /** Copies the list. */
   public WorkerResults {
     each = List.copyOf(each);
   }

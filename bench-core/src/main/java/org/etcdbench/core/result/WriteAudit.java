@@ -27,7 +27,6 @@ public record WriteAudit(
     long ghosts,
     List<String> examples,
     List<String> asked) {
-  /** Copies the collections. */
   public WriteAudit {
     lost = Collections.unmodifiableMap(new LinkedHashMap<>(lost));
     examples = List.copyOf(examples);

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record CapacityPlan(
     Plan plan, List<Slo> targets, Effort effort, @Nullable Double atLeastPerSec) {
-  /** Copies the list. */
   public CapacityPlan {
     Objects.requireNonNull(plan, "plan is null");
     Objects.requireNonNull(effort, "effort is null");

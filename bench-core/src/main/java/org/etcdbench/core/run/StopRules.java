@@ -25,7 +25,6 @@ public record StopRules(boolean leaderChange, List<LatencyLimit> latencies) {
 
   private static final String OFF = "never";
 
-  /** Copies the list. */
   public StopRules {
     latencies = List.copyOf(latencies);
   }

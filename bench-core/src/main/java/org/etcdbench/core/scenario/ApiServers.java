@@ -30,7 +30,6 @@ public record ApiServers(int count, @Nullable Integer nodes, @Nullable String ho
   /** The latency above which etcd's own alert {@code etcdGRPCRequestsSlow} fires. */
   public static final Slo SUSTAINED_TARGET = Slo.parse("p99<150ms");
 
-  /** Checks the bounds. */
   public ApiServers {
     if (count < 1 || count > MAX_COUNT) {
       throw new IllegalArgumentException("api-servers must be 1.." + MAX_COUNT + ", got: " + count);

@@ -12,7 +12,6 @@ public record ClosedLoad(int conns, int clients) implements Load {
   /** The largest number of connections or clients that a load may ask for. */
   public static final int MAX = MAX_CONNS;
 
-  /** Checks the bounds. */
   public ClosedLoad {
     check("conns", conns);
     check("clients", clients);

@@ -13,7 +13,6 @@ import java.util.List;
  */
 public record CpuDemand(CpuShare asked, List<Integer> sizes, boolean saturates, Pairing pairing) {
 
-  /** Copies the list. */
   public CpuDemand {
     sizes = List.copyOf(sizes);
   }

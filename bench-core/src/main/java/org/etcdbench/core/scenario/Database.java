@@ -25,7 +25,6 @@ public record Database(long sizeBytes, int history, int freePct, int valueSizeBy
   private static final int MAX_FREE_PCT = 90;
   private static final int PERCENT = 100;
 
-  /** Checks the bounds. */
   public Database {
     require(
         sizeBytes >= MIN_BYTES && sizeBytes <= MAX_BYTES,

@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 public record EtcdArgs(List<String> list) {
   private static final Pattern OPTION = Pattern.compile("--?([^=]+)(?:=(.*))?");
 
-  /** Copies the list. */
   public EtcdArgs {
     list = List.copyOf(list);
   }

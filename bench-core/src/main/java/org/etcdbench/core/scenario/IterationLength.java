@@ -77,7 +77,6 @@ public sealed interface IterationLength {
     /** The gate looks twice, this far apart. */
     private static final Duration CHECKS = Duration.ofSeconds(5);
 
-    /** Checks the bounds. */
     public Steady {
       boolean whole = window.equals(Duration.ofSeconds(window.toSeconds()));
       if (window.compareTo(SHORTEST_WINDOW) < 0 || window.compareTo(LONGEST_WINDOW) > 0 || !whole) {

@@ -22,7 +22,6 @@ public record OpenLoad(int conns, Rate rate, Arrival arrival, int maxInFlight) i
   /** The largest number of requests under way that a load may ask for. */
   public static final int MAX_IN_FLIGHT = 1_000_000;
 
-  /** Checks the bounds. */
   public OpenLoad {
     Objects.requireNonNull(rate, "rate is null");
     Objects.requireNonNull(arrival, "arrival is null");

@@ -38,7 +38,6 @@ public record PeerDelay(Duration roundTrip, Duration jitter) {
   private static final BigDecimal NS_PER_MS = BigDecimal.valueOf(1_000_000);
   private static final BigDecimal NS_PER_S = BigDecimal.valueOf(1_000_000_000);
 
-  /** Checks the bounds. */
   public PeerDelay {
     if (roundTrip.isNegative() || jitter.isNegative()) {
       throw new IllegalArgumentException(

@@ -29,7 +29,6 @@ public record Phase(
   /** The latest end of a phase: 365 days. */
   public static final Duration MAX_END = Duration.ofDays(365);
 
-  /** Checks the bounds. */
   public Phase {
     if (at.isNegative()) {
       throw new IllegalArgumentException("at must be >= 0, got: " + Durations.format(at));

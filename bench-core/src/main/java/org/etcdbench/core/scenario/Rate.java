@@ -17,7 +17,6 @@ public sealed interface Rate {
    * @param perSec requests per second, above 0
    */
   record Constant(double perSec) implements Rate {
-    /** Checks the bounds. */
     public Constant {
       Rates.check(perSec);
     }

@@ -24,7 +24,6 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
           "(?:(?<operation>[a-z][a-z-]*)\\.)?(?<figure>qps|errors|mean|max|p\\d\\d(?:\\.9)?)\\s*(?<sign>[<>])=?"
               + "\\s*(?<number>\\d{1,12}(?:\\.\\d{1,3})?)\\s*(?<unit>us|ms|s|%)?");
 
-  /** Checks the bounds. */
   public Slo {
     Objects.requireNonNull(figure, "figure is null");
     if (!(limit > 0 && Double.isFinite(limit))) {

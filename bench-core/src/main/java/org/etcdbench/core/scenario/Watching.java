@@ -24,7 +24,6 @@ public record Watching(
   /** What a watched value must hold: the number of its write, and when that was due and sent. */
   public static final int LEAST_VALUE_BYTES = 3 * Long.BYTES;
 
-  /** Checks the bounds. */
   public Watching {
     if (watchers < 0 || watchers > MAX_WATCHERS) {
       throw new IllegalArgumentException(

@@ -26,7 +26,6 @@ public record SteadyGate(Duration window, double tolerance) {
   /** Windows of a minute, 5 %. */
   public static final SteadyGate DEFAULT = new SteadyGate(Duration.ofSeconds(60), 0.05);
 
-  /** Checks the bounds. */
   public SteadyGate {
     if (window.toSeconds() < DriftRule.MIN_SECONDS
         || window.compareTo(MAX_WINDOW) > 0

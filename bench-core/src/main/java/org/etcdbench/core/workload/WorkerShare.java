@@ -13,7 +13,6 @@ public record WorkerShare(int index, int workers) {
   /** Of one that sends alone. */
   public static final WorkerShare ALL = new WorkerShare(0, 1);
 
-  /** Checks the bounds. */
   public WorkerShare {
     Objects.checkIndex(index, workers);
   }

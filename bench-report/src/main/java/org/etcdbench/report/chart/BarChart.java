@@ -79,7 +79,6 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     this(title, unit, groups, Scaling.TOGETHER);
   }
 
-  /** Copies the list. */
   public BarChart {
     groups = List.copyOf(groups);
   }

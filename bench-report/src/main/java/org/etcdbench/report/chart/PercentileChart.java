@@ -69,7 +69,6 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
     this(title, curves, List.of());
   }
 
-  /** Copies the lists. */
   public PercentileChart {
     curves = List.copyOf(curves);
     targets = List.copyOf(targets);

@@ -94,7 +94,6 @@ public record RateChart(
     }
   }
 
-  /** Copies the lists. */
   public RateChart {
     trials = List.copyOf(trials);
     targets = List.copyOf(targets);

@@ -18,7 +18,6 @@ public record SizeChart(String title, Unit unit, List<Line> lines) implements Ch
   private static final double RIGHT_MARGIN = 30;
   private static final int MOST_TICKS = 6;
 
-  /** Copies the list. */
   public SizeChart {
     lines = List.copyOf(lines);
   }
@@ -29,7 +28,6 @@ public record SizeChart(String title, Unit unit, List<Line> lines) implements Ch
    * @param values by ascending size
    */
   public record Line(String label, List<Value> values) {
-    /** Copies the list. */
     public Line {
       values = List.copyOf(values);
     }

@@ -58,7 +58,6 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
     }
   }
 
-  /** Copies the list. */
   public SplitBar {
     rows = List.copyOf(rows);
   }

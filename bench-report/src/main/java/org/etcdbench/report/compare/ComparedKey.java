@@ -29,7 +29,6 @@ public sealed interface ComparedKey {
    * @param key which
    */
   record OfScenario(ScenarioKey key) implements ComparedKey {
-    /** Checks that nothing is missing. */
     public OfScenario {
       Objects.requireNonNull(key, "key is null");
     }
@@ -46,7 +45,6 @@ public sealed interface ComparedKey {
    * @param key what
    */
   record OfEnvironment(EnvironmentKey key) implements ComparedKey {
-    /** Checks that nothing is missing. */
     public OfEnvironment {
       Objects.requireNonNull(key, "key is null");
     }

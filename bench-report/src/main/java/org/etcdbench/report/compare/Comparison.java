@@ -35,7 +35,6 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
           ScenarioKey.WATCHERS,
           ScenarioKey.RATE);
 
-  /** Copies the lists. */
   public Comparison {
     Objects.requireNonNull(key, "key is null");
     values = List.copyOf(values);
@@ -49,7 +48,6 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
    * @param rows in the order of the comparison's values
    */
   public record Group(String label, List<Row> rows) {
-    /** Copies the list. */
     public Group {
       Objects.requireNonNull(label, "label is null");
       rows = List.copyOf(rows);
@@ -64,7 +62,6 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
    * @param source the place, from 0, of the result that it is from
    */
   public record Row(String value, ScenarioResult result, int source) {
-    /** Checks that nothing is missing. */
     public Row {
       Objects.requireNonNull(value, "value is null");
       Objects.requireNonNull(result, "result is null");

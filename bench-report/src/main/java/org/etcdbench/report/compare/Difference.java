@@ -38,7 +38,6 @@ public record Difference(
   /** Histograms hold values to 0.1 %, so what is below twice that is none. */
   static final double RESOLUTION = 0.002;
 
-  /** Checks that nothing is missing. */
   public Difference {
     Objects.requireNonNull(metric, "metric is null");
     Objects.requireNonNull(whyNot, "whyNot is null");

@@ -19,7 +19,6 @@ import org.etcdbench.core.scenario.ScenarioKey;
  */
 record NearestRows(
     String one, String other, int oneSource, int otherSource, List<Mismatch> inTheWay) {
-  /** Copies the list. */
   NearestRows {
     inTheWay = List.copyOf(inTheWay);
   }

@@ -13,7 +13,6 @@ import java.util.Objects;
  */
 public record SizeSentence(String from, String to, String subject, String statement) {
 
-  /** Checks that nothing is missing. */
   public SizeSentence {
     Objects.requireNonNull(from, "from is null");
     Objects.requireNonNull(to, "to is null");

@@ -21,7 +21,6 @@ record ValueOrder(List<String> values) {
       Pattern.compile(
           "(?:(?<first>\\d{1,18}(?:\\.\\d+)?)(?:/|\\.\\.))?(?<last>\\d{1,18}(?:\\.\\d+)?)");
 
-  /** Copies the list. */
   ValueOrder {
     values = List.copyOf(values);
   }

@@ -26,7 +26,6 @@ public record Candidate(
     double cv,
     double tolerance) {
 
-  /** Checks that nothing is missing. */
   public Candidate {
     Objects.requireNonNull(row, "row is null");
     Objects.requireNonNull(difference, "difference is null");

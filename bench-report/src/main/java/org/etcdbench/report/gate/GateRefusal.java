@@ -15,7 +15,6 @@ import java.util.Objects;
 public record GateRefusal(
     String result, String profile, Kind kind, String what, List<String> reasons) {
 
-  /** Copies the list. */
   public GateRefusal {
     Objects.requireNonNull(result, "result is null");
     Objects.requireNonNull(profile, "profile is null");

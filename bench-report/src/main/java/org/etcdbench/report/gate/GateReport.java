@@ -30,7 +30,6 @@ public record GateReport(
     List<String> notGated,
     List<String> baselines) {
 
-  /** Copies the lists. */
   public GateReport {
     Objects.requireNonNull(baseline, "baseline is null");
     Objects.requireNonNull(result, "result is null");

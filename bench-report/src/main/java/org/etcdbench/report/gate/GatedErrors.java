@@ -16,7 +16,6 @@ import org.etcdbench.report.metric.Measured;
  */
 public record GatedErrors(GatedRow row, double baseRate, double rate, double limit) {
 
-  /** Checks that nothing is missing. */
   public GatedErrors {
     Objects.requireNonNull(row, "row is null");
   }

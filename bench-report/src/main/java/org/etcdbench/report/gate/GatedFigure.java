@@ -24,7 +24,6 @@ public record GatedFigure(
     @Nullable RunsAdvice advice,
     @Nullable Double visibleChange) {
 
-  /** Checks that nothing is missing. */
   public GatedFigure {
     Objects.requireNonNull(candidate, "candidate is null");
     Objects.requireNonNull(verdict, "verdict is null");

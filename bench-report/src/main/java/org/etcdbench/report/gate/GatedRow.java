@@ -23,7 +23,6 @@ import org.etcdbench.report.metric.Metric;
  */
 public record GatedRow(
     String label, String lasting, boolean throttled, List<Metric> skipped, List<Metric> withheld) {
-  /** Checks that nothing is missing. */
   public GatedRow {
     Objects.requireNonNull(label, "label is null");
     Objects.requireNonNull(lasting, "lasting is null");

@@ -12,7 +12,6 @@ public record RunsAdvice(int perSide, boolean leastOnly) {
   /** Nobody measures more: longer or quieter runs differ less. */
   public static final int MOST = 100;
 
-  /** Checks the bounds. */
   public RunsAdvice {
     if (perSide < 1) {
       throw new IllegalArgumentException("perSide must be >= 1, got: " + perSide);

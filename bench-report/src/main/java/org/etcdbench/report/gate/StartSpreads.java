@@ -19,7 +19,6 @@ public record StartSpreads(OptionalDouble usual, Map<String, Double> byMetric) {
   /** All are measured. */
   public static final StartSpreads MEASURED = new StartSpreads(OptionalDouble.empty(), Map.of());
 
-  /** Copies the map. */
   public StartSpreads {
     Objects.requireNonNull(usual, "usual is null");
     byMetric = Map.copyOf(byMetric);

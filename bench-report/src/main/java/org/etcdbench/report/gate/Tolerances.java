@@ -18,7 +18,6 @@ public record Tolerances(double usual, Map<String, Double> byMetric) {
   private static final double MOST = 10;
   private static final double PERCENT = 100;
 
-  /** Copies the map. */
   public Tolerances {
     byMetric = Map.copyOf(byMetric);
     check(usual);

@@ -20,7 +20,6 @@ public record Remarks(
     List<String> logs,
     List<FindingRemark> findings) {
 
-  /** Copies the lists. */
   public Remarks {
     environment = List.copyOf(environment);
     generator = List.copyOf(generator);

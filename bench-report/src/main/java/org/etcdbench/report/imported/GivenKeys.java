@@ -16,7 +16,6 @@ import org.etcdbench.core.scenario.ScenarioKey;
 public record GivenKeys(Map<ScenarioKey, String> keys, String etcdVersion) {
   private static final String ETCD_VERSION = "etcd_version";
 
-  /** Copies the map. */
   public GivenKeys {
     Objects.requireNonNull(etcdVersion, "etcdVersion is null");
     EnumMap<ScenarioKey, String> copy = new EnumMap<>(ScenarioKey.class);

@@ -22,7 +22,6 @@ public record ImportedFile(
     List<String> etcdVersions,
     List<String> warnings) {
 
-  /** Copies the lists. */
   public ImportedFile {
     Objects.requireNonNull(name, "name is null");
     Objects.requireNonNull(text, "text is null");

@@ -24,7 +24,6 @@ public record Metric(
 
   private static final double PERCENT = 100;
 
-  /** Checks that nothing is missing. */
   public Metric {
     Objects.requireNonNull(name, "name is null");
     Objects.requireNonNull(unit, "unit is null");

@@ -30,7 +30,6 @@ public record PreflightReport(List<Check> checks) {
   private static final int FOUND = 3;
   private static final List<Integer> WIDEST = List.of(14, 17, 7, 0, 20, 26);
 
-  /** Copies the list. */
   public PreflightReport {
     checks = List.copyOf(checks);
   }

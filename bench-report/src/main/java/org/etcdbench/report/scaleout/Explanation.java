@@ -107,7 +107,6 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
     }
   }
 
-  /** Copies the lists. */
   public Explanation {
     sizes = List.copyOf(sizes);
     doubts = List.copyOf(doubts);

@@ -19,7 +19,6 @@ public record Forecast(
   /** The {@link Size#limit} of a cluster in which no resource is saturated. */
   public static final String NO_LIMIT = "disks and round trips";
 
-  /** Copies the lists. */
   public Forecast {
     tests = List.copyOf(tests);
     remarks = List.copyOf(remarks);
@@ -40,7 +39,6 @@ public record Forecast(
       double measuredPerSec,
       double modelMs,
       List<Size> sizes) {
-    /** Copies the list. */
     public Test {
       sizes = List.copyOf(sizes);
     }

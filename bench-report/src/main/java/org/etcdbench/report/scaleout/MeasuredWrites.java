@@ -32,7 +32,6 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
    */
   private static final double MOST_FOLLOWER_CPU_MS = 1;
 
-  /** Copies the list. */
   public MeasuredWrites {
     runs = List.copyOf(runs);
   }

@@ -30,7 +30,6 @@ public record NewMembers(List<Candidate> candidates, OptionalDouble cpus) {
   public record Candidate(
       Optional<String> name, OptionalDouble syncMs, OptionalDouble roundTripMs) {}
 
-  /** Copies the list. */
   public NewMembers {
     candidates = List.copyOf(candidates);
   }

@@ -26,7 +26,6 @@ public record Prediction(
 
   private static final double TAIL = (1 - Sample.CONFIDENCE) / 2;
 
-  /** Checks that nothing is missing. */
   public Prediction {
     Objects.requireNonNull(spread, "spread is null");
     if (baseSize < 1) {

@@ -42,7 +42,6 @@ public record RatioEstimate(
 
   private static final double ALPHA = 1 - Sample.CONFIDENCE;
 
-  /** Checks that nothing is missing. */
   public RatioEstimate {
     Objects.requireNonNull(design, "design is null");
     if (baseSize < 1 || size < 1) {

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  */
 public record RunScores(Object runs, List<Double> base, List<Double> other) {
 
-  /** Copies the lists. */
   public RunScores {
     Objects.requireNonNull(runs, "runs is null");
     base = List.copyOf(base);

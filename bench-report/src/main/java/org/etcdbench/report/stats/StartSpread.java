@@ -37,7 +37,6 @@ public sealed interface StartSpread {
    * @param levels the logarithm of the figure in each of them, at least {@link #LEAST_RESULTS}
    */
   record Measured(Object results, List<Double> levels) implements StartSpread {
-    /** Copies the list. */
     public Measured {
       Objects.requireNonNull(results, "results is null");
       levels = List.copyOf(levels);

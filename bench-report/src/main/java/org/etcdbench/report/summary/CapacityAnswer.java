@@ -41,7 +41,6 @@ public record CapacityAnswer(
   /** So many searches say something of how much they differ. */
   private static final int LEAST_FOR_INTERVAL = 5;
 
-  /** Copies the list. */
   public CapacityAnswer {
     Objects.requireNonNull(test, "test is null");
     Objects.requireNonNull(bottleneck, "bottleneck is null");

@@ -22,7 +22,6 @@ public record CapacityChange(
     String test, String from, String to, CapacityAnswer base, CapacityAnswer other) {
   private static final double PERCENT = 100;
 
-  /** Checks that nothing is missing. */
   public CapacityChange {
     Objects.requireNonNull(test, "test is null");
     Objects.requireNonNull(from, "from is null");

@@ -23,7 +23,6 @@ public record Change(Kind kind, double ratio, double low, double high) {
   /** What is within this factor either way hardly matters. */
   private static final double TOLERANCE = 1.05;
 
-  /** Checks that nothing is missing. */
   public Change {
     Objects.requireNonNull(kind, "kind is null");
   }

@@ -48,7 +48,6 @@ public record DisturbAnswer(
   private static final Set<Finding.Code> WARNINGS =
       EnumSet.of(Finding.Code.COMPACTION_BUG, Finding.Code.DB_SIZE_DIFFERS);
 
-  /** Copies the lists. */
   public DisturbAnswer {
     Objects.requireNonNull(title, "title is null");
     Objects.requireNonNull(standing, "standing is null");

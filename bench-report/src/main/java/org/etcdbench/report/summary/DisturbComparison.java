@@ -26,7 +26,6 @@ public record DisturbComparison(List<Side> sides) {
 
   private static final double ALPHA = 0.05;
 
-  /** Copies the list. */
   public DisturbComparison {
     sides = List.copyOf(sides);
   }

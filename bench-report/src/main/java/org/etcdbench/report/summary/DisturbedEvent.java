@@ -23,7 +23,6 @@ import org.etcdbench.core.scenario.Operation;
  */
 public record DisturbedEvent(List<DisturbStep> runs) {
 
-  /** Copies the list. */
   public DisturbedEvent {
     runs = List.copyOf(runs);
   }

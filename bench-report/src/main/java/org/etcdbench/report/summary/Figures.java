@@ -50,7 +50,6 @@ public record Figures(
   /** A cluster that does less than this share of what it was asked does not keep up. */
   private static final double KEPT_SHARE = 0.98;
 
-  /** Copies the lists. */
   public Figures {
     Objects.requireNonNull(value, "value is null");
     Objects.requireNonNull(throughput, "throughput is null");

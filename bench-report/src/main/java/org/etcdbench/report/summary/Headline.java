@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 public record Headline(String heading, List<Line> lines, List<String> remarks) {
   static final Headline NONE = new Headline("", List.of(), List.of());
 
-  /** Copies the lists. */
   public Headline {
     Objects.requireNonNull(heading, "heading is null");
     lines = List.copyOf(lines);

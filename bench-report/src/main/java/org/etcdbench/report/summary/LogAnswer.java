@@ -32,7 +32,6 @@ public record LogAnswer(
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Copies the lists. */
   public LogAnswer {
     diagnoses = List.copyOf(diagnoses);
     coverage = List.copyOf(coverage);

@@ -13,7 +13,6 @@ import org.etcdbench.core.scenario.Slo;
  */
 public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
 
-  /** Copies the list. */
   public Objective {
     Objects.requireNonNull(slo, "slo is null");
     outcomes = List.copyOf(outcomes);
@@ -56,7 +55,6 @@ public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
    *     them
    */
   public record Outcome(String value, Verdict verdict, double worst, String test, int skipped) {
-    /** Checks that nothing is missing. */
     public Outcome {
       Objects.requireNonNull(value, "value is null");
       Objects.requireNonNull(verdict, "verdict is null");

@@ -11,7 +11,6 @@ import java.util.Objects;
  */
 public record Standing(Badge badge, String reason, String command) {
 
-  /** Checks that nothing is missing. */
   public Standing {
     Objects.requireNonNull(badge, "badge is null");
     Objects.requireNonNull(reason, "reason is null");

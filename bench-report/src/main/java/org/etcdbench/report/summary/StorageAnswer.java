@@ -24,7 +24,6 @@ public record StorageAnswer(
     List<String> sentences,
     List<StorageSize> sizes,
     List<String> caveats) {
-  /** Copies the lists. */
   public StorageAnswer {
     sentences = List.copyOf(sentences);
     sizes = List.copyOf(sizes);

@@ -31,7 +31,6 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
   private static final double NEGLIGIBLE = 1.1;
   private static final int LEAST_PAIRS = 3;
 
-  /** Copies the list. */
   public StorageComparison {
     sides = List.copyOf(sides);
   }

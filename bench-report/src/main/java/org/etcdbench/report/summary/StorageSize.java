@@ -18,7 +18,6 @@ import org.etcdbench.core.scenario.Database;
  * @param runs at least one
  */
 public record StorageSize(Database database, String label, List<StorageRun> runs) {
-  /** Copies the list. */
   public StorageSize {
     runs = List.copyOf(runs);
   }

@@ -84,7 +84,6 @@ public record Summary(
         List.of());
   }
 
-  /** Copies the lists. */
   public Summary {
     Objects.requireNonNull(title, "title is null");
     Objects.requireNonNull(standing, "standing is null");

@@ -41,7 +41,6 @@ public record TestRow(
     Set<Mark> marks,
     String quota) {
 
-  /** Copies the list. */
   public TestRow {
     Objects.requireNonNull(name, "name is null");
     Objects.requireNonNull(operation, "operation is null");

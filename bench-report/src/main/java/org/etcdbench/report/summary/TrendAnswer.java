@@ -40,7 +40,6 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Copies the lists. */
   public TrendAnswer {
     remarks = List.copyOf(remarks);
     rows = List.copyOf(rows);

@@ -16,7 +16,6 @@ import org.etcdbench.report.trend.TrendSeries;
  * @param series one for each metric
  */
 public record TrendRow(TestBed bed, String name, String members, List<TrendSeries> series) {
-  /** Copies the list. */
   public TrendRow {
     series = List.copyOf(series);
   }

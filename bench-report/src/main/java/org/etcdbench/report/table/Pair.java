@@ -19,7 +19,6 @@ public record Pair(Row base, Row other, List<Difference> differences) {
   private static final List<Metric> PRINTED =
       List.of(Metrics.QPS, Metrics.LATENCY_MEAN, Metrics.LATENCY_P50, Metrics.LATENCY_P99);
 
-  /** Copies the list. */
   public Pair {
     differences = List.copyOf(differences);
   }

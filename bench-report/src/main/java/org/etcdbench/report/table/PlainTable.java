@@ -11,7 +11,6 @@ import java.util.List;
  */
 public record PlainTable(
     String title, String note, List<String> headings, int textColumns, List<List<String>> rows) {
-  /** Copies the lists. */
   public PlainTable {
     headings = List.copyOf(headings);
     rows = List.copyOf(rows);

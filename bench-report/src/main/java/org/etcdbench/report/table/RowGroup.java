@@ -13,7 +13,6 @@ import org.etcdbench.report.compare.Differences;
  * @param pairs each other row with the base
  */
 public record RowGroup(String label, List<Row> rows, List<Pair> pairs) {
-  /** Copies the lists. */
   public RowGroup {
     rows = List.copyOf(rows);
     pairs = List.copyOf(pairs);

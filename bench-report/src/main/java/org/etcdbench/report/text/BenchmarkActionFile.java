@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record BenchmarkActionFile(List<Entry> entries) {
 
-  /** Copies the list. */
   public BenchmarkActionFile {
     entries = List.copyOf(entries);
   }

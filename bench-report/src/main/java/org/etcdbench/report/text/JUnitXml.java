@@ -42,7 +42,6 @@ public record JUnitXml(
   private static final double MS_PER_S = 1e3;
   private static final String INDENT = "  ";
 
-  /** Copies the collections. */
   public JUnitXml {
     Objects.requireNonNull(name, "name is null");
     Objects.requireNonNull(startedAt, "startedAt is null");
@@ -62,7 +61,6 @@ public record JUnitXml(
    */
   public record Case(
       String className, String name, Duration time, Outcome outcome, Map<String, String> figures) {
-    /** Copies the map. */
     public Case {
       Objects.requireNonNull(className, "className is null");
       Objects.requireNonNull(name, "name is null");
@@ -85,7 +83,6 @@ public record JUnitXml(
      * @param text all that is known
      */
     record Failed(String type, String message, String text) implements Outcome {
-      /** Checks that nothing is missing. */
       public Failed {
         Objects.requireNonNull(type, "type is null");
         Objects.requireNonNull(message, "message is null");
@@ -101,7 +98,6 @@ public record JUnitXml(
      * @param text all that is known
      */
     record Erred(String type, String message, String text) implements Outcome {
-      /** Checks that nothing is missing. */
       public Erred {
         Objects.requireNonNull(type, "type is null");
         Objects.requireNonNull(message, "message is null");
@@ -115,7 +111,6 @@ public record JUnitXml(
      * @param message why, in one line
      */
     record Skipped(String message) implements Outcome {
-      /** Checks that nothing is missing. */
       public Skipped {
         Objects.requireNonNull(message, "message is null");
       }

@@ -26,7 +26,6 @@ public final class MarkdownTable {
    * @param align where its cells stand
    */
   public record Column(String header, Align align) {
-    /** Checks that nothing is missing. */
     public Column {
       Objects.requireNonNull(header, "header is null");
       Objects.requireNonNull(align, "align is null");

@@ -18,7 +18,6 @@ import org.etcdbench.core.result.ResultSummary;
  * @param where the values of the keys that make a bed
  */
 public record TestBed(String profile, Map<EnvironmentKey, String> where) {
-  /** Copies the map. */
   public TestBed {
     Objects.requireNonNull(profile, "profile is null");
     where = Map.copyOf(where);

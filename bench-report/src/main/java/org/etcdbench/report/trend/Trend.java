@@ -19,7 +19,6 @@ import org.etcdbench.report.trend.TrendChange.Meaning;
  */
 public record Trend(List<ResultSummary> results, TrendSettings settings, List<TrendSeries> series) {
 
-  /** Copies the lists. */
   public Trend {
     results = List.copyOf(results);
     Objects.requireNonNull(settings, "settings is null");

@@ -26,7 +26,6 @@ public record TrendChange(
   /** Points on each side that it takes to confirm a change. */
   public static final int POINTS_TO_CONFIRM = LastingChanges.LEAST_POINTS;
 
-  /** Checks that nothing is missing. */
   public TrendChange {
     Objects.requireNonNull(meaning, "meaning is null");
   }

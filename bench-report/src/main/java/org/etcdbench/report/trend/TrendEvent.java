@@ -10,7 +10,6 @@ import java.util.Objects;
  * @param text what changed: {@code etcd 3.5.16 -> 3.5.30}
  */
 public record TrendEvent(int index, String text) {
-  /** Checks that nothing is missing. */
   public TrendEvent {
     Objects.requireNonNull(text, "text is null");
   }

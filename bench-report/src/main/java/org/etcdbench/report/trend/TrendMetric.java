@@ -33,7 +33,6 @@ public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value
   private static final List<Metric> DEFAULTS =
       List.of(Metrics.QPS, Metrics.LATENCY_P50, Metrics.LATENCY_P99);
 
-  /** Checks that nothing is missing. */
   public TrendMetric {
     Objects.requireNonNull(metric, "metric is null");
     Objects.requireNonNull(value, "value is null");

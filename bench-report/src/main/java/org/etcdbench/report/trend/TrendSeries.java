@@ -45,7 +45,6 @@ public record TrendSeries(
   /** An event this many points from a change may be its cause: a change is located that well. */
   private static final int NEAR = 2;
 
-  /** Copies the lists. */
   public TrendSeries {
     Objects.requireNonNull(row, "row is null");
     Objects.requireNonNull(scenario, "scenario is null");

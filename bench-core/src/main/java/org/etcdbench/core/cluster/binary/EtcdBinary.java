@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record EtcdBinary(Path path, String version, String origin, @Nullable String notice) {
 
-  /** Checks that nothing is missing. */
   public EtcdBinary {
     Objects.requireNonNull(path, "path is null");
     if (!path.isAbsolute()) {

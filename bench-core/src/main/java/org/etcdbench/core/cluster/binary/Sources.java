@@ -8,7 +8,6 @@ import java.util.Optional;
 /** Places that an etcd binary may come from, in the order in which they are asked. */
 record Sources(List<EtcdSource> inOrder) {
 
-  /** Copies the list. */
   Sources {
     inOrder = List.copyOf(inOrder);
   }

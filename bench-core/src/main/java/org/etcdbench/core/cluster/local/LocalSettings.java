@@ -36,7 +36,6 @@ public record LocalSettings(
 
   static final long DEFAULT_QUOTA_BYTES = DatabaseQuota.DEFAULT_BYTES;
 
-  /** Copies the list. */
   public LocalSettings {
     Objects.requireNonNull(etcd, "etcd is null");
     Objects.requireNonNull(origin, "origin is null");

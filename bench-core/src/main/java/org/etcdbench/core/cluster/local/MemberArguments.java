@@ -24,7 +24,6 @@ public record MemberArguments(
     Map<String, String> peerUrls,
     String token) {
 
-  /** Copies the map. */
   public MemberArguments {
     peerUrls = Map.copyOf(peerUrls);
   }

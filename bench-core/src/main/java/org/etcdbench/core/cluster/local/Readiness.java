@@ -23,7 +23,6 @@ public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time,
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofMillis(20);
 
-  /** Copies the list. */
   public Readiness {
     endpoints = List.copyOf(endpoints);
   }

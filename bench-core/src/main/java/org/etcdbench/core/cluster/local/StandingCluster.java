@@ -29,7 +29,6 @@ public record StandingCluster(
     @Nullable LocalSecurity security,
     List<StandingMember> members) {
 
-  /** Copies the list. */
   public StandingCluster {
     Objects.requireNonNull(name, "name is null");
     Objects.requireNonNull(startedAt, "startedAt is null");

@@ -19,7 +19,6 @@ public record StandingMember(String name, URI url, long pid, @Nullable String ho
     this(name, url, pid, null);
   }
 
-  /** Checks that nothing is missing. */
   public StandingMember {
     Objects.requireNonNull(name, "name is null");
     Objects.requireNonNull(url, "url is null");

@@ -12,7 +12,6 @@ import org.etcdbench.core.cluster.MemberAddress;
  */
 public record MemberAddresses(List<MemberAddress> addresses, List<String> leftOut) {
 
-  /** Copies the lists. */
   public MemberAddresses {
     addresses = List.copyOf(addresses);
     leftOut = List.copyOf(leftOut);

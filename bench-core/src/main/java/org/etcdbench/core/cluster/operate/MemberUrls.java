@@ -13,7 +13,6 @@ import java.util.List;
  */
 public record MemberUrls(List<URI> urls, List<String> leftOut) {
 
-  /** Copies the lists. */
   public MemberUrls {
     urls = List.copyOf(urls);
     leftOut = List.copyOf(leftOut);

@@ -31,7 +31,6 @@ public record HostList(List<SshHost> hosts, List<String> warnings) {
   private static final Pattern YAML =
       Pattern.compile("(?m)^(---|[ \\t]*(all|hosts|children):)[ \\t]*$");
 
-  /** Copies the lists. */
   public HostList {
     hosts = List.copyOf(hosts);
     warnings = List.copyOf(warnings);

@@ -23,7 +23,6 @@ public record SshMembers(
     List<String> args,
     @Nullable LocalSecurity security,
     Path failedLogs) {
-  /** Copies the lists. */
   public SshMembers {
     upgrades = List.copyOf(upgrades);
     args = List.copyOf(args);

@@ -19,7 +19,6 @@ public record SshSettings(
     HostSetup.Order order,
     boolean allowOtherEtcd,
     MemberPorts ports) {
-  /** Copies the list. */
   public SshSettings {
     hosts = List.copyOf(hosts);
   }

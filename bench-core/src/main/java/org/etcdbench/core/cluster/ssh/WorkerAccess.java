@@ -27,7 +27,6 @@ public record WorkerAccess(List<URI> urls, Access access) {
   private static final List<String> TLS_FILES = List.of("ca.crt", "client.crt", "client.key");
   private static final String PASSWORD_FILE = "root.password";
 
-  /** Copies the list. */
   public WorkerAccess {
     urls = List.copyOf(urls);
   }

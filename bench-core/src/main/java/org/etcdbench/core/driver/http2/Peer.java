@@ -22,7 +22,6 @@ public record Peer(
     this(authority, tls, maxStreams, () -> null);
   }
 
-  /** Checks the bounds. */
   public Peer {
     if (maxStreams < 1 || maxStreams > ALL_STREAMS) {
       throw new IllegalArgumentException(

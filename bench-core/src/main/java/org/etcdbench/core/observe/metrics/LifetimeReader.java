@@ -40,7 +40,6 @@ public final class LifetimeReader {
    *     was counted from the start
    */
   public record Lifetime(@Nullable Duration ageOrNull, Map<String, MetricReading> metrics) {
-    /** Copies the map. */
     public Lifetime {
       metrics = Map.copyOf(metrics);
     }

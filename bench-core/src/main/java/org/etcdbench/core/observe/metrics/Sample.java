@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 record Sample(String name, Map<String, String> labels, double value, @Nullable Long timestampMs) {
 
-  /** Copies the map. */
   Sample {
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
   }

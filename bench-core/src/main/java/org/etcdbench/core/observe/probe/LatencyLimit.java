@@ -19,7 +19,6 @@ public record LatencyLimit(int percentile, Duration limit) {
   private static final Duration LONGEST = Duration.ofMinutes(1);
   private static final Pattern FORM = Pattern.compile("(?:p(\\d{1,2})|max)\\s*>\\s*(\\S+)");
 
-  /** Checks the bounds. */
   public LatencyLimit {
     if (percentile < 1 || percentile > MAX) {
       throw new IllegalArgumentException("percentile must be 1..100, got: " + percentile);

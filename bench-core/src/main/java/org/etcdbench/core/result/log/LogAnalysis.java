@@ -23,7 +23,6 @@ public record LogAnalysis(
     @Nullable LogTimeline timeline,
     List<Warning> otherWarnings,
     boolean assumedUtc) {
-  /** Copies the lists. */
   public LogAnalysis {
     sources = List.copyOf(sources);
     members = List.copyOf(members);

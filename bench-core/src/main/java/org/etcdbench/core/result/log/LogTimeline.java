@@ -14,7 +14,6 @@ import java.util.Map;
  * @param intervals only those with events, in order
  */
 public record LogTimeline(Instant first, Instant last, Duration step, List<Interval> intervals) {
-  /** Copies the list. */
   public LogTimeline {
     intervals = List.copyOf(intervals);
   }
@@ -35,7 +34,6 @@ public record LogTimeline(Instant first, Instant last, Duration step, List<Inter
       Duration longestOther,
       Duration longestSync,
       long bytes) {
-    /** Copies the map. */
     public Interval {
       counts = Map.copyOf(counts);
     }

@@ -9,7 +9,6 @@ import java.util.Map;
  * @param counts only of the events that occurred
  */
 public record LoggedMember(String name, Map<LogCount, Long> counts) {
-  /** Copies the map. */
   public LoggedMember {
     counts = Map.copyOf(counts);
   }

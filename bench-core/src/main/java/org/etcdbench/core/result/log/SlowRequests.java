@@ -17,7 +17,6 @@ public record SlowRequests(
     List<RequestGroup> prefixes,
     List<RequestGroup> clients,
     List<SlowRequest> worst) {
-  /** Copies the collections. */
   public SlowRequests {
     byCost = Map.copyOf(byCost);
     prefixes = List.copyOf(prefixes);

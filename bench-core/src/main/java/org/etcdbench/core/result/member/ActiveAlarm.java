@@ -11,7 +11,6 @@ import java.util.Objects;
  */
 public record ActiveAlarm(String memberId, String kind) {
 
-  /** Checks that nothing is missing. */
   public ActiveAlarm {
     Objects.requireNonNull(memberId, "memberId is null");
     Objects.requireNonNull(kind, "kind is null");

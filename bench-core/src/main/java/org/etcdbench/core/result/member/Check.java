@@ -15,7 +15,6 @@ import java.util.Objects;
 public record Check(
     Topic topic, String subject, Verdict verdict, String found, String limit, String source) {
 
-  /** Checks that nothing is missing. */
   public Check {
     Objects.requireNonNull(topic, "topic is null");
     Objects.requireNonNull(subject, "subject is null");

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record DataHashes(@Nullable Long revision, List<MemberHash> members) {
 
-  /** Copies the list. */
   public DataHashes {
     members = List.copyOf(members);
   }

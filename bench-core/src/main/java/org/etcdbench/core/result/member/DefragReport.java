@@ -11,7 +11,6 @@ import org.etcdbench.core.result.member.DefragStep.Outcome;
  */
 public record DefragReport(List<DefragStep> steps, String trouble) {
 
-  /** Copies the list. */
   public DefragReport {
     steps = List.copyOf(steps);
   }

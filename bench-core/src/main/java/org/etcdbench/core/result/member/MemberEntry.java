@@ -15,7 +15,6 @@ import java.util.Objects;
 public record MemberEntry(
     String id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
 
-  /** Copies the lists. */
   public MemberEntry {
     Objects.requireNonNull(id, "id is null");
     Objects.requireNonNull(name, "name is null");

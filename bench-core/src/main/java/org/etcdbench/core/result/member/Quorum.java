@@ -41,7 +41,6 @@ public record Quorum(
     }
   }
 
-  /** Copies the list. */
   public Quorum {
     followers = List.copyOf(followers);
     if (followers.size() < voters / 2) {
