@@ -164,17 +164,7 @@ class ArchitectureTest {
             "result",
             "scenario..",
             "time.."),
-        knows(
-            "verdict..",
-            "cause..",
-            "cluster",
-            "driver",
-            "observe..",
-            "result",
-            "result.internal",
-            "result.member..",
-            "scenario..",
-            "time.."),
+        verdictArrows(),
         knows(
             "workers..",
             "cluster",
@@ -462,5 +452,19 @@ class ArchitectureTest {
             "only time asks for the time and waits for it to pass",
             "nobody prints, and nobody ends the process",
             "nothing is random but what has a seed");
+  }
+
+  private static ArchRule verdictArrows() {
+    return knows(
+        "verdict..",
+        "cause..",
+        "cluster",
+        "driver",
+        "observe..",
+        "result",
+        "result.internal",
+        "result.member..",
+        "scenario..",
+        "time..");
   }
 }

@@ -21,7 +21,6 @@ public record Safety(
     long hashUpToBytes,
     OptionalLong quotaBytes) {
 
-  /** Copies the set. */
   public Safety {
     allowed = Set.copyOf(allowed);
   }

@@ -25,7 +25,6 @@ public record Criterion(Slo slo, @Nullable Duration latest, double allowedShare)
   private static final double PERCENT = 100;
   private static final double US_PER_MS = 1000;
 
-  /** Checks the share. */
   public Criterion {
     Objects.requireNonNull(slo, "slo is null");
     if (!(allowedShare > 0 && allowedShare < 1)) {

@@ -15,7 +15,6 @@ public record DriverSettings(Duration timeout, Access access, Tokens tokens) {
   /** As long as Netty waits for a TLS handshake. */
   private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Checks the bound. */
   public DriverSettings {
     Objects.requireNonNull(access, "access is null");
     Objects.requireNonNull(tokens, "tokens is null");

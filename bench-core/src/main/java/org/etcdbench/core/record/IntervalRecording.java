@@ -34,7 +34,6 @@ public record IntervalRecording(
     this(second, outcome, response, service, startDelay, null);
   }
 
-  /** Checks the bound. */
   public IntervalRecording {
     Objects.requireNonNull(outcome, "outcome is null");
     okByTenth = okByTenth == null ? null : List.copyOf(okByTenth);

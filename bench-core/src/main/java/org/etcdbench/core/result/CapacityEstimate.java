@@ -8,7 +8,6 @@ package org.etcdbench.core.result;
  * @param highPerSec upper end of the 90% interval
  */
 public record CapacityEstimate(double perSec, double lowPerSec, double highPerSec) {
-  /** Checks the order. */
   public CapacityEstimate {
     if (!(lowPerSec > 0
         && lowPerSec <= perSec

@@ -22,7 +22,6 @@ public record ImportedRow(
     ImportedFigures figures,
     @Nullable String etcdVersion) {
 
-  /** Copies the set. */
   public ImportedRow {
     Objects.requireNonNull(source, "source is null");
     Objects.requireNonNull(figures, "figures is null");

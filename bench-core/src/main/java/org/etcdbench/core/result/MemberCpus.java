@@ -23,7 +23,6 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
   /** Members share all CPUs because {@code member-cpus} is {@code shared}. */
   public static final MemberCpus SHARED_ON_REQUEST = new MemberCpus(null, "as requested", null);
 
-  /** Checks the bound. */
   public MemberCpus {
     Objects.requireNonNull(how, "how is null");
     if (share != null && !(share > 0)) {

@@ -37,7 +37,6 @@ public sealed interface CpuShare {
     /** A leader with less has under 5 ms for the work of a heartbeat every 100 ms. */
     public static final double LEAST = 0.05;
 
-    /** Checks the bound. */
     public Cpus {
       if (!(count >= LEAST && count < Double.POSITIVE_INFINITY)) {
         throw new IllegalArgumentException(

@@ -15,7 +15,6 @@ public sealed interface IterationLength {
     /** More would take years. */
     public static final long MOST = 1_000_000_000_000L;
 
-    /** Checks the bound. */
     public Requests {
       if (count < 1 || count > MOST) {
         throw new IllegalArgumentException("requests must be 1.." + MOST + ", got: " + count);
@@ -37,7 +36,6 @@ public sealed interface IterationLength {
     /** Shorter windows hold too few requests to mean anything. */
     public static final Duration SHORTEST = Duration.ofMillis(10);
 
-    /** Checks the bound. */
     public Time {
       Objects.requireNonNull(duration, "duration is null");
       if (duration.compareTo(SHORTEST) < 0) {

@@ -12,7 +12,6 @@ public record Iterations(int count, IterationLength length) {
   /** The largest number of iterations in a run. */
   public static final int MAX = 10_000;
 
-  /** Checks the bound. */
   public Iterations {
     Objects.requireNonNull(length, "length is null");
     if (count < 0 || count > MAX) {

@@ -75,7 +75,6 @@ public sealed interface StartSpread {
   record Given(double share) implements StartSpread {
     private static final NormalDistribution NORMAL = new NormalDistribution(null, 0, 1);
 
-    /** Checks the range. */
     public Given {
       if (!(share > 0 && Double.isFinite(share))) {
         throw new IllegalArgumentException("a spread must be > 0, got: " + share);

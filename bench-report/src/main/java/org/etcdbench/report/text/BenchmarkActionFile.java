@@ -33,7 +33,6 @@ public record BenchmarkActionFile(List<Entry> entries) {
    */
   public record Entry(
       String name, String unit, double value, @Nullable String range, @Nullable String extra) {
-    /** Checks the value. */
     public Entry {
       Objects.requireNonNull(name, "name is null");
       Objects.requireNonNull(unit, "unit is null");

@@ -11,7 +11,6 @@ import java.util.Objects;
  * @param value in the metric's unit, above 0
  */
 public record TrendPoint(String resultId, Instant startedAt, double value) {
-  /** Checks the range. */
   public TrendPoint {
     Objects.requireNonNull(resultId, "resultId is null");
     Objects.requireNonNull(startedAt, "startedAt is null");

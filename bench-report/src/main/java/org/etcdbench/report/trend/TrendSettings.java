@@ -22,7 +22,6 @@ public record TrendSettings(
 
   private static final double PERCENT = 100;
 
-  /** Checks the ranges. */
   public TrendSettings {
     metrics = List.copyOf(metrics);
     rows = List.copyOf(rows);

@@ -13,7 +13,6 @@ import java.util.Objects;
  */
 public record Leftover(RunPrefix prefix, long keys, Origin origin) {
 
-  /** Checks the bound. */
   public Leftover {
     Objects.requireNonNull(prefix, "prefix is null");
     Objects.requireNonNull(origin, "origin is null");

@@ -24,7 +24,6 @@ public record SlowMembers(Set<String> disks, Set<String> distant) {
   /** Round trips are differences of read times, which were up to 3.7 ms off on a busy machine. */
   private static final double ROUND_TRIP_MARGIN_MS = 4;
 
-  /** Copies the sets. */
   public SlowMembers {
     disks = Collections.unmodifiableSet(new TreeSet<>(disks));
     distant = Collections.unmodifiableSet(new TreeSet<>(distant));
