@@ -100,13 +100,20 @@ class StorageIT {
     cli("run quick -p members=1 -p operation=put -p target=leader -p load=1/1 -p db-size=8MiB --runs 1 -p measurement.time=200ms")
         .measures(results());
     Path databases = directory.resolve("cache/databases");
-    List<String> prepared = Repo.names(databases);
+    List<String> prepared = namesWithoutChecksums(databases);
     MoreFiles.deleteRecursively(databases);
 
     CliRun.runWith(
             environment(), "run", "--resume", results().resolve("latest").toString(), "--runs", "2")
         .measures(results());
 
-    assertThat(Repo.names(databases)).isNotEmpty().isEqualTo(prepared);
+    assertThat(namesWithoutChecksums(databases)).isNotEmpty().isEqualTo(prepared);
+  }
+
+  /** Two builds of one database have the same keys, but different bytes. */
+  private static List<String> namesWithoutChecksums(Path databases) throws Exception {
+    return Repo.names(databases).stream()
+        .map(name -> name.replaceFirst("-[0-9a-f]+[.]db$", ""))
+        .toList();
   }
 }
