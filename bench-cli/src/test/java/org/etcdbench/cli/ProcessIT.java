@@ -184,7 +184,7 @@ class ProcessIT {
       Await.until("the members' end", () -> Child.processesOf(work).isEmpty(), END);
       assertThat(Repo.names(result())).doesNotContain("run.json");
       CliRun report = CliRun.run("report", result().toString()).endsWith(ExitCode.USAGE);
-      assertThat(report.err()).contains(result().toString(), "not an etcd-bench result");
+      assertThat(report.err()).contains(result().toString(), "before its first checkpoint");
       assertThat(report.out()).isEmpty();
     }
   }
