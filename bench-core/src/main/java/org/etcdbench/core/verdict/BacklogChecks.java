@@ -90,9 +90,10 @@ final class BacklogChecks {
 
     boolean isLarge() {
       double samplingError = STANDARD_ERRORS * inFlight().map(InFlight::standardError).orElse(0.0);
-      double usual = withChance(GROWTH_FACTOR * (meanInFlight() + samplingError));
+      double usual = meanInFlight() + samplingError;
       double normal = Math.max(NORMAL_SHARE * schedule.due(), dueIn(NORMAL_NS));
-      return inCluster() > Math.max(usual, normal) || unsent() - inGenerator() > withChance(normal);
+      return inCluster() > Math.max(GROWTH_FACTOR * usual, withChance(usual) + normal)
+          || unsent() - inGenerator() > withChance(normal);
     }
 
     /**

@@ -328,4 +328,12 @@ class GeneratorChecksTest {
 
     assertThat(findings(1)).isEmpty();
   }
+
+  @Test
+  void findsAnOverloadWhoseBacklogIsLessThanTwiceItsMean() {
+    inFlight = new InFlight(363, 186, 6.4, 0);
+    schedule = new ScheduleResult(1200, 1198, 338, 338, 0, 34);
+
+    assertThat(findings(1)).extracting(Finding::code).contains(Code.OVERLOADED);
+  }
 }
