@@ -246,7 +246,10 @@ public final class RateSearch implements Search {
     if (confirming || located()) {
       return confirm(allowed(toConfirm(fit.get().estimate())));
     }
-    double quantile = passesEasily() ? EXPLORING_QUANTILE : PROBED_QUANTILES[trials.size() % PROBED_QUANTILES.length];
+    double quantile =
+        passesEasily()
+            ? EXPLORING_QUANTILE
+            : PROBED_QUANTILES[trials.size() % PROBED_QUANTILES.length];
     return shortTrial(allowed(fit.get().quantile(quantile)), TrialReason.BETWEEN);
   }
 
