@@ -395,6 +395,7 @@ class ArchitectureTest {
             ".workers",
             ".workload",
             ".result",
+            ".result.internal",
             ".result.log",
             ".result.member",
             ".result.store",
