@@ -1,4 +1,4 @@
-/** Calculations on results that other packages share. Not part of the API. */
+/** Calculations on results that other packages share. Internal. */
 @NullMarked
 package org.etcdbench.core.result.internal;
 
