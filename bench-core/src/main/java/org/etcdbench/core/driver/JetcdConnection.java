@@ -40,9 +40,10 @@ final class JetcdConnection implements Connection {
   private final KV kv;
   private final Executor elsewhere;
   private final CompletableFuture<Void> ready;
+  private volatile boolean closed;
 
   /**
-   * A connection.
+   * Connects to one member.
    *
    * @param endpoint the member that the client knows, and no other
    * @param client for this connection alone
@@ -119,6 +120,10 @@ final class JetcdConnection implements Connection {
 
   @Override
   public void submit(Request request, Completion completion) {
+    if (closed) { // a closed jetcd client can still accept a call for a moment
+      completion.failed(Outcome.UNAVAILABLE, "the connection is closed");
+      return;
+    }
     try {
       switch (request.operation()) {
         case PUT -> put(request, completion);
@@ -289,6 +294,7 @@ final class JetcdConnection implements Connection {
 
   @Override
   public void close() {
+    closed = true;
     client.close();
   }
 }

@@ -1,7 +1,6 @@
 package org.etcdbench.core.verdict;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -33,7 +32,9 @@ final class PauseChecks {
 
   /** Empty if there are no members, because the figures then describe the generator anyway. */
   static Optional<DelayEffect> effect(ScenarioResult row) {
-    if (row.runs().stream().anyMatch(run -> has(run.findings(), Code.NO_MEMBERS))) {
+    if (row.runs().stream()
+        .flatMap(run -> run.findings().stream())
+        .anyMatch(finding -> finding.code() == Code.NO_MEMBERS)) {
       return Optional.empty();
     }
     boolean sharedHost = row.runs().stream().anyMatch(RunResult::sharedGeneratorsHost);
@@ -97,9 +98,5 @@ final class PauseChecks {
         .filter(pauses -> pauses.longestNs() >= NOTABLE_NS)
         .filter(pauses -> pauses.longestNs() > run.ok().percentileNs(P99))
         .isPresent();
-  }
-
-  private static boolean has(List<Finding> findings, Code code) {
-    return findings.stream().anyMatch(finding -> finding.code() == code);
   }
 }
