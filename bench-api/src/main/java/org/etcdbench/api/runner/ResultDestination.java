@@ -94,7 +94,7 @@ final class ResultDestination implements Closeable {
     return checkpointer.isPresent() ? checkpointer.get() : new RunListener() {};
   }
 
-  /** What was measured until a write failed; empty if no run ended. The last checkpoint stays. */
+  /** The result up to the failed write; empty if no run ended. The last checkpoint is kept. */
   Optional<RunOutcome> abandon(UncheckedIOException failure) {
     IOException cause = Objects.requireNonNull(failure.getCause());
     Optional<String> cleanupFailures =

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record MemberHost(
     String member, String host, @Nullable HostUse use, @Nullable Boolean lost) {
 
-  /** Of a host that was not lost. */
+  /** Describes a host that was not lost. */
   public MemberHost(String member, String host, @Nullable HostUse use) {
     this(member, host, use, null);
   }

@@ -43,7 +43,7 @@ public final class DatabaseCache implements DatabaseImages {
     this(root, limitBytes, builder, log::warn);
   }
 
-  /** The same, with a receiver for warnings about damaged files. */
+  /** Creates a cache that warns about damaged files. */
   public DatabaseCache(
       Path root, long limitBytes, DatabaseBuilder builder, Consumer<String> warnings) {
     this.warnings = warnings;

@@ -55,7 +55,7 @@ public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time,
     await(control, watch, GrpcControlPlane::healthy);
   }
 
-  /** The same with a stricter health check, which passes before anything is written. */
+  /** Waits for a custom health check, which must pass before anything is written. */
   void await(GrpcControlPlane control, Watch watch, Predicate<GrpcControlPlane> healthy)
       throws ClusterException, IOException, InterruptedException {
     Optional<Credentials> root = access.root();
