@@ -7,6 +7,7 @@ import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.GeneratorPauses;
+import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -25,6 +26,9 @@ final class PauseChecks {
    */
   private static final long SHARED_HOST_FLOOR_NS = 100_000_000;
 
+  /** On a machine with idle CPU time, the generator rarely waits longer than this for a CPU. */
+  private static final long IDLE_HOST_FLOOR_NS = 10_000_000;
+
   private static final int P99 = 99;
   private static final double NS_PER_MS = 1e6;
 
@@ -37,8 +41,26 @@ final class PauseChecks {
         .anyMatch(finding -> finding.code() == Code.NO_MEMBERS)) {
       return Optional.empty();
     }
-    boolean sharedHost = row.runs().stream().anyMatch(RunResult::sharedGeneratorsHost);
-    return Optional.of(new PauseEffect(row, sharedHost ? SHARED_HOST_FLOOR_NS : FLOOR_NS));
+    return Optional.of(new PauseEffect(row, floorNs(row)));
+  }
+
+  private static long floorNs(ScenarioResult row) {
+    if (row.runs().stream().noneMatch(RunResult::sharedGeneratorsHost)) {
+      return FLOOR_NS;
+    }
+    // members cannot have caused pauses during which the CPUs were idle
+    double lostShare = new PauseEffect(row, IDLE_HOST_FLOOR_NS).shareOfMean();
+    return lostShare > GeneratorChecks.MATERIAL_SHARE && idleShare(row) > lostShare
+        ? IDLE_HOST_FLOOR_NS
+        : SHARED_HOST_FLOOR_NS;
+  }
+
+  private static double idleShare(ScenarioResult row) {
+    return row.runs().stream()
+        .flatMap(run -> run.observations().flatMap(Observations::machineUse).stream())
+        .mapToDouble(use -> 1 - (use.busyPct() + use.stolenPct()) / 100)
+        .min()
+        .orElse(0);
   }
 
   /** Empty if no pause was notable. */

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.GeneratorPauses.Collector;
 import org.etcdbench.core.result.GeneratorPauses.Hiccups;
+import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
@@ -28,6 +29,7 @@ class PauseChecksTest {
   private static final long LONG_NS = 50 * MS;
 
   private final Scenario put = ResultSamples.put(3);
+  private double busyPct = 98;
 
   /** Pauses in which so many of {@link #LOOKS} were late, the longest of them by so much. */
   private static GeneratorPauses hiccups(int late, long longestNs) {
@@ -57,7 +59,13 @@ class PauseChecksTest {
               run.before(),
               run.after(),
               run.iterations(),
-              new Observations(List.of(), List.of(), pauses, null, null, List.of(membersHere)),
+              new Observations(
+                  List.of(),
+                  List.of(),
+                  pauses,
+                  new MachineUse(2, busyPct, 0),
+                  null,
+                  List.of(membersHere)),
               run.findings()));
     }
     return PauseChecks.of(new ScenarioResult(put, runs, new Verdict(List.of()))).stream().toList();
@@ -130,5 +138,20 @@ class PauseChecksTest {
             put, List.of(new ResultSamples().run(put, 1, MEAN_MS, 0)), new Verdict(List.of()));
 
     assertThat(PauseChecks.of(row)).isEmpty();
+  }
+
+  @Test
+  void blamesTheGeneratorOnASharedMachineOnlyIfTheCpusWereIdleMeanwhile() {
+    List<GeneratorPauses> paused =
+        List.of(
+            new GeneratorPauses(
+                TEN_SECONDS_NS, List.of(), new Hiccups(LOOKS, LONG_NS, 0, 0, 200, 160, 0)));
+    assertThat(findings(paused, "m1")).noneMatch(Finding::invalidates);
+
+    busyPct = 75;
+
+    assertThat(findings(paused, "m1"))
+        .extracting(Finding::code)
+        .containsExactly(Code.GENERATOR_LIMITED);
   }
 }
