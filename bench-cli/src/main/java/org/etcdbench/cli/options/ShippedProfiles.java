@@ -38,7 +38,9 @@ public final class ShippedProfiles {
    * @throws UsageException naming the built-in profiles, if there is none
    */
   public Path find(Path profile) {
-    if (Files.exists(profile)) {
+    boolean hidesBuiltIn =
+        Files.isDirectory(profile) && BuiltInProfiles.names().contains(profile.toString());
+    if (Files.exists(profile) && !hidesBuiltIn) {
       return profile;
     }
     Path shipped = file(profile.toString());
