@@ -217,8 +217,7 @@ final class ComparisonTable {
               + " successful requests were slower.");
     }
     if (any(ComparisonTable::breaksLittlesLaw)) {
-      notes.add(
-          "! throughput \u00d7 mean latency differs from the client count by more than 2% (Little's law):");
+      notes.add("! throughput \u00d7 mean latency does not match the client count (Little's law):");
       notes.add("  the two values were not measured on the same requests.");
     }
     if (any(ComparisonTable::withinRounding)) {

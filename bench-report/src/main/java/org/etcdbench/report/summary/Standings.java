@@ -16,6 +16,7 @@ import org.etcdbench.report.summary.Standing.Badge;
 /** Judges whether figures can be decided by. */
 final class Standings {
   private static final int MOST_REASONS = 2;
+  private static final String LOWER_RATE = "Set a lower rate with -p rate=N.";
 
   /**
    * Runs of each test that it takes to decide. With fewer, intervals are wide, and a rare slow run
@@ -48,18 +49,22 @@ final class Standings {
     }
     if (tests.stream().anyMatch(test -> !bad(test).isEmpty())) {
       RequestErrors errors = RequestErrors.of(results);
+      boolean kubernetes = results.stream().anyMatch(KubernetesAnswer::overloaded);
+      boolean overloaded =
+          tests.stream()
+              .flatMap(test -> bad(test).stream())
+              .allMatch(figures -> figures.problem().equals(Figures.OVERLOADED));
       return new Standing(
           Badge.INVALID,
           Stream.of(
                   errors.sentences().stream(),
                   Stream.of(invalid(tests)),
+                  Stream.of(LOWER_RATE).filter(advice -> overloaded && !kubernetes),
                   new EarlyStop(last).limitAdvice().stream(),
                   steal(results).stream())
               .flatMap(sentences -> sentences)
               .collect(Collectors.joining(" ")),
-          errors.haveRemedy() || results.stream().anyMatch(KubernetesAnswer::overloaded)
-              ? ""
-              : common(results, NextRun::again));
+          errors.haveRemedy() || kubernetes || overloaded ? "" : common(results, NextRun::again));
     }
     if (results.size() == 1 && GentleRun.skipsTargets(last)) {
       return new Standing(
@@ -122,7 +127,8 @@ final class Standings {
           Badge.INVALID,
           "Nothing was measured, because the cluster was overloaded ("
               + cause.get().message()
-              + "). Set a lower rate with -p rate=N.",
+              + "). "
+              + LOWER_RATE,
           "");
     }
     return new Standing(

@@ -84,4 +84,16 @@ class EarlyStopTest {
 
     assertThat(Summary.of(result).standing().reason()).containsOnlyOnce("generator");
   }
+
+  @Test
+  void doesNotSuggestRepeatingALoadThatOverloadedTheCluster() {
+    BenchResult result =
+        new ResultSamples()
+            .row(PUT, 2, 1.6, new Finding(Code.OVERLOADED, "late"))
+            .build()
+            .withInvocation(new Invocation("run", List.of(new Argument(null, "quick")), List.of()));
+
+    assertThat(Summary.of(result).standing().command()).isEmpty();
+    assertThat(Summary.of(result).standing().reason()).contains("-p rate=");
+  }
 }
