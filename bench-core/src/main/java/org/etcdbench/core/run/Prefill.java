@@ -138,7 +138,7 @@ final class Prefill {
         progress.report((from + count) * set.pairBytes(), set.bytes());
         Optional<Trouble> trouble = monitor.check();
         if (trouble.isPresent()) {
-          throw new ClusterException("the prefill was stopped: " + trouble.get().sentence());
+          throw new PrefillStoppedException(trouble.get());
         }
       }
     }

@@ -132,8 +132,14 @@ final class ScenarioRun {
     LearnerChecks.leftOut(scenario.target(), guards.learners()).ifPresent(findings::add);
     EndpointChecks.leftOut(scenario.target(), before).ifPresent(findings::add);
     DatabaseChecks.size(scenario, before).ifPresent(findings::add);
-    prefill.prepare(scenario, workload, guards);
-    measure(guards);
+    try {
+      prefill.prepare(scenario, workload, guards);
+      measure(guards);
+    } catch (PrefillStoppedException e) {
+      // a capacity search would blame the finding on its trial's rate
+      findings.add(
+          e.protectiveStop().filter(stop -> followed.equals(LoadWatch.NONE)).orElseThrow(() -> e));
+    }
     SpaceFindings.of(iterations).ifPresent(findings::add);
     findings.addAll(observing.findings(findings));
     listener.observed(scenario, run, observing.points());
