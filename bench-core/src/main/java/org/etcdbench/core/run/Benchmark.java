@@ -244,12 +244,23 @@ public final class Benchmark {
         }
       } catch (ClusterException | InterruptedException | RuntimeException e) {
         attempts.forEach(attempt -> attempt.closeAfter(e));
+        attempts.forEach(attempt -> restoreIfNotReplaced(attempt, series));
         if (runs.stream().noneMatch(Benchmark::interrupted)) {
           throw e;
         }
         // the interruption of the first run is what made a simultaneous one fail
       }
       return runs;
+    }
+
+    /** Puts a spoiled run back into the result if its replacement could not be measured. */
+    private void restoreIfNotReplaced(Attempt attempt, HeldSeries series) {
+      Scenario test = attempt.entry().scenario();
+      Optional<MeasuredRun> measured = attempt.measured();
+      if (measured.isPresent() && replacements.withdraw(test, measured.get().run())) {
+        rows.add(test, replacements.attachTo(test, measured.get()));
+        series.release();
+      }
     }
 
     /** Returns whether the turn must be measured again. A shared cluster is kept for that. */

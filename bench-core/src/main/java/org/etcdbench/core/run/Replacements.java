@@ -126,6 +126,11 @@ final class Replacements {
     held(test).add(spoiled);
   }
 
+  /** Stops holding a run. Returns whether it was still waiting for its replacement. */
+  boolean withdraw(Scenario test, RunResult run) {
+    return held(test).removeIf(spoiled -> spoiled.run().startedAt().equals(run.startedAt()));
+  }
+
   /** Holds the runs of a stored result that lost a host in this repetition. */
   void replaceLostHosts(BenchResult stored, int repetition) {
     for (ScenarioResult row : stored.scenarios()) {

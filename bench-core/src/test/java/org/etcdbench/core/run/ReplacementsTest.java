@@ -155,4 +155,16 @@ class ReplacementsTest {
     assertThat(row.verdict().findings()).extracting(Finding::code).doesNotContain(Code.MEMBER_LOST);
     assertThat(row.runs().get(1).replacedRuns()).extracting(ReplacedRun::run).containsExactly(lost);
   }
+
+  @Test
+  void keepsASpoiledRunWhoseReplacementCannotStart() {
+    WatchedClusters clusters = new WatchedClusters(new NoClusters(), cluster -> {});
+    clusters.failAfter(1);
+
+    BenchResult result = run(Plans.of(3, test(3)), clusters, Map.of(1, DELAYED));
+
+    assertThat(result.status()).isEqualTo(BenchResult.Status.FAILED);
+    assertThat(positions(result.scenarios().get(0))).containsExactly(1);
+    assertThat(Replacements.usedIn(List.of(result), test(3))).isZero();
+  }
 }

@@ -29,10 +29,16 @@ final class WatchedClusters implements ClusterProvider {
   private volatile Cluster last;
   private volatile Consumer<List<MemberStatus>> onStatuses = statuses -> {};
   private int closed;
+  private int remaining = Integer.MAX_VALUE;
 
   WatchedClusters(ClusterProvider clusters, Consumer<Cluster> beforeClose) {
     this.clusters = clusters;
     this.beforeClose = beforeClose;
+  }
+
+  /** Refuses to open more than this many clusters. */
+  void failAfter(int count) {
+    remaining = count;
   }
 
   /** The cluster that was opened last. */
@@ -67,6 +73,9 @@ final class WatchedClusters implements ClusterProvider {
 
   @Override
   public Cluster open(int members, String name) throws ClusterException, InterruptedException {
+    if (remaining-- <= 0) {
+      throw new ClusterException("no more clusters");
+    }
     Cluster opened = clusters.open(members, name);
     last = opened;
     return new Watched(opened);
