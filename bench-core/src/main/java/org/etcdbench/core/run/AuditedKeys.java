@@ -112,7 +112,7 @@ final class AuditedKeys {
       throw new ClusterException(
           "the audit for lost writes could not run: "
               + (members.isEmpty()
-                  ? "no voting member is responding"
+                  ? "too few voting members are responding"
                   : String.join("; ", failures)));
     }
     failures.forEach(

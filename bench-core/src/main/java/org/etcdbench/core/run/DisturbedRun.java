@@ -51,7 +51,7 @@ final class DisturbedRun {
   private @Nullable WriteAudit audit;
   private boolean interrupted;
 
-  /** The members of an existing cluster that were down when the load ended. */
+  /** The members of an existing cluster that could not serve requests when the load ended. */
   private List<String> down = List.of();
 
   /**
@@ -231,7 +231,11 @@ final class DisturbedRun {
               sampler.points());
       requireAllWorkers();
       listener.auditStarted();
-      audit = loads.audit(timeline.liveVoters(changes.members(cluster))).orElse(null);
+      List<Endpoint> serving =
+          timeline.liveVoters(changes.members(cluster)).stream()
+              .filter(member -> !down.contains(member.member()))
+              .toList();
+      audit = loads.audit(serving).orElse(null);
       if (trouble.isPresent()) {
         throw new ClusterException("the load was stopped: " + trouble.get().sentence());
       }
@@ -243,10 +247,8 @@ final class DisturbedRun {
     if (stage.cluster() instanceof AwaitsMembers existing) {
       stage.loads().stopSending();
       stage.timeline().awaitCurrent();
-      down = stage.timeline().down();
-      if (!down.isEmpty()) {
-        existing.skipWaitForMembers();
-      }
+      down = stage.timeline().unavailable();
+      existing.skipWaitFor(down);
     }
     stage.loads().end(down);
   }

@@ -311,6 +311,14 @@ final class MemberTimeline implements AutoCloseable {
         .toList();
   }
 
+  /** The members that are down, or all members if the others have no quorum. */
+  synchronized List<String> unavailable() {
+    List<String> learners = learners();
+    long votersDown = down().stream().filter(name -> !learners.contains(name)).count();
+    boolean quorum = 2 * votersDown < Math.max(members.size(), listed.size()) - learners.size();
+    return quorum ? down() : List.copyOf(members.keySet());
+  }
+
   /** The database size that a member last reported. */
   synchronized OptionalLong databaseBytes(String member) {
     return Stream.ofNullable(members.get(member))

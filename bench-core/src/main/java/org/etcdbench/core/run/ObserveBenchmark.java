@@ -158,7 +158,7 @@ public final class ObserveBenchmark {
     slowdowns.add(new SeenChange(atSeconds, "slow requests paused the load", null, null));
     boolean resumed = false;
     try {
-      stage.loads().end(stage.timeline().down());
+      stage.loads().end(stage.timeline().unavailable());
       while (!resumed && continues(stage)) {
         reportChanges(stage, PAUSE, () -> false);
         resumed = probe(stage, PAUSE).isEmpty() && continues(stage) && resume(stage);

@@ -1,7 +1,6 @@
 package org.etcdbench.core.cluster.existing;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.LateWrites;
 import org.etcdbench.core.cluster.LeftBehindException;
+import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.cluster.SharedHosts;
 import org.etcdbench.core.cluster.connected.ConnectedCluster;
@@ -25,7 +25,7 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
   private final KeyCleanup cleanup;
   private final Aftercare aftercare;
   private final Map<String, Long> limitsWithoutQuota;
-  private Duration patience = KeyCleanup.PATIENCE;
+  private List<String> down = List.of();
 
   ExistingCluster(
       ExistingSettings settings,
@@ -81,8 +81,12 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
   }
 
   @Override
-  public void skipWaitForMembers() {
-    patience = Duration.ZERO;
+  public void skipWaitFor(List<String> members) {
+    down = List.copyOf(members);
+    // a call on a closed link fails at once, and is then sent to the next member
+    control().links().links().stream()
+        .filter(link -> down.contains(link.endpoint().member()))
+        .forEach(MemberLink::close);
   }
 
   @Override
@@ -99,9 +103,14 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
       // after Ctrl-C the command has 60 s, and leaving keys behind is worse than a burst of
       // deletions
       control().keys().paceDeletions(!hurry);
-      cleanup.run(hurry && !patience.isZero() ? KeyCleanup.HURRY : patience);
+      if (!down.isEmpty()) {
+        cleanup.runWithout(down);
+        return List.of();
+      }
+      cleanup.run(hurry ? KeyCleanup.HURRY : KeyCleanup.PATIENCE);
     } catch (ClusterException e) {
-      throw new LeftBehindException(leftBehind(e), e, aftercareAnyway());
+      throw new LeftBehindException(
+          leftBehind(e), e, down.isEmpty() ? aftercareAnyway() : List.of());
     }
     return aftercare.run(control()::compact);
   }

@@ -95,6 +95,21 @@ final class KeyCleanup {
     throw new ClusterException("keys reappeared after each of " + deletions + " deletions");
   }
 
+  /**
+   * Deletes the keys once, without waiting for members that are known to be down.
+   *
+   * @throws ClusterException if keys remain or may reappear
+   */
+  void runWithout(List<String> down) throws ClusterException {
+    String cause = String.join(", ", down) + " could not serve requests, so ";
+    if (!deleted()) {
+      throw new ClusterException(cause + "the keys were not deleted");
+    }
+    if (lateWrites.expected()) {
+      throw new ClusterException(cause + "writes sent earlier may still be applied");
+    }
+  }
+
   /** Returns whether that could be done: members that cannot now may be able to soon. */
   private boolean deleted() throws NotPermittedException {
     try {
@@ -118,7 +133,7 @@ final class KeyCleanup {
   private void awaitAll(long startedNs, Duration patience)
       throws ClusterException, InterruptedException {
     List<String> silent = silence.now();
-    if (!silent.isEmpty() && !patience.isZero()) {
+    if (!silent.isEmpty()) {
       tell.accept(
           String.join("; ", silent)
               + "; waiting up to "
@@ -128,12 +143,11 @@ final class KeyCleanup {
     while (!silent.isEmpty()) {
       if (time.nanoTime() - startedNs >= patience.toNanos()) {
         keys.delete();
-        String waited =
-            patience.isZero()
-                ? ""
-                : "; still no response " + patience.toSeconds() + " s after the load ended";
         throw new ClusterException(
-            String.join("; ", silent) + waited + ", so writes sent earlier may still be applied");
+            String.join("; ", silent)
+                + "; still no response "
+                + patience.toSeconds()
+                + " s after the load ended, so writes sent earlier may still be applied");
       }
       time.sleep(POLL);
       silent = silence.now();

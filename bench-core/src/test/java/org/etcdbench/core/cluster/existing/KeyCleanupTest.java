@@ -19,7 +19,7 @@ class KeyCleanupTest {
   private final Keys keys = new Keys();
   private List<String> silent = List.of();
   private boolean packetsLost;
-  private Duration patience = KeyCleanup.PATIENCE;
+
   private final List<String> told = new ArrayList<>();
 
   private static final class Keys implements KeyCleanup.Keys {
@@ -41,6 +41,10 @@ class KeyCleanupTest {
   }
 
   private void cleanUp() throws ClusterException, InterruptedException {
+    cleanup().run(KeyCleanup.PATIENCE);
+  }
+
+  private KeyCleanup cleanup() {
     KeyCleanup.Silence silence =
         new KeyCleanup.Silence() {
           @Override
@@ -53,7 +57,7 @@ class KeyCleanupTest {
             return packetsLost;
           }
         };
-    new KeyCleanup(keys, lateWrites, silence, time, told::add).run(patience);
+    return new KeyCleanup(keys, lateWrites, silence, time, told::add);
   }
 
   /** Goes on after this time, and applies what it still had. */
@@ -153,12 +157,11 @@ class KeyCleanupTest {
   }
 
   @Test
-  void withoutPatienceDeletesTheKeysAndNamesTheMemberAtOnce() {
-    patience = Duration.ZERO;
+  void deletesTheKeysWithoutWaitingForAMemberThatIsKnownToBeDown() {
     lateWrites.expect();
     silence(Duration.ofMinutes(10), AT_ONCE);
 
-    assertThatThrownBy(this::cleanUp).hasMessageContaining("m2");
+    assertThatThrownBy(() -> cleanup().runWithout(List.of("m2"))).hasMessageContaining("m2");
     assertThat(keys.count).isZero();
     assertThat(time.passed()).isZero();
     assertThat(told).isEmpty();
