@@ -35,6 +35,9 @@ public final class GeneratorChecks {
   /** Beyond this its queueing shows in latencies. */
   static final double BUSIEST_THREAD_LIMIT_PCT = 70;
 
+  /** The limit on a machine without idle CPU time, where a thread gets only part of a CPU. */
+  private static final double CONTENDED_THREAD_LIMIT_PCT = 50;
+
   /** What a request may be late, unless it is little against the response time. */
   static final long START_DELAY_LIMIT_NS = 1_000_000;
 
@@ -74,8 +77,14 @@ public final class GeneratorChecks {
   /** Start delays up to this length change no verdict. */
   private final long floorNs;
 
+  private final double threadLimitPct;
+
   private GeneratorChecks(ScenarioResult row, int excusedFactor) {
     boolean phased = !row.scenario().phases().isEmpty();
+    // members on the generator's machine are expected to use all of its CPU time
+    boolean contended =
+        excusedFactor == 1 && PauseChecks.idleShares(row).max().orElse(1) < MATERIAL_SHARE;
+    this.threadLimitPct = contended ? CONTENDED_THREAD_LIMIT_PCT : BUSIEST_THREAD_LIMIT_PCT;
     this.floorNs = excusedFactor * START_DELAY_LIMIT_NS;
     this.measured = row.measuredRuns().stream().flatMap(run -> run.measured().stream()).toList();
     this.phases =
@@ -96,7 +105,7 @@ public final class GeneratorChecks {
       checks.inFlight().ifPresent(findings::add);
     }
     if (row.scenario().driver() != DriverKind.LOOPBACK) {
-      checks.inAnyPhase(GeneratorChecks::cpu).ifPresent(findings::add);
+      checks.inAnyPhase(phase -> cpu(phase, checks.threadLimitPct)).ifPresent(findings::add);
     }
     checks.inAnyPhase(phase -> BacklogChecks.of(phase, checks.floorNs)).ifPresent(findings::add);
     // if even the median is distorted, no latency is left to report
@@ -205,12 +214,16 @@ public final class GeneratorChecks {
 
   /** Iterations are weighted by their length, as they are in the figures. */
   static Optional<Finding> cpu(List<IterationResult> iterations) {
+    return cpu(iterations, BUSIEST_THREAD_LIMIT_PCT);
+  }
+
+  private static Optional<Finding> cpu(List<IterationResult> iterations, double limitPct) {
     List<GeneratorResult> costs =
         iterations.stream().flatMap(one -> one.recordedGenerator().stream()).toList();
     double pct =
         costs.stream().mapToDouble(cost -> cost.busiestThreadPct() * cost.elapsedNs()).sum()
             / costs.stream().mapToDouble(GeneratorResult::elapsedNs).sum();
-    return pct > BUSIEST_THREAD_LIMIT_PCT
+    return pct > limitPct
         ? Optional.of(
             new Finding(
                 Code.GENERATOR_LIMITED,
@@ -218,7 +231,7 @@ public final class GeneratorChecks {
                     Locale.ROOT,
                     "the generator's busiest thread used %.0f%% of a CPU (limit %.0f%%), so latencies include queueing in the generator",
                     pct,
-                    BUSIEST_THREAD_LIMIT_PCT)))
+                    limitPct)))
         : Optional.empty();
   }
 

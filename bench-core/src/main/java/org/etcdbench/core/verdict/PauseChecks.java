@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.GeneratorPauses;
@@ -50,17 +51,16 @@ final class PauseChecks {
     }
     // members cannot have caused pauses during which the CPUs were idle
     double lostShare = new PauseEffect(row, IDLE_HOST_FLOOR_NS).shareOfMean();
-    return lostShare > GeneratorChecks.MATERIAL_SHARE && idleShare(row) > lostShare
+    return lostShare > GeneratorChecks.MATERIAL_SHARE && idleShares(row).min().orElse(0) > lostShare
         ? IDLE_HOST_FLOOR_NS
         : SHARED_HOST_FLOOR_NS;
   }
 
-  private static double idleShare(ScenarioResult row) {
+  /** For each run, the share of time in which the CPUs of the generator's machine were idle. */
+  static DoubleStream idleShares(ScenarioResult row) {
     return row.runs().stream()
         .flatMap(run -> run.observations().flatMap(Observations::machineUse).stream())
-        .mapToDouble(use -> 1 - (use.busyPct() + use.stolenPct()) / 100)
-        .min()
-        .orElse(0);
+        .mapToDouble(use -> 1 - (use.busyPct() + use.stolenPct()) / 100);
   }
 
   /** Empty if no pause was notable. */

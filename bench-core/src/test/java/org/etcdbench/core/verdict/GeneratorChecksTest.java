@@ -14,6 +14,7 @@ import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.InFlight;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.RunResult;
@@ -47,6 +48,7 @@ class GeneratorChecksTest {
   private static final ScheduleResult IN_TIME = new ScheduleResult(REQUESTS, REQUESTS, 2, 2, 0, 3);
 
   private double busiestPct = 20;
+  private double machineBusyPct = 50;
   private long serviceNs = SERVICE_NS;
   private long startDelayNs = 50_000;
   private List<String> membersHere = List.of();
@@ -89,7 +91,13 @@ class GeneratorChecksTest {
             ClusterSnapshot.NONE,
             ClusterSnapshot.NONE,
             iterations,
-            new Observations(List.of(), List.of(), null, null, null, membersHere),
+            new Observations(
+                List.of(),
+                List.of(),
+                null,
+                new MachineUse(2, machineBusyPct, 0),
+                null,
+                membersHere),
             List.of(new Finding(Code.SHARED_HOST, "m1 and m2 run on one machine")));
     return new ScenarioResult(scenario, List.of(run), new Verdict(List.of()));
   }
@@ -335,5 +343,21 @@ class GeneratorChecksTest {
     schedule = new ScheduleResult(1200, 1198, 338, 338, 0, 34);
 
     assertThat(findings(1)).extracting(Finding::code).contains(Code.OVERLOADED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "60, 95, false, true",
+    "60, 80, false, false",
+    "40, 95, false, false",
+    "60, 95, true, false"
+  })
+  void lowersTheThreadLimitIfOtherProgramsSaturateTheMachine(
+      double threadPct, double machinePct, boolean localMembers, boolean limited) {
+    busiestPct = threadPct;
+    machineBusyPct = machinePct;
+    membersHere = localMembers ? List.of("m1") : List.of();
+
+    assertThat(findings(1).stream().anyMatch(Finding::invalidates)).isEqualTo(limited);
   }
 }
