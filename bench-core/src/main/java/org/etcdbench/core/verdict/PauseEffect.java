@@ -133,7 +133,17 @@ final class PauseEffect implements DelayEffect {
         LatencySums.of(
             latency,
             ns -> ns <= lowerNs ? shareDelayed(Math.max((double) floorNs, lowerNs - ns)) : 0);
-    return below + UNCERTAINTY_FACTOR * pushedAbove > percentile / 100 * latency.count();
+    return below + UNCERTAINTY_FACTOR * pushedAbove > percentile / 100 * latency.count()
+        || explainsTail(percentile, measuredNs - lowerNs);
+  }
+
+  /**
+   * The burst after a pause delays requests further, so it suffices that pauses reach half of the
+   * distance from the median to the percentile.
+   */
+  private boolean explainsTail(double percentile, double materialNs) {
+    double halfNs = (latency.percentileNs(percentile) - latency.percentileNs(50)) / 2;
+    return halfNs > materialNs && shareDelayed(halfNs) > 1 - percentile / 100;
   }
 
   private double shareDelayed(double delayNs) {
