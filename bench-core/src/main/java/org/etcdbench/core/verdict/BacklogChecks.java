@@ -92,7 +92,11 @@ final class BacklogChecks {
       double samplingError = STANDARD_ERRORS * inFlight().map(InFlight::standardError).orElse(0.0);
       double usual = meanInFlight() + samplingError;
       double normal = Math.max(NORMAL_SHARE * schedule.due(), dueIn(NORMAL_NS));
-      return inCluster() > Math.max(GROWTH_FACTOR * usual, withChance(usual) + normal)
+      // a growing backlog raises the mean too, so a material one gets no allowance above the mean
+      boolean material =
+          inCluster() > Math.max(2 * normal, GeneratorChecks.MATERIAL_SHARE * schedule.due());
+      return inCluster()
+              > Math.max(GROWTH_FACTOR * usual, withChance(usual) + (material ? 0 : normal))
           || unsent() - inGenerator() > withChance(normal);
     }
 

@@ -47,6 +47,7 @@ class GeneratorChecksTest {
 
   private static final ScheduleResult IN_TIME = new ScheduleResult(REQUESTS, REQUESTS, 2, 2, 0, 3);
 
+  private long windowNs = WINDOW_NS;
   private double busiestPct = 20;
   private double machineBusyPct = 50;
   private long serviceNs = SERVICE_NS;
@@ -110,12 +111,12 @@ class GeneratorChecksTest {
             latency(serviceNs),
             latency(startDelayNs));
     GeneratorResult generator =
-        new GeneratorResult(WINDOW_NS, WINDOW_NS / 4, busiestPct, REQUESTS, inFlight, of);
+        new GeneratorResult(windowNs, windowNs / 4, busiestPct, REQUESTS, inFlight, of);
     return new IterationResult(
         IterationResult.Kind.MEASUREMENT,
         index,
         Instant.EPOCH,
-        WINDOW_NS,
+        windowNs,
         List.of(ok),
         Map.of(),
         0,
@@ -359,5 +360,14 @@ class GeneratorChecksTest {
     membersHere = localMembers ? List.of("m1") : List.of();
 
     assertThat(findings(1).stream().anyMatch(Finding::invalidates)).isEqualTo(limited);
+  }
+
+  @Test
+  void findsAnOverloadOfAnEighthInAShortWindow() {
+    windowNs = 2_000_000_000L;
+    inFlight = new InFlight(361, 79, 2.2, 0);
+    schedule = new ScheduleResult(1200, 1200, 144, 144, 0, 20);
+
+    assertThat(findings(1)).extracting(Finding::code).contains(Code.OVERLOADED);
   }
 }
