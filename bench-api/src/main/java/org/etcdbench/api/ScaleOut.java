@@ -1,5 +1,7 @@
 package org.etcdbench.api;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +19,6 @@ import org.etcdbench.report.scaleout.NewMembers;
 
 /** The cluster sizes and new members for {@link Result#predict}. Immutable. */
 public final class ScaleOut {
-  private static final double NS_PER_MS = 1e6;
 
   private final List<Integer> sizes;
   private final List<Double> syncMs;

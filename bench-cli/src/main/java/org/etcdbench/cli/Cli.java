@@ -14,7 +14,7 @@ import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.internal.Units;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.Model.CommandSpec;
@@ -73,7 +73,7 @@ final class Cli {
       // by now what took it is free again
       err.println(
           "out of memory: this command needs more than the "
-              + ByteSizes.format(Runtime.getRuntime().maxMemory())
+              + Units.bytes(Runtime.getRuntime().maxMemory())
               + " of Java heap available; increase the heap, for example with ETCD_BENCH_JAVA_OPTS=-Xmx2g");
       code = ExitCode.FAILED;
     }

@@ -73,6 +73,7 @@ class ArchitectureTest {
                 .and(
                     resideInAnyPackage(
                             REPORT,
+                            "org.etcdbench.core.internal",
                             "org.etcdbench.core.result",
                             "org.etcdbench.core.result.log",
                             "org.etcdbench.core.result.member",

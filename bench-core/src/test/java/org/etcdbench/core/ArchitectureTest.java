@@ -53,7 +53,7 @@ class ArchitectureTest {
 
   /** Classes in this package, and only in it unless it ends with "..", know these of core alone. */
   private static ArchRule knows(String part, String... others) {
-    List<String> allowed = new ArrayList<>(List.of(in(part)));
+    List<String> allowed = new ArrayList<>(List.of(in(part), in("internal")));
     Stream.of(others).map(ArchitectureTest::in).forEach(allowed::add);
     return noClasses()
         .that()
@@ -381,6 +381,7 @@ class ArchitectureTest {
         .extracting(type -> type.getPackageName().substring(CORE.length()))
         .isSubsetOf(
             "",
+            ".internal",
             ".time",
             ".text",
             ".access",

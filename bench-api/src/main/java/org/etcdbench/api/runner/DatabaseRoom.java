@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.cluster.ssh.HostNeeds;
 import org.etcdbench.core.disturb.Action;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.CpuDemand;
@@ -17,7 +18,6 @@ import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * Refuses a {@code db-size} that does not fit. etcd maps its whole database into memory, so a run
@@ -60,7 +60,7 @@ record DatabaseRoom(
     plan.scenarios().forEach(DatabaseRoom::requireOwnKeysFit);
     Database largest = Collections.max(databases, Comparator.comparingLong(Database::sizeBytes));
     int members = membersAtOnce(plan);
-    String forMembers = " for " + Decimals.count(members, "member");
+    String forMembers = " for " + Units.count(members, "member");
     double built = databases.stream().mapToDouble(Database::sizeBytes).sum();
     require(
         largest,
@@ -136,7 +136,7 @@ record DatabaseRoom(
                     "the keys of test "
                         + test.id()
                         + " take at least "
-                        + ByteSizes.format(ownBytes)
+                        + Units.bytes(ownBytes)
                         + ", which does not fit in db-size "
                         + ByteSizes.exact(database.sizeBytes())
                         + (database.freePct() == 0 ? "" : " with " + database.freePct() + "% free")
@@ -152,11 +152,11 @@ record DatabaseRoom(
           "db-size "
               + ByteSizes.exact(database.sizeBytes())
               + " needs "
-              + ByteSizes.format((long) bytes)
+              + Units.bytes((long) bytes)
               + " "
               + what
               + ", but only "
-              + ByteSizes.format(limit.getAsLong())
+              + Units.bytes(limit.getAsLong())
               + " "
               + advice);
     }

@@ -3,16 +3,15 @@ package org.etcdbench.api.runner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.text.BuiltInProfiles;
-import org.etcdbench.report.digits.Amounts;
 
 /** The light load that a built-in profile puts on an existing cluster unless the user sets one. */
 final class GentleLoad {
@@ -88,19 +87,19 @@ final class GentleLoad {
     LoadFootprint.Peak peak = footprint.peak();
     List<String> excess = new ArrayList<>();
     if (peak.connections() > MAX_CONNECTIONS) {
-      excess.add(Amounts.number(peak.connections()) + " connections");
+      excess.add(Units.number(peak.connections()) + " connections");
     }
     if (peak.watchers() > MAX_WATCHERS) {
-      excess.add(Amounts.number(peak.watchers()) + " watchers");
+      excess.add(Units.number(peak.watchers()) + " watchers");
     }
     if (peak.leases() > MAX_LEASES) {
-      excess.add(Amounts.number(peak.leases()) + " leases");
+      excess.add(Units.number(peak.leases()) + " leases");
     }
     if (peak.bytesPerSec() > MAX_BYTES_PER_SEC) {
-      excess.add(ByteSizes.format((long) peak.bytesPerSec()) + "/s of data");
+      excess.add(Units.bytes((long) peak.bytesPerSec()) + "/s of data");
     }
     if (footprint.prefill().largestBytes() > MAX_PREFILL_BYTES) {
-      excess.add("a prefill of " + ByteSizes.format(footprint.prefill().largestBytes()));
+      excess.add("a prefill of " + Units.bytes(footprint.prefill().largestBytes()));
     }
     return excess;
   }

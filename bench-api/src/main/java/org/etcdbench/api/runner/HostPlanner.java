@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ssh.SshSettings;
 import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.DriverKind;
-import org.etcdbench.report.digits.Decimals;
 
 /** Adapts a plan to members on the user's hosts, and refuses what hosts cannot do. */
 record HostPlanner(Site.Hosts site) {
@@ -100,11 +100,11 @@ record HostPlanner(Site.Hosts site) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "This starts etcd on "
-            + Decimals.count(ssh.hosts().size(), "host")
+            + Units.count(ssh.hosts().size(), "host")
             + " ("
             + ssh.names()
             + ") and loads their CPUs, disks and network for about "
-            + Decimals.count(Math.max(1, expected.plusSeconds(30).toMinutes()), "minute")
+            + Units.count(Math.max(1, expected.plusSeconds(30).toMinutes()), "minute")
             + ".");
     lines.add(
         "Members listen on ports "

@@ -11,17 +11,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.cluster.QuotaLimits;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.probe.LatencyLimit;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.WriteForecast;
 import org.etcdbench.core.scenario.ApiServers;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * Announces what an experiment will do to an existing cluster, before anything is written.
@@ -41,12 +40,12 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             : ", or "
                 + worstCase.time()
                 + " if "
-                + Decimals.count(plan.maxReplacements(), "spoiled run")
+                + Units.count(plan.maxReplacements(), "spoiled run")
                 + " of every test must be replaced";
     return worstCase.lines(
-        Decimals.count(tests, "test")
+        Units.count(tests, "test")
             + " x "
-            + Decimals.count(plan.runs(), "run")
+            + Units.count(plan.runs(), "run")
             + ", "
             + rate()
             + "; about "
@@ -105,11 +104,11 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
           "Prefill: "
               + count((double) prefill.keys())
               + " keys, "
-              + ByteSizes.format(prefill.bytes())
+              + Units.bytes(prefill.bytes())
               + ", at up to "
               + count(prefill.keysPerSec())
               + " keys/s and "
-              + ByteSizes.format((long) prefill.bytesPerSec())
+              + Units.bytes((long) prefill.bytesPerSec())
               + "/s");
     }
     apiServers().ifPresent(lines::add);
@@ -144,7 +143,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
   private String members() {
     List<MemberStatus> members = cluster.statuses();
     return "Cluster: "
-        + Decimals.count(cluster.size(), "member")
+        + Units.count(cluster.size(), "member")
         + (members.size() == cluster.size()
             ? ""
             : ", of which " + members.size() + (members.size() == 1 ? " is used" : " are used"))
@@ -163,7 +162,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
       rates.add(most + count(peak.requestsPerSec()) + " requests/s");
     }
     if (peak.clients() > 0) {
-      rates.add("full speed with " + most + Decimals.count((int) peak.clients(), "client"));
+      rates.add("full speed with " + most + Units.count((int) peak.clients(), "client"));
     }
     return String.join(", and ", rates);
   }
@@ -176,7 +175,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
   private String peak() {
     LoadFootprint.Peak peak = footprint.peak();
     return "Peak: "
-        + Decimals.count((int) peak.connections(), "connection")
+        + Units.count((int) peak.connections(), "connection")
         + (peak.watchers() == 0
             ? ""
             : ", "
@@ -186,7 +185,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
                 + " events/s)")
         + (peak.leases() == 0 ? "" : ", " + count(peak.leases()) + " leases")
         + ", about "
-        + ByteSizes.format((long) peak.bytesPerSec())
+        + Units.bytes((long) peak.bytesPerSec())
         + "/s of data";
   }
 
@@ -197,7 +196,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
           + "% of its quota";
     }
     WriteForecast forecast = WriteForecast.of(plan);
-    String growth = ByteSizes.format(forecast.bytes()) + " in each member's database";
+    String growth = Units.bytes(forecast.bytes()) + " in each member's database";
     return footprint.raftEntries().isPresent()
         ? "Writes: at most "
             + count((double) footprint.raftEntries().getAsLong())

@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunGoal;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.KeyFigure;
 
 /** How close the headline of a result is to a precision. */
@@ -101,7 +101,7 @@ public final class PrecisionStatus {
             + target()
             + (reached() ? " reached" : " not reached")
             + " after "
-            + Decimals.count(runs, "run")
+            + Units.count(runs, "run")
             + ". ";
     if (runsNeeded.isEmpty()) {
       return outcome
@@ -118,7 +118,7 @@ public final class PrecisionStatus {
             .map(
                 figure ->
                     "Widest interval: ±"
-                        + Decimals.format(halfWidthPct(figure), 1)
+                        + Units.fixed(halfWidthPct(figure), 1)
                         + "% ("
                         + figure.name()
                         + ").")
@@ -126,7 +126,7 @@ public final class PrecisionStatus {
     if (reached()) {
       return outcome + widest;
     }
-    String more = Decimals.count(runsNeeded.getAsInt() - runs, "more run");
+    String more = Units.count(runsNeeded.getAsInt() - runs, "more run");
     return outcome
         + widest
         + (narrow(figures)

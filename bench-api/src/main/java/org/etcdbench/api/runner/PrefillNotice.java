@@ -1,8 +1,8 @@
 package org.etcdbench.api.runner;
 
 import java.util.function.Consumer;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.RunListener;
-import org.etcdbench.core.scenario.ByteSizes;
 
 /** Reports a long prefill as lines of progress. */
 record PrefillNotice(Consumer<String> progress) implements RunListener {
@@ -12,7 +12,7 @@ record PrefillNotice(Consumer<String> progress) implements RunListener {
   public void prefilling(long doneBytes, long totalBytes) {
     progress.accept(
         "Writing "
-            + ByteSizes.format(totalBytes)
+            + Units.bytes(totalBytes)
             + " of initial data"
             + (doneBytes == 0 ? "" : ": " + PERCENT * doneBytes / totalBytes + "%"));
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.RunGoal;
@@ -17,7 +18,6 @@ import org.etcdbench.core.run.RepeatedBenchmark;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.scenario.Durations;
-import org.etcdbench.report.digits.Decimals;
 
 /** Plans a run that has a goal or continues a result. */
 final class RepetitionPlanner {
@@ -75,7 +75,7 @@ final class RepetitionPlanner {
 
   private void requireSomethingToAdd(Resumption resumed) {
     int before = bounds.before();
-    String has = Decimals.count(before, "run") + " per test";
+    String has = Units.count(before, "run") + " per test";
     boolean complete = resumed.stored().status() == BenchResult.Status.COMPLETE;
     if (asked.goal().isEmpty() && complete && plan.runs() <= before) {
       throw resumed.refusal(
@@ -166,7 +166,7 @@ final class RepetitionPlanner {
                     "Resuming "
                         + resumed.stored().id()
                         + " after "
-                        + Decimals.count(bounds.before(), "finished run")
+                        + Units.count(bounds.before(), "finished run")
                         + " per test"));
     asked
         .goal()

@@ -8,14 +8,13 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.cluster.ssh.HostNeeds;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.HostProbe;
 import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * Refuses a plan that cannot fit on this machine. Its estimates are lower bounds, so it refuses
@@ -69,7 +68,7 @@ record ResourceCheck(
   private void requireRoom(Scenario test, OptionalLong quotaBytes) {
     double database = databaseBytes(test);
     double index = indexBytes(test);
-    String members = " for " + Decimals.count(test.members(), "member");
+    String members = " for " + Units.count(test.members(), "member");
     require(
         test,
         database * test.members(),
@@ -117,11 +116,11 @@ record ResourceCheck(
           "test "
               + test.id()
               + " needs "
-              + ByteSizes.format((long) bytes)
+              + Units.bytes((long) bytes)
               + " "
               + what
               + ", but only "
-              + ByteSizes.format(limit.getAsLong())
+              + Units.bytes(limit.getAsLong())
               + " "
               + advice);
     }

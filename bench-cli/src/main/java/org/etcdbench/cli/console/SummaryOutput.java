@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.CapacityText;
 import org.etcdbench.report.format.DisturbText;
 import org.etcdbench.report.format.ReportFormats;
@@ -142,7 +142,7 @@ public final class SummaryOutput {
             + ResultCommand.quoted(screen.program())
             + " report --full "
             + ResultCommand.quoted(directory.toString())
-            + (summary.notes() == 0 ? "" : "  (" + Decimals.count(summary.notes(), "note") + ")"));
+            + (summary.notes() == 0 ? "" : "  (" + Units.count(summary.notes(), "note") + ")"));
     out.flush();
   }
 }

@@ -6,13 +6,12 @@ import java.util.Locale;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.capacity.Bounds;
 import org.etcdbench.core.capacity.Proposal;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.table.CapacityWords;
 
 /** Prints each trial with its reason and outcome. */
@@ -42,7 +41,7 @@ final class CapacityProgress implements CapacityListener, RunListener {
             "Search %d of %d: %s, %s to %s",
             position,
             total,
-            Decimals.count(scenario.members(), "member"),
+            Units.count(scenario.members(), "member"),
             scenario.operation().label(),
             scenario.target().label()));
   }
@@ -50,7 +49,7 @@ final class CapacityProgress implements CapacityListener, RunListener {
   @Override
   public void trialStarted(Proposal trial, Bounds soFar) {
 
-    say("Trying " + Amounts.number(trial.perSec()) + "/s " + CapacityWords.reason(trial.reason()));
+    say("Trying " + Units.number(trial.perSec()) + "/s " + CapacityWords.reason(trial.reason()));
   }
 
   @Override
@@ -59,9 +58,9 @@ final class CapacityProgress implements CapacityListener, RunListener {
         "  "
             + CapacityWords.verdict(trial)
             + String.format(Locale.ROOT, " after %.0f s", trial.seconds())
-            + trial.p99().map(ms -> ", p99 " + Amounts.time(ms)).orElse("")
+            + trial.p99().map(ms -> ", p99 " + Units.time(ms)).orElse("")
             + ", "
-            + Decimals.percent(trial.latePct(), 2)
+            + Units.percent(trial.latePct(), 2)
             + " late");
   }
 

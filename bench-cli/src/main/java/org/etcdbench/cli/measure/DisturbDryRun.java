@@ -7,10 +7,10 @@ import java.util.Map;
 import org.etcdbench.api.runner.RunPreview;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.disturb.Script;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.DisturbAnswer;
 
 /** Prints the load and the events that {@code disturb} would run. */
@@ -32,15 +32,15 @@ final class DisturbDryRun {
     out.println(
         plan.source().name()
             + ": "
-            + Decimals.count(events.size(), "event")
+            + Units.count(events.size(), "event")
             + " x "
-            + Decimals.count(disturb.runs(), "run")
+            + Units.count(disturb.runs(), "run")
             + (disturb.byDatabase().size() > 1
                 ? " x " + disturb.byDatabase().size() + " databases"
                 : "")
             + (names.size() > 1 ? " x " + names.size() + " configurations" : "")
             + " on "
-            + Decimals.count(plan.sizes().get(0), "member")
+            + Units.count(plan.sizes().get(0), "member")
             + ", about "
             + Clock.text(preview.expected()));
     for (int i = 0; i < names.size(); i++) {
@@ -68,7 +68,7 @@ final class DisturbDryRun {
     out.println(
         preview.plan().source().name()
             + ": observe "
-            + Decimals.count(preview.plan().sizes().get(0), "member")
+            + Units.count(preview.plan().sizes().get(0), "member")
             + " for "
             + Clock.text(length)
             + ", without events");

@@ -3,13 +3,13 @@ package org.etcdbench.cli.measure;
 import java.time.Duration;
 import java.util.List;
 import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Database;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.DisturbAnswer;
 
 /**
@@ -38,7 +38,7 @@ record DisturbProgress(RunSession session, List<String> variants)
         + " with values of "
         + ByteSizes.exact(database.valueSizeBytes())
         + ", "
-        + Decimals.count(database.history(), "revision")
+        + Units.count(database.history(), "revision")
         + " per key and "
         + database.freePct()
         + "% free";

@@ -13,9 +13,9 @@ import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.CapacityListener;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.DisturbComparisonText;
 import org.etcdbench.report.format.DisturbJson;
 import org.etcdbench.report.format.StorageJson;
@@ -53,7 +53,7 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
   int run(Runner runner, List<String> names) throws ClusterException, InterruptedException {
     if (!runner.preview().plan().source().script().isEmpty() && !session.cluster().existing()) {
       session.say(
-          Decimals.count(runner.preview().plan().source().script().size(), "event")
+          Units.count(runner.preview().plan().source().script().size(), "event")
               + ", about "
               + Clock.text(runner.preview().expected())
               + " in total");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Consistency;
@@ -17,7 +18,6 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.digits.Decimals;
 
 /** Prints what a plan would run, and for how long. */
 final class DryRun {
@@ -46,9 +46,9 @@ final class DryRun {
         Locale.ROOT,
         "%s: %s x %s = %s, about %s%n%n",
         plan.source().name(),
-        Decimals.count(plan.scenarios().size(), "test"),
-        Decimals.count(plan.runs(), "run"),
-        Decimals.count((long) plan.scenarios().size() * plan.runs(), "run"),
+        Units.count(plan.scenarios().size(), "test"),
+        Units.count(plan.runs(), "run"),
+        Units.count((long) plan.scenarios().size() * plan.runs(), "run"),
         Clock.text(expected));
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));

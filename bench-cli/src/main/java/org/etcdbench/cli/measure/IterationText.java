@@ -1,5 +1,7 @@
 package org.etcdbench.cli.measure;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.util.Locale;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ScheduleResult;
@@ -9,7 +11,6 @@ import org.etcdbench.report.metric.Metrics;
 
 /** What an iteration measured, in a line. */
 final class IterationText {
-  private static final double NS_PER_MS = 1e6;
 
   private IterationText() {}
 

@@ -1,5 +1,7 @@
 package org.etcdbench.cli.measure;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -39,7 +41,6 @@ final class LiveMetrics implements RunListener, AutoCloseable {
   private static final Pattern ADDRESS = Pattern.compile("(?:(\\[.+]|[^:/]*):)?(\\d{1,5})");
   private static final int LAST_PORT = 65_535;
   private static final List<String> PHASES = List.of("preparing", "warmup", "measurement", "done");
-  private static final double NS_PER_S = 1e9;
 
   /** Prometheus' own interval between scrapes, and a little. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(65);

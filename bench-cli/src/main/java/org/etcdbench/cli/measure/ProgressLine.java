@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
@@ -19,8 +20,6 @@ import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Summary;
@@ -211,8 +210,8 @@ final class ProgressLine implements RunListener {
     if (measured.okCount() == 0) {
       return measured.errors() > 0 ? ": no request succeeded" : ": nothing was measured";
     }
-    double p99Ms = Metrics.LATENCY_P99.ifSupported(measured) / Decimals.NS_PER_MS;
-    return String.format(Locale.ROOT, ": %s requests/s", Amounts.number(measured.okPerSec()))
-        + (Double.isNaN(p99Ms) ? "" : ", p99 " + Amounts.time(p99Ms));
+    double p99Ms = Metrics.LATENCY_P99.ifSupported(measured) / Units.NS_PER_MS;
+    return String.format(Locale.ROOT, ": %s requests/s", Units.number(measured.okPerSec()))
+        + (Double.isNaN(p99Ms) ? "" : ", p99 " + Units.time(p99Ms));
   }
 }

@@ -19,13 +19,13 @@ import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparability;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowPattern;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.format.ComparisonText;
 import org.etcdbench.report.summary.CapacityChange;
@@ -157,7 +157,7 @@ public final class CompareCommand implements Callable<Integer> {
     int alone = several ? comparison.alone().size() : 0;
     out.println();
     if (alone > 0) {
-      out.println("Not compared: " + Decimals.count(alone, "test") + " found in only one result.");
+      out.println("Not compared: " + Units.count(alone, "test") + " found in only one result.");
     }
     out.println("Details: run the same command with --full");
   }

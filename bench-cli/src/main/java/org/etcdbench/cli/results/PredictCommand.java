@@ -1,5 +1,7 @@
 package org.etcdbench.cli.results;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -63,7 +65,6 @@ public final class PredictCommand implements Callable<Integer> {
   private static final String SYNC = "--sync";
   private static final String ROUND_TRIP = "--round-trip";
   private static final String MARKDOWN = "--markdown";
-  private static final double NS_PER_MS = 1e6;
 
   private final Surroundings surroundings;
 

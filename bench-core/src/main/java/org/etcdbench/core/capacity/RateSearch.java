@@ -1,5 +1,7 @@
 package org.etcdbench.core.capacity;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,8 +56,6 @@ public final class RateSearch implements Search {
 
   /** Poisson arrivals may fall short of the expected number of requests. */
   private static final double REQUESTS_MARGIN = 1.25;
-
-  private static final double NS_PER_S = 1e9;
 
   /** A confirmation that misses is repeated at a rate that is lower by at least this factor. */
   private static final double CONFIRMATION_STEP = 1.15;

@@ -1,5 +1,7 @@
 package org.etcdbench.core.capacity;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +23,6 @@ public final class RequestTally {
 
   /** Late requests that lie less than half a second apart are one episode. */
   private static final int SLOTS_BETWEEN = 10;
-
-  private static final double NS_PER_S = 1e9;
 
   private final List<Criterion> criteria;
   private final AtomicIntegerArray due;

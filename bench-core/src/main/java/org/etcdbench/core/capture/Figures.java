@@ -3,7 +3,7 @@ package org.etcdbench.core.capture;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Locale;
-import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.internal.Units;
 
 /** Figures as profiles have them. */
 final class Figures {
@@ -23,6 +23,6 @@ final class Figures {
 
   /** In the unit that fits. */
   static String bytes(long bytes) {
-    return ByteSizes.format(bytes);
+    return Units.bytes(bytes);
   }
 }

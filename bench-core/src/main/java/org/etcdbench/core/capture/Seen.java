@@ -1,5 +1,7 @@
 package org.etcdbench.core.capture;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +31,6 @@ record Seen(
     @Nullable ClientCalls callsOrNull,
     List<String> remarks,
     boolean interrupted) {
-  private static final double NS_PER_S = 1e9;
 
   Seen {
     sets = List.copyOf(sets);

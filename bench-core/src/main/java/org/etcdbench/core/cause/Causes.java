@@ -1,5 +1,7 @@
 package org.etcdbench.core.cause;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -24,7 +26,6 @@ import org.etcdbench.core.scenario.OpenLoad;
  * nothing then.
  */
 public final class Causes {
-  private static final double NS_PER_MS = 1e6;
 
   /** What looks for one kind of cause; tells its evidence if it finds it. */
   private record Rule(Kind kind, Function<Evidence, Optional<String>> look) {}

@@ -1,5 +1,6 @@
 package org.etcdbench.core.cause;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
 import static org.etcdbench.core.result.Indicator.APPLY_BUSY_PCT;
 import static org.etcdbench.core.result.Indicator.COMMIT_P99_MS;
 import static org.etcdbench.core.result.Indicator.FSYNC_BUSY_PCT;
@@ -71,7 +72,6 @@ final class Evidence {
   static final double NETWORK_LIMIT_PCT = 50;
 
   private static final double PERCENT = 100;
-  private static final double NS_PER_MS = 1e6;
   private static final Set<Code> MEMBERS =
       Set.of(Code.MEMBER_LOST, Code.MEMBER_RESTARTED, Code.MEMBER_SILENT);
   private static final String FULL = "database space exceeded";

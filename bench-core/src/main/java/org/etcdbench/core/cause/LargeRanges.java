@@ -3,7 +3,7 @@ package org.etcdbench.core.cause;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Mix;
@@ -41,9 +41,7 @@ final class LargeRanges {
     return answers.stream()
         .max(Comparator.comparingDouble(Answers::all))
         .filter(most -> large > MOST_OF_ALL * all)
-        .map(
-            most ->
-                "large range responses, " + ByteSizes.format(Math.round(most.bytes())) + " each");
+        .map(most -> "large range responses, " + Units.bytes(Math.round(most.bytes())) + " each");
   }
 
   private static Answers answers(Mix mix, Call call) {

@@ -1,5 +1,7 @@
 package org.etcdbench.core.cause;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +23,6 @@ final class QuorumEvidence {
 
   /** A leader with a slow disk synced 84% to 88% of the time under 100 clients. */
   private static final double SYNCING_SHARE = 0.75;
-
-  private static final double MS_PER_SEC = 1e3;
 
   private final int allRuns;
   private final List<QuorumRun> runs;
@@ -47,7 +47,7 @@ final class QuorumEvidence {
         run.leader().histogram(MetricNames.WAL_FSYNC).map(MetricReading.Histogram::sum).orElse(0.0);
     return SlowMembers.in(List.of(run.quorum())).disks().equals(Set.of(leader.name()))
         && leader.syncMs() < run.latencyMs() / 2
-        && syncingSec * MS_PER_SEC < SYNCING_SHARE * run.leader().elapsed().toMillis();
+        && syncingSec * MS_PER_S < SYNCING_SHARE * run.leader().elapsed().toMillis();
   }
 
   /** The members whose disks are a cause; empty if they are not. */

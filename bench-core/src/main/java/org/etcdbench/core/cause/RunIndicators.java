@@ -1,5 +1,8 @@
 package org.etcdbench.core.cause;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -23,8 +26,6 @@ import org.etcdbench.core.result.RunResult;
 
 /** Draws the indicators from one run. */
 final class RunIndicators {
-  private static final double MS_PER_S = 1e3;
-  private static final double NS_PER_S = 1e9;
   private static final double PERCENT = 100;
   private static final double P99 = 0.99;
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.cluster;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import io.etcd.jetcd.api.RangeResponse;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,7 +25,6 @@ record ReadTimes(MemberLinks links, Time time) {
 
   private static final Duration READ_LIMIT = Duration.ofMillis(1_500);
   private static final Duration BUDGET = Duration.ofSeconds(1);
-  private static final double NS_PER_MS = 1e6;
 
   /** Empty if a member does not respond, or the leader is not among the links. */
   Optional<RoundTrips> measure(String leader) throws InterruptedException {

@@ -1,5 +1,7 @@
 package org.etcdbench.core.coordination;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class MassExpiry implements AutoCloseable {
   /** As many puts as a transaction may have, with room to spare. */
   private static final int AT_A_TIME = 100;
-
-  private static final double NS_PER_S = 1e9;
 
   private final Coordinator coordinator;
   private final List<Coordinator> renewers;

@@ -1,5 +1,7 @@
 package org.etcdbench.core.coordination;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.etcdbench.core.driver.coordination.Coordinator;
@@ -11,7 +13,6 @@ import org.etcdbench.core.time.Time;
  * and then does nothing, not even let go.
  */
 final class Takeover {
-  private static final double NS_PER_S = 1e9;
 
   private final Coordinator coordinator;
   private final Terms terms;

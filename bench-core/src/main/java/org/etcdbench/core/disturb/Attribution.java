@@ -1,5 +1,8 @@
 package org.etcdbench.core.disturb;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -49,9 +52,6 @@ public final class Attribution {
 
   /** The machine became busier if the generator's pauses take this much more of the time. */
   private static final double BUSIER_SHARE = 0.02;
-
-  private static final double NS_PER_MS = 1e6;
-  private static final double NS_PER_S = 1e9;
 
   private final RequestLog log;
   private final Symptoms symptoms;

@@ -1,5 +1,8 @@
 package org.etcdbench.core.disturb;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,8 +56,6 @@ public record Impacts(Operation operation, RequestLog log) {
 
   private static final Duration LEAST_MEANWHILE = Duration.ofSeconds(10);
   private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
-  private static final double NS_PER_MS = 1e6;
-  private static final double NS_PER_S = 1e9;
 
   /**
    * Of a step.

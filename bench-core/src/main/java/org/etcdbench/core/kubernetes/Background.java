@@ -1,5 +1,7 @@
 package org.etcdbench.core.kubernetes;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.util.ArrayDeque;
@@ -25,8 +27,6 @@ final class Background implements AutoCloseable {
 
   /** A compaction keeps this much history, so that a watcher that lags behind is not canceled. */
   private static final int KEPT_SECONDS = 20;
-
-  private static final double NS_PER_S = 1e9;
 
   private final List<ApiServer> servers;
   private final boolean periodic;

@@ -1,5 +1,7 @@
 package org.etcdbench.core.load;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the loops of a run, which share its requests: none of them sends one again. */
 public final class Loops {
-  private static final double NS_PER_S = 1e9;
 
   private final Time time;
   private final Scenario scenario;

@@ -1,5 +1,7 @@
 package org.etcdbench.core.observe;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.util.List;
 import java.util.Locale;
 
@@ -13,7 +15,6 @@ import java.util.Locale;
  */
 public record CpuThrottling(
     List<String> processes, double limitCpus, double throttledPct, long throttledNs) {
-  private static final double NS_PER_S = 1e9;
 
   public CpuThrottling {
     processes = List.copyOf(processes);

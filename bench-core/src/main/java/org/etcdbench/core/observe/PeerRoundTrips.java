@@ -1,5 +1,7 @@
 package org.etcdbench.core.observe;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,6 @@ public final class PeerRoundTrips {
   private static final int FEWEST_REPORTS = 4;
 
   private static final int REPORTS_UNTIL_SETTLED = 20;
-  private static final double MS_PER_SEC = 1e3;
 
   private PeerRoundTrips() {}
 
@@ -44,9 +45,7 @@ public final class PeerRoundTrips {
           .filter(reports -> reports.count() >= PROBERS * FEWEST_REPORTS)
           .map(
               reports ->
-                  MS_PER_SEC
-                      * reports.mean().orElseThrow()
-                      / settledShare(reports.count() / PROBERS))
+                  MS_PER_S * reports.mean().orElseThrow() / settledShare(reports.count() / PROBERS))
           .ifPresent(
               ms -> limited.computeIfPresent(member.name(), (name, own) -> Math.min(own, ms)));
     }

@@ -1,7 +1,7 @@
 package org.etcdbench.core.observe;
 
 import java.time.Instant;
-import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.internal.Units;
 
 /**
  * How far the database that is nearest to its quota may still grow, as the watch last saw it.
@@ -25,11 +25,11 @@ public record Room(String member, long sizeBytes, long stopAtBytes, long askedNs
     return "the database of "
         + member
         + " was "
-        + ByteSizes.format(sizeBytes)
+        + Units.bytes(sizeBytes)
         + " at "
         + askedAt
         + "; the load stops at "
-        + ByteSizes.format(stopAtBytes)
+        + Units.bytes(stopAtBytes)
         + " to stay below the quota";
   }
 }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
-import org.etcdbench.core.scenario.ByteSizes;
 
 /** Sees from what members say of themselves that there is an alarm, or that space runs out. */
 final class SpaceWatch {
@@ -71,7 +71,7 @@ final class SpaceWatch {
             alarm.memberId(),
             now,
             status.name(),
-            ByteSizes.format(status.dbSizeBytes())));
+            Units.bytes(status.dbSizeBytes())));
   }
 
   private Optional<Trouble> nearQuota(MemberStatus status, Instant now) {

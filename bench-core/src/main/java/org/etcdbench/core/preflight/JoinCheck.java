@@ -1,5 +1,8 @@
 package org.etcdbench.core.preflight;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_MB;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
@@ -36,8 +39,6 @@ public final class JoinCheck {
   private static final double TIMES = 2;
 
   private static final double MUCH_FREE = 0.3;
-  private static final double BYTES_PER_MB = 1e6;
-  private static final double NS_PER_S = 1e9;
 
   private JoinCheck() {}
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.preflight;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.Optional;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
@@ -23,7 +25,6 @@ final class LifetimeChecks {
   private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
   private static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
   private static final double FILES_SHARE = 0.8;
-  private static final double NS_PER_SEC = 1e9;
 
   private LifetimeChecks() {}
 
@@ -83,7 +84,7 @@ final class LifetimeChecks {
   }
 
   private static String text(double sec) {
-    return SortedTimes.text(Math.round(sec * NS_PER_SEC));
+    return SortedTimes.text(Math.round(sec * NS_PER_S));
   }
 
   /** How long ago a member started, to be put behind a word; empty if it does not say. */

@@ -1,5 +1,8 @@
 package org.etcdbench.core.preflight;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -21,9 +24,6 @@ public final class MemberChecks {
 
   /** The default of etcdctl's {@code --dial-timeout}. */
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
-
-  private static final double NS_PER_MS = 1e6;
-  private static final double NS_PER_S = 1e9;
 
   private final RoundTripProbe roundTrips;
   private final ClockProbe clocks;

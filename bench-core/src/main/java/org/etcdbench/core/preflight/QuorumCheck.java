@@ -1,5 +1,7 @@
 package org.etcdbench.core.preflight;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +30,6 @@ record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
 
   /** A member's first syncs create its files, and take longer. */
   private static final int FEWEST_SYNCS = 50;
-
-  private static final double MS_PER_SEC = 1e3;
 
   Check check(ControlPlane control) throws InterruptedException {
     Optional<MemberStatus> leader =
@@ -103,7 +103,7 @@ record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
   }
 
   private static double meanMs(Optional<MetricReading.Histogram> histogram) {
-    return MS_PER_SEC * histogram.map(known -> known.mean().orElse(0)).orElse(0.0);
+    return MS_PER_S * histogram.map(known -> known.mean().orElse(0)).orElse(0.0);
   }
 
   private static Check check(Check.Verdict verdict, String found) {

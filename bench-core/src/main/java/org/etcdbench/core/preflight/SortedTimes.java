@@ -1,12 +1,13 @@
 package org.etcdbench.core.preflight;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.internal.Units.NS_PER_US;
+
 import java.util.Arrays;
 import java.util.Locale;
 
 /** Measured durations, in order. */
 final class SortedTimes {
-  private static final double NS_PER_US = 1e3;
-  private static final double NS_PER_MS = 1e6;
 
   private final long[] ns;
 

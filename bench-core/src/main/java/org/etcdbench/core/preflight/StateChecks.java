@@ -14,13 +14,13 @@ import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.cluster.SharedHosts;
 import org.etcdbench.core.cluster.existing.Fitness;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHealth;
-import org.etcdbench.core.scenario.ByteSizes;
 
 /** The checks of what members said of themselves; where a run would refuse, these fail. */
 record StateChecks(ClusterLook look) {
@@ -163,9 +163,9 @@ record StateChecks(ClusterLook look) {
   static Check quota(MemberStatus member) {
     Function<Long, String> use =
         quota ->
-            ByteSizes.format(member.dbSizeBytes())
+            Units.bytes(member.dbSizeBytes())
                 + " of "
-                + ByteSizes.format(quota)
+                + Units.bytes(quota)
                 + String.format(Locale.ROOT, " (%.0f%%)", PERCENT * member.dbSizeBytes() / quota);
     Verdict known = Fitness.full(member).isPresent() ? Verdict.FAIL : Verdict.PASS;
     return new Check(
@@ -175,7 +175,7 @@ record StateChecks(ClusterLook look) {
         member
             .quota()
             .map(use)
-            .orElseGet(() -> ByteSizes.format(member.dbSizeBytes()) + "; quota unknown"),
+            .orElseGet(() -> Units.bytes(member.dbSizeBytes()) + "; quota unknown"),
         "database <= " + QuotaLimits.START_PCT + "% of quota",
         REFUSAL);
   }

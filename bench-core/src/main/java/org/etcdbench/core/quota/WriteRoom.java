@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.ClusterWatch;
 import org.etcdbench.core.observe.Room;
 import org.etcdbench.core.observe.Trouble;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
@@ -74,13 +74,13 @@ public final class WriteRoom {
     if (before > freeBytes) {
       throw new ClusterException(
           "a database can grow by only "
-              + ByteSizes.format(freeBytes)
+              + Units.bytes(freeBytes)
               + " before it reaches its size limit, but "
               + (keys == 0
                   ? "the first writes" + (custom ? " of custom code, whose size is unknown," : "")
                   : "the " + (long) keys + " prefilled keys for " + scenario.operation().noun())
               + " may need "
-              + ByteSizes.format((long) before)
+              + Units.bytes((long) before)
               + "; compact and defragment it, "
               + (custom ? "" : "write less, ")
               + "or raise its quota");
@@ -111,7 +111,7 @@ public final class WriteRoom {
                   Trouble.Kind.QUOTA_NEAR,
                   room.get().describe()
                       + ", and later writes and their cleanup may need another "
-                      + ByteSizes.format((long) bytes)));
+                      + Units.bytes((long) bytes)));
     }
   }
 

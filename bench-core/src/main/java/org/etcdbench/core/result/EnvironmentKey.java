@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_GIB;
+
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,7 +53,6 @@ public enum EnvironmentKey {
   /** Stands for what was not done to members. */
   public static final String NONE = "none";
 
-  private static final double BYTES_PER_GIB = 1L << 30;
   private static final Pattern JAVA_VERSION = Pattern.compile("(?:^|\\s)(?:1\\.)?(\\d+)[.+\\s_]?");
 
   private final boolean mustMatch;

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.NS_PER_US;
+
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,6 @@ public record GeneratorResult(
     long requests,
     @Nullable InFlight inFlight,
     @Nullable ScheduleResult schedule) {
-
-  private static final double NS_PER_US = 1e3;
 
   public GeneratorResult {
     if (elapsedNs < 0 || cpuNs < 0 || requests < 0) {

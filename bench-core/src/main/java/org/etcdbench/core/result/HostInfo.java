@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_GIB;
+
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -41,8 +43,6 @@ public record HostInfo(
     Map<String, Double> roundTripMs) {
   /** The {@link #machine} of a host that shares a kernel with the load generator. */
   public static final int GENERATOR_MACHINE = 0;
-
-  private static final double BYTES_PER_GIB = 1L << 30;
 
   public HostInfo {
     Objects.requireNonNull(name, "name is null");

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +22,6 @@ public record HostUse(
     @Nullable Network network,
     @Nullable Queues queues,
     double idleRoundTripMs) {
-  private static final double MS_PER_SEC = 1e3;
 
   /**
    * Use of a block device.
@@ -53,7 +54,7 @@ public record HostUse(
     return queues == null || network == null || network.sentBytesPerSec() == 0
         ? OptionalDouble.empty()
         : OptionalDouble.of(
-            MS_PER_SEC
+            MS_PER_S
                 * (queues.toPeersBytes() + queues.toClientsBytes())
                 / network.sentBytesPerSec());
   }

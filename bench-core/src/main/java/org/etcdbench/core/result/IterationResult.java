@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,6 @@ public record IterationResult(
     @Nullable List<Double> sliceOkPerSec) {
 
   private static final Latency NOTHING = Latency.merge(List.of());
-  private static final double NS_PER_S = 1e9;
 
   public IterationResult {
     Objects.requireNonNull(kind, "kind is null");

@@ -1,10 +1,13 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,8 +119,6 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
       @Nullable String request,
       @Nullable Long responseCount,
       @Nullable Long responseBytes) {
-    private static final double NS_PER_S = 1e9;
-    private static final double NS_PER_MS = 1e6;
 
     public Sample {
       Objects.requireNonNull(at, "at is null");
@@ -142,7 +143,7 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
       }
       if (responseCount != null && responseCount > 0 && responseBytes != null) {
         words.append(": ").append(responseCount).append(responseCount == 1 ? " key, " : " keys, ");
-        words.append(ByteSizes.format(responseBytes));
+        words.append(Units.bytes(responseBytes));
       }
       return words.toString();
     }

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -66,7 +68,6 @@ public record MemberMetrics(
   private static final String CPU_SECONDS = "process_cpu_seconds_total";
   private static final String RESIDENT_BYTES = "process_resident_memory_bytes";
   private static final String IS_LEADER = "etcd_server_is_leader";
-  private static final double NS_PER_S = 1e9;
   private static final double PERCENT = 100;
 
   /** Copies the map and checks that what belongs together is there together. */

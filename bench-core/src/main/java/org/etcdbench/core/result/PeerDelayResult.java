@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.time.Duration;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record PeerDelayResult(
     double askedMs, double jitterMs, @Nullable Double reachedMs, double relayCpuPct) {
-
-  private static final double NS_PER_MS = 1e6;
 
   public PeerDelayResult {
     if (!(askedMs > 0 && jitterMs >= 0 && relayCpuPct >= 0)) {

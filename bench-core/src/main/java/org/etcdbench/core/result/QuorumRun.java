@@ -1,5 +1,8 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +42,6 @@ public record QuorumRun(
 
   /** The metrics and the load have slightly different windows, so their rates differ. */
   private static final double OWN_RATE_MARGIN = 1.2;
-
-  private static final double MS_PER_SEC = 1e3;
-  private static final double NS_PER_MS = 1e6;
 
   public QuorumRun {
     followers = List.copyOf(followers);
@@ -116,7 +116,7 @@ public record QuorumRun(
     long count = series.stream().mapToLong(MetricReading.Histogram::count).sum();
     return count == 0
         ? 0
-        : MS_PER_SEC * series.stream().mapToDouble(MetricReading.Histogram::sum).sum() / count;
+        : MS_PER_S * series.stream().mapToDouble(MetricReading.Histogram::sum).sum() / count;
   }
 
   private static Quorum.Traffic traffic(Scenario test, RunResult run, MemberMetrics leader) {
@@ -157,7 +157,7 @@ public record QuorumRun(
     double perSec = member.perSec(PROPOSALS).orElse(0);
     return member.cpuPct().stream()
         .filter(pct -> perSec > 0)
-        .map(pct -> pct / 100 * MS_PER_SEC / perSec)
+        .map(pct -> pct / 100 * MS_PER_S / perSec)
         .findFirst();
   }
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 /**
  * What became of the requests that an open load's schedule asked for in a window.
  *
@@ -12,7 +14,6 @@ package org.etcdbench.core.result;
  */
 public record ScheduleResult(
     long due, long sent, long endedLate, long okLate, long waited, long mostBacklog) {
-  private static final double NS_PER_S = 1e9;
 
   public ScheduleResult {
     if (sent < 0 || sent > due || okLate < 0 || okLate > endedLate) {

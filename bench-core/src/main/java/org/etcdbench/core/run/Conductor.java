@@ -1,5 +1,8 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_MB;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,8 +40,6 @@ final class Conductor {
 
   private static final Duration RETRY = Duration.ofMillis(500);
   private static final Duration POLL = Duration.ofMillis(100);
-  private static final double NS_PER_S = 1e9;
-  private static final double BYTES_PER_MB = 1e6;
 
   private final Time time;
   private final Cluster cluster;

@@ -1,5 +1,8 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_MB;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,9 +26,6 @@ import org.etcdbench.core.workers.Crew;
  * What was measured is kept after a failure or an interruption.
  */
 public final class DisturbBenchmark {
-
-  private static final double NS_PER_S = 1e9;
-  private static final double BYTES_PER_MB = 1e6;
 
   private final DisturbPlan disturb;
   private final Session session;

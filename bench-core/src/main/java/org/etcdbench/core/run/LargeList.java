@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +30,6 @@ record LargeList(double medianSeconds, long bytes) {
   private static final int DIGITS = 40;
   private static final int VALUE_BYTES = 4500;
   private static final Duration PERIOD = Duration.ofMillis(500);
-  private static final double NS_PER_S = 1e9;
 
   /** The keys that must be there. */
   static KeySet keys() {

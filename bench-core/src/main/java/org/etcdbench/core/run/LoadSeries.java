@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -15,7 +17,6 @@ import org.etcdbench.core.scenario.Outcome;
 /** What became of an iteration's requests second by second, as points of the time series. */
 final class LoadSeries {
   private static final long NS_PER_S = 1_000_000_000L;
-  private static final double NS_PER_MS = 1e6;
 
   private LoadSeries() {}
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,8 +35,6 @@ final class MemberTimeline implements AutoCloseable {
 
   /** A new member publishes itself within 7 s ({@code ReqTimeout} in etcd's {@code config.go}). */
   private static final long UNOBSERVED_NS = Duration.ofSeconds(15).toNanos();
-
-  private static final double NS_PER_S = 1e9;
 
   private final Access access;
   private final Tokens tokens;

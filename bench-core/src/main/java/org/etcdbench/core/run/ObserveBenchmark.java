@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +29,6 @@ public final class ObserveBenchmark {
 
   /** The load pauses if an outage lasts longer, because the load may be its cause. */
   private static final Duration MAX_OUTAGE = Duration.ofSeconds(10);
-
-  private static final double NS_PER_S = 1e9;
 
   private final Plan plan;
   private final Duration length;

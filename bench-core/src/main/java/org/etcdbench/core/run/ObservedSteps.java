@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +32,6 @@ final class ObservedSteps {
   private static final long DETECTION_NS = Duration.ofSeconds(1).toNanos();
 
   private static final long MIN_OUTAGE_NS = Duration.ofMillis(200).toNanos();
-  private static final double NS_PER_S = 1e9;
 
   private ObservedSteps() {}
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -44,8 +46,6 @@ final class RateTrials {
           Code.PROMISE_BROKEN,
           Code.DATA_DIFFERS,
           Code.TIMED_OUT);
-
-  private static final double NS_PER_MS = 1e6;
 
   /** A 99th percentile with fewer than ten requests beyond it is one of these. */
   private static final int LEAST_FOR_P99 = 1000;

@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -44,8 +46,6 @@ record StepImpacts(List<StepRecord> steps, List<SeenChange> seen, long endNs, Du
           SeenChange.Kind.SNAPSHOT_RECEIVED,
           SeenChange.Kind.FIRST_RESPONSE,
           SeenChange.Kind.CAUGHT_UP);
-
-  private static final double NS_PER_S = 1e9;
 
   /**
    * The steps with their impact on each operation.

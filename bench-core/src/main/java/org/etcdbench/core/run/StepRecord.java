@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.util.List;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
@@ -45,8 +47,6 @@ record StepRecord(
       @Nullable String joined) {
     this(event, what, failure, fromNs, toNs, joined, null);
   }
-
-  private static final double NS_PER_S = 1e9;
 
   /** With what clients noticed, and members did, until the next one. */
   DisturbStep with(List<RequestImpact> impacts, List<SeenChange> seen) {

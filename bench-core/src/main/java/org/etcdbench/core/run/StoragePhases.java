@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,6 @@ import org.etcdbench.core.scenario.Operation;
 
 /** Turns the steps of a run into the figures that depend on the size of the database. */
 record StoragePhases(StepImpacts run, Map<Operation, RequestLog> logs) {
-  private static final double NS_PER_S = 1e9;
 
   List<StorageRun.Phase> measure() {
     if (run.steps().isEmpty()) {

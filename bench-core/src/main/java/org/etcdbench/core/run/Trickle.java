@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,6 @@ final class Trickle {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final int CLIENTS = 64;
-  private static final double NS_PER_S = 1e9;
 
   private static final String REFERENCE_KEYS = "_reference/";
   private static final Data REFERENCE_DATA = new Data(8, 8, 100, KeyOrder.SEQUENTIAL, 1, null);

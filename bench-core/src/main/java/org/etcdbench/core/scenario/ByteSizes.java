@@ -1,7 +1,7 @@
 package org.etcdbench.core.scenario;
 
-import java.util.Locale;
 import java.util.stream.LongStream;
+import org.etcdbench.core.internal.Units;
 
 /**
  * Numbers of bytes as text: a number and one of {@code B}, {@code KiB}, {@code MiB}, {@code GiB}.
@@ -16,13 +16,7 @@ public final class ByteSizes {
 
   /** In the largest unit of which there is at least one, with one decimal; rounded. */
   public static String format(long bytes) {
-    long size = Math.abs(bytes);
-    if (size < KIB) {
-      return bytes + " B";
-    }
-    long unit = size < MIB ? KIB : size < GIB ? MIB : GIB;
-    String name = unit == KIB ? "KiB" : unit == MIB ? "MiB" : "GiB";
-    return String.format(Locale.ROOT, "%.1f %s", (double) bytes / unit, name);
+    return Units.bytes(bytes);
   }
 
   /** In the largest unit that divides it, so that {@link #parse} reads it back: {@code 1536MiB}. */

@@ -1,6 +1,7 @@
 package org.etcdbench.core.scenario;
 
 import java.time.Duration;
+import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
 /** What the parts of a scenario must agree on; each check says what is wrong. */
@@ -37,9 +38,9 @@ final class ScenarioRules {
           "a list of "
               + limit
               + " keys with values of "
-              + ByteSizes.format(data.valueSizeBytes())
+              + Units.bytes(data.valueSizeBytes())
               + " would be larger than "
-              + ByteSizes.format(LARGEST_ANSWER_BYTES)
+              + Units.bytes(LARGEST_ANSWER_BYTES)
               + "; reduce limit or value-size");
     }
   }

@@ -1,5 +1,7 @@
 package org.etcdbench.core.scenario;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
@@ -18,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param limit milliseconds, requests per second, or percent
  */
 public record Slo(@Nullable Operation operation, Figure figure, double limit) {
-  private static final double MS_PER_S = 1000;
   private static final Pattern FORM =
       Pattern.compile(
           "(?:(?<operation>[a-z][a-z-]*)\\.)?(?<figure>qps|errors|mean|max|p\\d\\d(?:\\.9)?)\\s*(?<sign>[<>])=?"

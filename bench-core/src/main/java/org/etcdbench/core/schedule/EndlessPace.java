@@ -1,8 +1,9 @@
 package org.etcdbench.core.schedule;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 /** One rate for ever. */
 final class EndlessPace implements Pace {
-  private static final double NS_PER_SEC = 1e9;
 
   private final double perSec;
 
@@ -12,7 +13,7 @@ final class EndlessPace implements Pace {
 
   @Override
   public long ns(double requests) {
-    return Math.round(requests * NS_PER_SEC / perSec);
+    return Math.round(requests * NS_PER_S / perSec);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.etcdbench.core.schedule;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import org.etcdbench.core.scenario.Phase;
 
 /**
@@ -10,7 +12,6 @@ import org.etcdbench.core.scenario.Phase;
  * step back; and nothing cancels in the quotient when the slope is slight.
  */
 final class Stretch {
-  private static final double NS_PER_SEC = 1e9;
 
   private final long beginNs;
   private final long lastNs;
@@ -24,7 +25,7 @@ final class Stretch {
     beginNs = phase.at().toNanos();
     lastNs = phase.end().toNanos() - 1;
     lengthNs = phase.length().toNanos();
-    double seconds = lengthNs / NS_PER_SEC;
+    double seconds = lengthNs / NS_PER_S;
     double from = phase.fromPerSec();
     double to = phase.toPerSec();
     requests = (from + to) / 2 * seconds;
@@ -44,9 +45,9 @@ final class Stretch {
 
   private double fallingNs(double x) {
     if (doubleFall == 0) {
-      return x * NS_PER_SEC / greaterPerSec;
+      return x * NS_PER_S / greaterPerSec;
     }
     double left = Math.max(greaterPerSec * greaterPerSec - doubleFall * x, 0);
-    return 2 * x * NS_PER_SEC / (greaterPerSec + Math.sqrt(left));
+    return 2 * x * NS_PER_S / (greaterPerSec + Math.sqrt(left));
   }
 }

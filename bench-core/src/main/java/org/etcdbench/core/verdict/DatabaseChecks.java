@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberMetrics;
@@ -41,7 +42,7 @@ public final class DatabaseChecks {
                             new Finding(
                                 Finding.Code.DB_SIZE_DIFFERS,
                                 "a run started with a database of "
-                                    + ByteSizes.format(bytes)
+                                    + Units.bytes(bytes)
                                     + " instead of "
                                     + ByteSizes.exact(database.sizeBytes())
                                     + ", because of the tests' own keys and writes")));

@@ -1,5 +1,7 @@
 package org.etcdbench.core.verdict;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -66,8 +68,6 @@ public final class GeneratorChecks {
    * more than one case of a thousand: e⁻⁷.
    */
   private static final double UNSEEN_LOOKS = 7;
-
-  private static final double NS_PER_MS = 1e6;
 
   private final List<IterationResult> measured;
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.verdict;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,7 +33,6 @@ final class PauseChecks {
   private static final long IDLE_HOST_FLOOR_NS = 10_000_000;
 
   private static final int P99 = 99;
-  private static final double NS_PER_MS = 1e6;
 
   private PauseChecks() {}
 

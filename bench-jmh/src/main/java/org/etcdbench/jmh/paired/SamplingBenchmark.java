@@ -1,5 +1,8 @@
 package org.etcdbench.jmh.paired;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.internal.Units.NS_PER_US;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -42,8 +45,6 @@ public final class SamplingBenchmark {
   private static final int CALIBRATIONS = 4;
   private static final int WARMUP_PAIRS = 2;
   private static final double WINDOW_SECONDS = 4.3;
-  private static final double NS_PER_S = 1e9;
-  private static final double NS_PER_US = 1e3;
   private static final double PERCENT = 100;
 
   private final Cluster cluster;

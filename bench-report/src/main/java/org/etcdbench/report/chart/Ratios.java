@@ -1,13 +1,13 @@
 package org.etcdbench.report.chart;
 
-import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.core.internal.Units;
 
 /** Ratios as people say them: {@code -47%}. */
 final class Ratios {
   private Ratios() {}
 
   static String text(double ratio) {
-    return ratio == 1 ? "0%" : Amounts.change(ratio);
+    return ratio == 1 ? "0%" : Units.change(ratio);
   }
 
   /** {@code -47% (-50% to -44%)}. */

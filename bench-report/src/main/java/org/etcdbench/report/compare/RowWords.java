@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Arrival;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
@@ -19,7 +19,6 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * Names scenarios in words: {@code linearizable reads over all members at 100 clients}. What is the
@@ -146,8 +145,7 @@ public final class RowWords {
 
   private static String sizes(Data data) {
     Integer least = data.leastValueBytes();
-    return (least == null ? "" : ByteSizes.format(least) + " to ")
-        + ByteSizes.format(data.valueSizeBytes());
+    return (least == null ? "" : Units.bytes(least) + " to ") + Units.bytes(data.valueSizeBytes());
   }
 
   /** At which load, and what else tells it from others: {@code at 100 clients}; may be empty. */
@@ -167,22 +165,22 @@ public final class RowWords {
     Scenario scenario = row.scenario();
     List<String> parts = new ArrayList<>();
     if (names(ScenarioKey.MEMBERS, row)) {
-      parts.add(Decimals.count(scenario.members(), "member"));
+      parts.add(Units.count(scenario.members(), "member"));
     }
     if (names(ScenarioKey.KEY_SIZE, row)) {
-      parts.add("keys of " + Decimals.count(scenario.data().keySizeBytes(), "byte"));
+      parts.add("keys of " + Units.count(scenario.data().keySizeBytes(), "byte"));
     }
     if (names(ScenarioKey.KEY_SPACE, row)
         && !scenario.whileLeasesEnd()
         && !scenario.operation().catchesUp()) {
       String noun = scenario.operation().keyNoun();
-      parts.add(Decimals.count(scenario.data().keySpace(), noun));
+      parts.add(Units.count(scenario.data().keySpace(), noun));
     }
     if (names(ScenarioKey.TTL, row)) {
       parts.add("ttl " + row.key(ScenarioKey.TTL).orElseThrow() + " s");
     }
     if (named.contains(ScenarioKey.WATCHERS) && row.key(ScenarioKey.WATCHERS).isPresent()) {
-      parts.add(Decimals.count(scenario.watchers(), "watcher"));
+      parts.add(Units.count(scenario.watchers(), "watcher"));
     }
     Stream.of(
             ScenarioKey.DB_SIZE,
@@ -207,7 +205,7 @@ public final class RowWords {
   /** A value of one of the database's keys: {@code 1GiB database}. */
   public static String database(ScenarioKey key, String value) {
     return switch (key) {
-      case DB_HISTORY -> Decimals.count(Integer.parseInt(value), "revision") + " per key";
+      case DB_HISTORY -> Units.count(Integer.parseInt(value), "revision") + " per key";
       case DB_FREE -> value + "% free";
       case DB_VALUE_SIZE -> "stored values of " + value + " bytes";
       default -> value + " database";
@@ -274,7 +272,7 @@ public final class RowWords {
       words.add(load(load));
     }
     if (names(ScenarioKey.CONNS, row)) {
-      words.add("over " + Decimals.count(load.conns(), "connection"));
+      words.add("over " + Units.count(load.conns(), "connection"));
     }
     if (namesArrival
         && !namesLoad

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.digits.RatioText;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -73,8 +73,8 @@ public final class SizeSentences {
     int after = tolerated(Integer.parseInt(to));
     return "the cluster tolerates "
         + (before == after
-            ? Decimals.count(before, "failed member") + ", as before"
-            : Decimals.count(after, "failed member") + " instead of " + before);
+            ? Units.count(before, "failed member") + ", as before"
+            : Units.count(after, "failed member") + " instead of " + before);
   }
 
   /** A cluster works on as long as more than half of its members do. */

@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 
@@ -33,7 +33,7 @@ public final class TimeParts {
 
   /** Those of a row. */
   public static TimeParts of(ScenarioResult row) {
-    double meanMs = Metrics.LATENCY_MEAN.ifSupported(Measured.of(row)) / Decimals.NS_PER_MS;
+    double meanMs = Metrics.LATENCY_MEAN.ifSupported(Measured.of(row)) / Units.NS_PER_MS;
     Map<String, Double> parts = new LinkedHashMap<>();
     row.foundCause()
         .filter(cause -> !cause.leaderHeldBack())
@@ -77,7 +77,7 @@ public final class TimeParts {
   }
 
   private static String digits(double ms) {
-    return Decimals.format(ms, ms < 1 ? 2 : ms < 100 ? 1 : 0);
+    return Units.fixed(ms, ms < 1 ? 2 : ms < 100 ? 1 : 0);
   }
 
   private static void addKnown(Map<String, Double> parts, ScenarioResult row, Cause cause) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.Units;
 
 /** Prints figures with enough digits that a reader who divides them gets the printed change. */
 public final class ComparedFigures {
@@ -14,12 +15,12 @@ public final class ComparedFigures {
 
   /** Requests per second, the base first; an empty text for a value that is not finite. */
   public static List<String> rates(double... perSec) {
-    return of(perSec, Amounts::number);
+    return of(perSec, Units::number);
   }
 
   /** Milliseconds without their unit, the base first; an empty text for an unknown value. */
   public static List<String> ms(double... ms) {
-    return of(ms, Amounts::ms);
+    return of(ms, Units::ms);
   }
 
   private static List<String> of(double[] values, DoubleFunction<String> usual) {
@@ -51,8 +52,8 @@ public final class ComparedFigures {
     return IntStream.range(1, values.length)
         .allMatch(
             i ->
-                Amounts.change(read(texts.get(i)) / read(texts.get(0)))
-                    .equals(Amounts.change(values[i] / values[0])));
+                Units.change(read(texts.get(i)) / read(texts.get(0)))
+                    .equals(Units.change(values[i] / values[0])));
   }
 
   private static double read(String text) {

@@ -1,7 +1,7 @@
 package org.etcdbench.report.digits;
 
-import java.util.Locale;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.internal.Units;
 
 /** Plain decimal numbers, the same in every locale. What is not finite is an empty text. */
 public final class Decimals {
@@ -13,26 +13,24 @@ public final class Decimals {
 
   private Decimals() {}
 
-  /** With so many digits behind the point. */
+  /** With a fixed number of decimals. */
   public static String format(double value, int digits) {
-    return Double.isFinite(value) ? String.format(Locale.ROOT, "%." + digits + "f", value) : "";
+    return Units.fixed(value, digits);
   }
 
-  /** With {@code %} behind. */
+  /** With a fixed number of decimals and a percent sign. */
   public static String percent(double value, int digits) {
-    return Double.isFinite(value) ? format(value, digits) + "%" : "";
+    return Units.percent(value, digits);
   }
 
-  /** The same with a sign unless it is rounded to zero. */
+  /** A percentage with a sign, unless it rounds to zero. */
   public static String signedPercent(double value, int digits) {
-    String text = percent(value, digits);
-    boolean zero = text.chars().noneMatch(c -> c >= '1' && c <= '9');
-    return zero ? text.replace("-", "") : (value > 0 ? "+" : "") + text;
+    return Units.signedPercent(value, digits);
   }
 
-  /** A number of things: {@code 1 run}, {@code 3 runs}. */
+  /** A count with its noun: {@code 1 run}, {@code 3 runs}. */
   public static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
+    return Units.count(number, noun);
   }
 
   /** The digits for a column of milliseconds: its least value decides, so that none loses any. */

@@ -3,10 +3,10 @@ package org.etcdbench.report.format;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -84,7 +84,7 @@ final class BenchmarkActionFormat implements ReportFormat {
         label + ": " + metric.name(),
         unit(metric),
         rounded(metric, metric.ifSupported(measured)),
-        Double.isFinite(halfWidth) ? "\u00b1 " + Decimals.format(halfWidth, digits(metric)) : null,
+        Double.isFinite(halfWidth) ? "\u00b1 " + Units.fixed(halfWidth, digits(metric)) : null,
         "runs: "
             + row.runCount()
             + ", etcd: "
@@ -98,7 +98,7 @@ final class BenchmarkActionFormat implements ReportFormat {
 
   /** In the unit that is written. */
   private static double rounded(Metric metric, double value) {
-    double inUnit = metric.unit() == Metric.Unit.NS ? value / Decimals.NS_PER_MS : value;
+    double inUnit = metric.unit() == Metric.Unit.NS ? value / Units.NS_PER_MS : value;
     double scale = Math.pow(TEN, digits(metric));
     return Double.isFinite(inUnit) ? Math.round(inUnit * scale) / scale : inUnit;
   }

@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.TrialVerdict;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.text.JUnitXml;
 
@@ -40,10 +40,10 @@ public final class CapacityJUnit {
 
   private static JUnitXml.Case testCase(String className, CapacityAnswer answer) {
     Map<String, String> figures = new LinkedHashMap<>();
-    answer.estimate().ifPresent(it -> figures.put("estimate/s", Amounts.number(it.perSec())));
-    answer.planningPerSec().ifPresent(rate -> figures.put("planning/s", Amounts.number(rate)));
-    answer.holds().ifPresent(rate -> figures.put("holds/s", Amounts.number(rate)));
-    answer.fails().ifPresent(rate -> figures.put("fails/s", Amounts.number(rate)));
+    answer.estimate().ifPresent(it -> figures.put("estimate/s", Units.number(it.perSec())));
+    answer.planningPerSec().ifPresent(rate -> figures.put("planning/s", Units.number(rate)));
+    answer.holds().ifPresent(rate -> figures.put("holds/s", Units.number(rate)));
+    answer.fails().ifPresent(rate -> figures.put("fails/s", Units.number(rate)));
     if (answer.throttled()) {
       figures.put(RowFigures.THROTTLED, "true");
     }

@@ -9,13 +9,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.summary.CapacityAnswer;
@@ -108,7 +107,7 @@ public final class CapacityText {
       page.paragraph(
           detail == Detail.DECIDING_TRIALS
               ? SummaryPage.omitted(omitted, "trial")
-              : "The full report (--full) lists " + Decimals.count(omitted, "trial") + ".");
+              : "The full report (--full) lists " + Units.count(omitted, "trial") + ".");
     }
     return page;
   }
@@ -179,7 +178,7 @@ public final class CapacityText {
         Integer.toString(answer.members()),
         CapacityCells.capacity(answer),
         CapacityCells.interval(answer),
-        answer.planningPerSec().map(Amounts::number).orElse("-"));
+        answer.planningPerSec().map(Units::number).orElse("-"));
   }
 
   private String badge(CapacityAnswer answer) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterChange;
 import org.etcdbench.core.result.ClusterChange.MemberChange;
@@ -11,7 +12,6 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.format.terminal.Wrap;
 
@@ -84,9 +84,9 @@ final class ClusterText {
                 member ->
                     member.name()
                         + " "
-                        + ByteSizes.format(member.dbSizeBytes())
+                        + Units.bytes(member.dbSizeBytes())
                         + " ("
-                        + ByteSizes.format(member.dbSizeInUseBytes())
+                        + Units.bytes(member.dbSizeInUseBytes())
                         + " in use)")
             .toList();
     return "databases differ in size: "
@@ -117,9 +117,9 @@ final class ClusterText {
           "defragmenting "
               + member.name()
               + " would free about "
-              + ByteSizes.format(member.freeBytes())
+              + Units.bytes(member.freeBytes())
               + " of "
-              + ByteSizes.format(bytes));
+              + Units.bytes(bytes));
     }
   }
 }

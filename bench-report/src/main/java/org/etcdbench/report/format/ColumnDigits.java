@@ -3,6 +3,7 @@ package org.etcdbench.report.format;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.digits.RatioText;
 import org.etcdbench.report.metric.Measured;
@@ -24,7 +25,7 @@ record ColumnDigits<L>(int digits, ToDoubleFunction<L> value) {
   }
 
   String cell(L line) {
-    return Decimals.format(value.applyAsDouble(line), digits);
+    return Units.fixed(value.applyAsDouble(line), digits);
   }
 
   /** The cell as a multiple of another; empty if it cannot be said. */

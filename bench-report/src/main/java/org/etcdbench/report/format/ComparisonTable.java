@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.DifferenceText;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
@@ -165,7 +165,7 @@ final class ComparisonTable {
 
   private static String little(Row row, String unmarked) {
     String mark = breaksLittlesLaw(row) ? "!" : unmarked;
-    return Decimals.signedPercent(row.result().littlesLawPct(), 1) + mark;
+    return Units.signedPercent(row.result().littlesLawPct(), 1) + mark;
   }
 
   private static boolean breaksLittlesLaw(Row row) {
@@ -235,6 +235,6 @@ final class ComparisonTable {
     if (value > LARGEST_ERROR_PCT) {
       return ">" + LARGEST_ERROR_PCT + "%";
     }
-    return Decimals.percent(value, 1);
+    return Units.percent(value, 1);
   }
 }

@@ -3,11 +3,11 @@ package org.etcdbench.report.format;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.ResultNames;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.table.PlainTable;
 
@@ -100,9 +100,9 @@ public final class ComparisonText {
         result.scenarios().stream().filter(ScenarioResult::measuredAnything).toList();
     int runs = measured.stream().mapToInt(ScenarioResult::runCount).sum();
     return Optional.of(
-        Decimals.count(runs, "run")
+        Units.count(runs, "run")
             + " of "
-            + Decimals.count(measured.size(), "scenario")
+            + Units.count(measured.size(), "scenario")
             + " measured, fewer than requested: "
             + reason
             + ".");

@@ -9,10 +9,9 @@ import java.util.Set;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.summary.DisturbComparison;
@@ -44,7 +43,7 @@ public final class DisturbComparisonText {
         "Impact of each event: "
             + String.join(" vs ", names)
             + ", "
-            + Decimals.count(comparison.runs(), "run")
+            + Units.count(comparison.runs(), "run")
             + " each");
     page.blank();
     comparison.sentences().forEach(page::paragraph);
@@ -70,7 +69,7 @@ public final class DisturbComparisonText {
     addLine(grid, Tint.plain(sides.get(0).first().event()), sides, DisturbComparisonText::effect);
     for (Figure figure : Figure.values()) {
       if (sides.stream().anyMatch(side -> side.caused(figure))) {
-        DoubleFunction<String> digits = figure == Figure.ERRORS ? Amounts::number : Amounts::ms;
+        DoubleFunction<String> digits = figure == Figure.ERRORS ? Units::number : Units::ms;
         addLine(
             grid, INDENT + label(figure), sides, side -> cell(side, side.range(figure), digits));
       }
@@ -84,7 +83,7 @@ public final class DisturbComparisonText {
               cell(
                   side,
                   side.recoverySeconds(),
-                  seconds -> Double.isFinite(seconds) ? Amounts.number(seconds) : "unknown"));
+                  seconds -> Double.isFinite(seconds) ? Units.number(seconds) : "unknown"));
     }
   }
 

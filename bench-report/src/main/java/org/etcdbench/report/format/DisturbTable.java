@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.summary.DisturbAnswer;
@@ -125,13 +125,13 @@ final class DisturbTable {
   private Optional<String> p99() {
     Optional<String> before =
         max(events.stream().limit(1), RequestImpact::p99Before)
-            .map(ms -> Amounts.time(ms) + " before the first event");
+            .map(ms -> Units.time(ms) + " before the first event");
     Optional<String> during =
         max(
                 events.stream()
                     .filter(event -> !event.checked() || event.mostly(Conclusion.EFFECT)),
                 RequestImpact::p99Meanwhile)
-            .map(ms -> "up to " + Amounts.time(ms) + " during an event");
+            .map(ms -> "up to " + Units.time(ms) + " during an event");
     return Stream.concat(before.stream(), during.stream())
         .reduce((first, second) -> first + " and " + second)
         .map(text -> "The p99 latency was " + text + ".");
@@ -148,7 +148,7 @@ final class DisturbTable {
         .map(
             event ->
                 "The median latency rose to "
-                    + Amounts.time(event.range(Figure.MEDIAN_MS).orElseThrow().median())
+                    + Units.time(event.range(Figure.MEDIAN_MS).orElseThrow().median())
                     + " at "
                     + DisturbAnswer.clock(event.first().atSeconds())
                     + ".");
@@ -164,7 +164,7 @@ final class DisturbTable {
     return down > 0
         ? Optional.of(
             "Clients connected only to a member that was down account for "
-                + Amounts.number(down)
+                + Units.number(down)
                 + " of the errors.")
         : Optional.empty();
   }

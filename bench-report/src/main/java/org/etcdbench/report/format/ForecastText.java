@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.member.SlowMembers;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.scaleout.Forecast;
@@ -108,7 +108,7 @@ public record ForecastText(Forecast forecast) {
                       size.latencyMs().stream()
                           .map(
                               latency ->
-                                  Amounts.change(
+                                  Units.change(
                                           concurrent
                                               ? test.measuredMs() / latency.value()
                                               : latency.value() / test.measuredMs())
@@ -137,9 +137,9 @@ public record ForecastText(Forecast forecast) {
               test.load(),
               Integer.toString(forecast.members()),
               "measured",
-              Amounts.ms(test.measuredMs()),
+              Units.ms(test.measuredMs()),
               "",
-              Amounts.number(test.measuredPerSec()),
+              Units.number(test.measuredPerSec()),
               ""));
       for (Forecast.Size size : test.sizes()) {
         rows.add(
@@ -147,10 +147,10 @@ public record ForecastText(Forecast forecast) {
                 "",
                 Integer.toString(size.members()),
                 size.latencyMs().isPresent() ? "predicted" : "withheld",
-                value(size.latencyMs(), Amounts::ms),
-                interval(size.latencyMs(), Amounts::ms),
-                value(size.perSec(), Amounts::number),
-                interval(size.perSec(), Amounts::number)));
+                value(size.latencyMs(), Units::ms),
+                interval(size.latencyMs(), Units::ms),
+                value(size.perSec(), Units::number),
+                interval(size.perSec(), Units::number)));
       }
     }
     return rows;

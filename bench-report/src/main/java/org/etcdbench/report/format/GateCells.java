@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.gate.GateReport;
@@ -37,7 +38,7 @@ final class GateCells {
 
   /** The verdict, what was compared, and how small a regression could have been detected. */
   static List<String> sentences(GateReport report) {
-    String all = Decimals.count(report.figures().size(), "metric");
+    String all = Units.count(report.figures().size(), "metric");
     String verdict =
         switch (report.verdict()) {
           case REGRESSION -> failed(report, all);
@@ -57,7 +58,7 @@ final class GateCells {
     long worse = report.count(GateVerdict.REGRESSION);
     String slower = worse + " of " + all + " got worse" + GateSureness.ofFound(report);
     int rows = (int) report.rows(GateVerdict.REGRESSION);
-    String errors = Decimals.count(rows, "test") + " had over " + mayFail(report) + " errors";
+    String errors = Units.count(rows, "test") + " had over " + mayFail(report) + " errors";
     if (worse == 0) {
       return "TOO MANY ERRORS: " + errors + "; " + slower;
     }
@@ -68,11 +69,11 @@ final class GateCells {
     List<String> parts = new ArrayList<>();
     int rows = (int) report.rows(GateVerdict.INCONCLUSIVE);
     if (rows > 0) {
-      parts.add("the error rate of " + Decimals.count(rows, "test") + " is unknown");
+      parts.add("the error rate of " + Units.count(rows, "test") + " is unknown");
     }
     int withheld = report.errors().stream().mapToInt(of -> of.row().withheld().size()).sum();
     if (withheld > 0) {
-      parts.add(Decimals.count(withheld, "metric") + " could not be checked");
+      parts.add(Units.count(withheld, "metric") + " could not be checked");
     }
     long figures = report.count(GateVerdict.INCONCLUSIVE);
     parts.add(figures + " of " + all + " may be worse than the tolerance allows");
@@ -86,7 +87,7 @@ final class GateCells {
     GateSureness.note(report).ifPresent(notes::add);
     notes.add(
         "A metric is a regression if its p-value, adjusted for "
-            + Decimals.count(report.figures().size(), "metric")
+            + Units.count(report.figures().size(), "metric")
             + ", is at most "
             + percent(GateSureness.alpha(report))
             + " and the change exceeds its tolerance ("
@@ -128,7 +129,7 @@ final class GateCells {
             "Not checked (too few requests in a run): "
                 + metric.name()
                 + " of "
-                + Decimals.count(tests, "test")
+                + Units.count(tests, "test")
                 + ". To check it, increase measurement.time.");
       }
       long withheld =
@@ -138,7 +139,7 @@ final class GateCells {
             "Not checked (distorted by load generator delays): "
                 + metric.name()
                 + " of "
-                + Decimals.count(withheld, "test")
+                + Units.count(withheld, "test")
                 + ". To check it, run on an idle machine.");
       }
     }
@@ -247,12 +248,11 @@ final class GateCells {
 
   private static String value(Metric metric, double value) {
     return switch (metric.unit()) {
-      case OPS_PER_SEC -> Decimals.format(value, Decimals.forRate(value)) + "/s";
+      case OPS_PER_SEC -> Units.fixed(value, Decimals.forRate(value)) + "/s";
       case NS ->
-          Decimals.format(value / Decimals.NS_PER_MS, Decimals.forMs(value / Decimals.NS_PER_MS))
-              + " ms";
-      case PERCENT -> Decimals.format(value, 1) + "%";
-      case COUNT -> Decimals.format(value, 0);
+          Units.fixed(value / Units.NS_PER_MS, Decimals.forMs(value / Units.NS_PER_MS)) + " ms";
+      case PERCENT -> Units.fixed(value, 1) + "%";
+      case COUNT -> Units.fixed(value, 0);
     };
   }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.gate.GateReport;
@@ -56,7 +56,7 @@ final class GateProblems {
     out.append('\n');
     grid.write(out);
     if (shown < problems.size()) {
-      out.append("and " + Decimals.count(problems.size() - shown, "more test"));
+      out.append("and " + Units.count(problems.size() - shown, "more test"));
       out.append(" (see gate --full)\n");
     }
   }

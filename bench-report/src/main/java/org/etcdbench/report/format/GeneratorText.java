@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
@@ -15,7 +16,6 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowLabels;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.Wrap;
 
 /**
@@ -72,9 +72,9 @@ final class GeneratorText {
             pct ->
                 sentences.add(
                     "The load generator was paused for up to "
-                        + Decimals.format(pct, 2)
+                        + Units.fixed(pct, 2)
                         + "% of a run (garbage collection: "
-                        + Decimals.format(most(all, GeneratorPauses::gcPct).orElse(0), 2)
+                        + Units.fixed(most(all, GeneratorPauses::gcPct).orElse(0), 2)
                         + "%). The longest pause was "
                         + ms(most(all, GeneratorPauses::longestNs).orElse(0))
                         + ", and the p99.9 pause was "
@@ -88,7 +88,7 @@ final class GeneratorText {
   }
 
   private static String ms(double ns) {
-    return Decimals.format(ns / Decimals.NS_PER_MS, 1) + " ms";
+    return Units.fixed(ns / Units.NS_PER_MS, 1) + " ms";
   }
 
   private void counts(List<String> sentences) {
@@ -108,7 +108,7 @@ final class GeneratorText {
     if (!agreeing.isEmpty()) {
       sentences.add(
           "Client and server request counts match, within "
-              + Decimals.percent(Collections.max(agreeing), 2)
+              + Units.percent(Collections.max(agreeing), 2)
               + ".");
     }
   }

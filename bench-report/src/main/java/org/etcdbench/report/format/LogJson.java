@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCount;
@@ -16,7 +17,6 @@ import org.etcdbench.core.result.log.LogSource;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.core.result.log.RequestGroup;
 import org.etcdbench.core.result.log.SlowRequest;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.LogAnswer;
 import org.etcdbench.report.text.JsonText;
 
@@ -80,7 +80,7 @@ public final class LogJson {
   }
 
   private static double ms(Duration time) {
-    return time.getSeconds() * 1e3 + time.getNano() / Decimals.NS_PER_MS;
+    return time.getSeconds() * 1e3 + time.getNano() / Units.NS_PER_MS;
   }
 
   private static void cause(ObjectNode node, LogAnswer.Diagnosis diagnosis) {

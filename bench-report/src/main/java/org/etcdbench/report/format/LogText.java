@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.summary.LogAnswer;
@@ -52,7 +52,7 @@ public final class LogText {
       Wrap.write(
           "Also",
           INDENT,
-          Decimals.count(diagnoses.size() - shown, "lesser cause") + "; see --full.",
+          Units.count(diagnoses.size() - shown, "lesser cause") + "; see --full.",
           width,
           out);
     }

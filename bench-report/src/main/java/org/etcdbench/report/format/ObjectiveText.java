@@ -1,8 +1,8 @@
 package org.etcdbench.report.format;
 
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
 
@@ -37,9 +37,9 @@ final class ObjectiveText {
 
   private static String amount(Slo.Figure figure, double value) {
     return switch (figure) {
-      case QPS -> Amounts.number(value) + "/s";
-      case ERRORS -> Amounts.number(value) + "%";
-      default -> Amounts.time(value);
+      case QPS -> Units.number(value) + "/s";
+      case ERRORS -> Units.number(value) + "%";
+      default -> Units.time(value);
     };
   }
 }

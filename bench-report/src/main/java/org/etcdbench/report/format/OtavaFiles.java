@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSummary;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metric.Better;
 import org.etcdbench.report.trend.TestBed;
@@ -79,7 +79,7 @@ public final class OtavaFiles {
     for (int i = 0; i < columns.size(); i++) {
       Double value = values.get(i).get(result.id());
       if (value != null) {
-        line.add(Decimals.format(TrendValue.scaled(columns.get(i).metric(), value), DIGITS));
+        line.add(Units.fixed(TrendValue.scaled(columns.get(i).metric(), value), DIGITS));
       }
     }
     if (line.size() == 1 + ATTRIBUTES.size() + columns.size()) {

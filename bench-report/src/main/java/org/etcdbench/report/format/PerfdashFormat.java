@@ -8,10 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -78,7 +78,7 @@ final class PerfdashFormat implements ReportFormat {
     ObjectNode data = JsonNodeFactory.instance.objectNode();
     PERCENTILES.forEach(
         (name, metric) -> {
-          double ms = metric.ifSupported(measured) / Decimals.NS_PER_MS;
+          double ms = metric.ifSupported(measured) / Units.NS_PER_MS;
           if (Double.isFinite(ms)) {
             data.put(name, Math.round(ms * DIGITS) / DIGITS);
           }

@@ -1,5 +1,7 @@
 package org.etcdbench.report.format;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_GIB;
+
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -19,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Where and with what a result was measured; what is unknown is left out. */
 final class Preamble {
-  private static final double BYTES_PER_GIB = 1L << 30;
 
   private final Map<String, String> facts = new LinkedHashMap<>();
 

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -29,7 +29,7 @@ record RowFigures(ScenarioResult row, Measured measured) {
 
   record Figure(String name, int digits, ToDoubleFunction<RowFigures> value) {
     String text(RowFigures figures) {
-      return Decimals.format(value.applyAsDouble(figures), digits);
+      return Units.fixed(value.applyAsDouble(figures), digits);
     }
   }
 
@@ -53,7 +53,7 @@ record RowFigures(ScenarioResult row, Measured measured) {
           new Figure(
               "generator_cpu_us",
               PCT_DIGITS,
-              f -> Metrics.GENERATOR_CPU.ifSupported(f.measured()) / Decimals.NS_PER_US),
+              f -> Metrics.GENERATOR_CPU.ifSupported(f.measured()) / Units.NS_PER_US),
           of("generator_busiest_thread_pct", PCT_DIGITS, Metrics.GENERATOR_BUSIEST_THREAD));
 
   static RowFigures of(ScenarioResult row) {
@@ -100,6 +100,6 @@ record RowFigures(ScenarioResult row, Measured measured) {
   }
 
   private static Figure ms(String name, Metric metric) {
-    return new Figure(name, MS_DIGITS, f -> metric.ifSupported(f.measured()) / Decimals.NS_PER_MS);
+    return new Figure(name, MS_DIGITS, f -> metric.ifSupported(f.measured()) / Units.NS_PER_MS);
   }
 }

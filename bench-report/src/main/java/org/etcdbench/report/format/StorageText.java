@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.digits.RatioText;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
@@ -62,7 +62,7 @@ public final class StorageText {
         "Storage: "
             + String.join(" vs ", names)
             + ", "
-            + Decimals.count(comparison.pairs(), "run")
+            + Units.count(comparison.pairs(), "run")
             + " each");
     page.blank();
     comparison.sentences().forEach(page::paragraph);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.format.terminal.Wrap;
 
@@ -32,7 +32,7 @@ final class SummaryPage {
 
   /** The sentence that accounts for omitted table rows. */
   static String omitted(int count, String noun) {
-    return "The full report (--full) has " + Decimals.count(count, "more " + noun) + ".";
+    return "The full report (--full) has " + Units.count(count, "more " + noun) + ".";
   }
 
   void title(String text) {

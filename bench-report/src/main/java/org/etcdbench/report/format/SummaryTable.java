@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.format.terminal.Wrap;
@@ -282,7 +282,7 @@ final class SummaryTable {
             figures ->
                 !figures.usable()
                     ? Tint.BAD.of(figures.runs() == 0 ? "no data" : "invalid", colours)
-                    : known(tails ? Amounts.ms(figures.meanMs()) : test.rateText(figures)))
+                    : known(tails ? Units.ms(figures.meanMs()) : test.rateText(figures)))
         .orElse("-");
   }
 
@@ -364,7 +364,7 @@ final class SummaryTable {
     columns.add(Column.figure("requests/s", line -> known(line.test().rateText(line.figures()))));
     if (!layout.atLeast(Layout.MINIMAL)
         && lines.stream().anyMatch(line -> Double.isFinite(line.figures().perSecErrorPct()))) {
-      columns.add(Column.figure("\u00b1", line -> Amounts.error(line.figures().perSecErrorPct())));
+      columns.add(Column.figure("\u00b1", line -> Units.error(line.figures().perSecErrorPct())));
     }
     int beforeLatencies = columns.size();
     List<Column<Line>> latencies = latencies(lines, compact ? "" : " (ms)");
@@ -394,18 +394,17 @@ final class SummaryTable {
     List<Column<Line>> columns = new ArrayList<>();
     if (!summary.latency().equals(Metrics.LATENCY_MEAN)
         && (lines.stream().anyMatch(Line::hasOnlyMean) || isBaseline())) {
-      columns.add(Column.figure("mean" + unit, line -> known(Amounts.ms(line.figures().meanMs()))));
+      columns.add(Column.figure("mean" + unit, line -> known(Units.ms(line.figures().meanMs()))));
     }
     if (lines.stream().anyMatch(line -> Double.isFinite(line.figures().medianMs()))) {
       columns.add(
-          Column.figure("median" + unit, line -> known(Amounts.ms(line.figures().medianMs()))));
+          Column.figure("median" + unit, line -> known(Units.ms(line.figures().medianMs()))));
     }
     columns.add(
         Column.figure(
             latencyName() + unit, line -> known(line.test().latencyText(line.figures()))));
     if (lines.stream().anyMatch(Line::rare)) {
-      columns.add(
-          Column.figure("max" + unit, line -> known(Amounts.ms(line.figures().longestMs()))));
+      columns.add(Column.figure("max" + unit, line -> known(Units.ms(line.figures().longestMs()))));
     }
     return columns;
   }

@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.Sparkline;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Wrap;
@@ -39,7 +38,7 @@ final class TrendSummaryText {
     }
     if (remarks.size() > MOST_REMARKS) {
       out.append(" ".repeat(BADGE_WIDTH));
-      out.append("and " + Decimals.count(remarks.size() - MOST_REMARKS, "earlier change") + "\n");
+      out.append("and " + Units.count(remarks.size() - MOST_REMARKS, "earlier change") + "\n");
     }
     List<TrendRow> changed =
         answer.rows().stream()
@@ -51,7 +50,7 @@ final class TrendSummaryText {
       grid(changed.subList(0, Math.min(MOST_ROWS, changed.size()))).write(out);
       if (changed.size() > MOST_ROWS) {
         out.append(
-            "and " + Decimals.count(changed.size() - MOST_ROWS, "more test") + " (see --full)\n");
+            "and " + Units.count(changed.size() - MOST_ROWS, "more test") + " (see --full)\n");
       }
     }
   }
@@ -78,7 +77,7 @@ final class TrendSummaryText {
       cells.add(row.members());
       cells.add(TrendCells.throughput(row));
       cells.add(change(row.throughput()));
-      cells.add(TrendCells.latencyMs(row).map(Amounts::ms).orElse(""));
+      cells.add(TrendCells.latencyMs(row).map(Units::ms).orElse(""));
       cells.add(change(row.latency()));
       cells.add(Sparkline.of(TrendCells.history(row), BARS));
       grid.addCells(cells);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.format.terminal.Sparkline;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Wrap;
@@ -181,7 +181,7 @@ public final class TrendText {
         series.metric().name(),
         Integer.toString(values.length),
         values.length == 0 ? "" : TrendValue.of(series.metric(), series.latestLevel()),
-        Decimals.percent(series.latestNoisePct(), 1),
+        Units.percent(series.latestNoisePct(), 1),
         Sparkline.of(values, BARS));
   }
 

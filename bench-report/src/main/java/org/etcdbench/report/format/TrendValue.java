@@ -2,6 +2,7 @@ package org.etcdbench.report.format;
 
 import java.util.Arrays;
 import java.util.Locale;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metric.Unit;
@@ -24,7 +25,7 @@ final class TrendValue {
 
   /** The value in the unit above. */
   static double scaled(Metric metric, double value) {
-    return metric.unit() == Unit.NS ? value / Decimals.NS_PER_MS : value;
+    return metric.unit() == Unit.NS ? value / Units.NS_PER_MS : value;
   }
 
   /** All with the same decimals, joined by an arrow if there are several, and the unit. */
@@ -33,7 +34,7 @@ final class TrendValue {
     int digits = metric.unit() == Unit.NS ? Decimals.forMs(scaled) : Decimals.forRate(scaled);
     StringBuilder text = new StringBuilder();
     for (double value : scaled) {
-      text.append(text.isEmpty() ? "" : " -> ").append(Decimals.format(value, digits));
+      text.append(text.isEmpty() ? "" : " -> ").append(Units.fixed(value, digits));
     }
     return (text + " " + unit(metric)).stripTrailing();
   }

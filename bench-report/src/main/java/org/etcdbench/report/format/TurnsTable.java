@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.format.terminal.TextGrid;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.format.terminal.Wrap;
@@ -111,7 +111,7 @@ record TurnsTable(Summary summary, int width, boolean colours) {
     return switch (change.kind()) {
       case BETTER -> Tint.GOOD.of(change.text(), colours);
       case WORSE -> Tint.BAD.of(change.text(), colours);
-      case SAME, UNCLEAR, PRELIMINARY -> Amounts.change(change.ratio());
+      case SAME, UNCLEAR, PRELIMINARY -> Units.change(change.ratio());
       case UNKNOWN -> "-";
     };
   }

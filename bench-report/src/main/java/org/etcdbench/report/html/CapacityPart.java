@@ -3,12 +3,12 @@ package org.etcdbench.report.html;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.chart.RateChart;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.table.CapacityCells;
 
@@ -23,7 +23,7 @@ final class CapacityPart {
       for (int i = 0; i < answer.searches().size(); i++) {
         CapacityResult search = answer.searches().get(i);
         String name =
-            Decimals.count(answer.members(), "member")
+            Units.count(answer.members(), "member")
                 + ", "
                 + answer.test()
                 + (answer.searches().size() > 1 ? ", search " + (i + 1) : "");

@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.chart.ValueBar;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.html.Sheet.Badge;
 import org.etcdbench.report.html.Sheet.Entry;
 import org.etcdbench.report.html.Sheet.Fact;
@@ -140,7 +140,7 @@ final class CapacitySheet {
 
   private Fact fact(CapacityAnswer answer) {
     boolean several = answers.stream().map(CapacityAnswer::test).distinct().count() > 1;
-    String name = Decimals.count(answer.members(), "member");
+    String name = Units.count(answer.members(), "member");
     return new Fact(
         several ? name + ", " + answer.test() : name,
         String.join(

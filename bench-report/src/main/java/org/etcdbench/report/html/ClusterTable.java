@@ -8,13 +8,13 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ClusterChange;
 import org.etcdbench.core.result.ClusterChange.MemberChange;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.member.DataHashes;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.report.html.Table.Cell;
 import org.etcdbench.report.html.Table.Head;
 import org.etcdbench.report.table.Row;
@@ -66,7 +66,7 @@ final class ClusterTable {
             .mapToLong(of)
             .boxed()
             .max(Long::compare)
-            .map(most -> ByteSizes.format(most))
+            .map(most -> Units.bytes(most))
             .orElse("");
   }
 

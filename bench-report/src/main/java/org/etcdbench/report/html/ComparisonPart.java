@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.report.chart.Call;
 import org.etcdbench.report.chart.Interval;
@@ -12,7 +13,6 @@ import org.etcdbench.report.chart.IntervalChart;
 import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.digits.ComparedFigures;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.html.Table.Cell;
 import org.etcdbench.report.html.Table.Head;
 import org.etcdbench.report.metric.Measured;
@@ -59,13 +59,13 @@ final class ComparisonPart {
         pair -> pair.base().open() ? Cell.EMPTY : change(pair, Metrics.QPS));
     table.texts(
         Head.figures("\u00b1", "margin of error of requests/s, at 95% confidence"),
-        row -> Decimals.percent(row.qpsErrorPct(), 1));
+        row -> Units.percent(row.qpsErrorPct(), 1));
     FigureColumn.ALL.stream()
         .filter(FigureColumn::isLatency)
         .forEach(c -> latency(reading, table, c));
     table.texts(
         Head.figures("errors"),
-        row -> row.hasData() ? Decimals.format(row.measured().errors(), 0) : "");
+        row -> row.hasData() ? Units.fixed(row.measured().errors(), 0) : "");
     table.texts(Head.figures("runs"), row -> "" + row.result().runCount());
     table.texts(Head.text("bottleneck"), ComparisonPart::bottleneck);
     table.cells(Head.text("validity"), ComparisonPart::problem);

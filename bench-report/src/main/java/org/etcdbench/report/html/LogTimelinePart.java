@@ -9,6 +9,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.core.result.log.LogTimeline.Interval;
@@ -17,8 +18,6 @@ import org.etcdbench.report.chart.Marker;
 import org.etcdbench.report.chart.Point;
 import org.etcdbench.report.chart.TimeChart;
 import org.etcdbench.report.chart.Unit;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.LogAnswer;
 import org.etcdbench.report.table.PlainTable;
 
@@ -141,7 +140,7 @@ final class LogTimelinePart {
   }
 
   private static double ms(Duration time) {
-    return time.toNanos() / Decimals.NS_PER_MS;
+    return time.toNanos() / Units.NS_PER_MS;
   }
 
   private List<TimeChart.Event> marks() {
@@ -190,7 +189,7 @@ final class LogTimelinePart {
     kinds.forEach(
         kind ->
             cells.add(
-                interval.count(kind) == 0 ? "" : Amounts.number((double) interval.count(kind))));
+                interval.count(kind) == 0 ? "" : Units.number((double) interval.count(kind))));
     return cells;
   }
 }

@@ -4,13 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.HdrHistogram.Histogram;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.chart.PercentileChart;
 import org.etcdbench.report.chart.PercentileChart.At;
 import org.etcdbench.report.chart.PercentileChart.Curve;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.table.Row;
 
@@ -88,7 +87,7 @@ final class PercentilePart {
   private static Table table(Reading reading, List<Table.Body> bodies) {
     List<Table.Head> heads = new ArrayList<>(List.of(Table.Head.text(reading.keyName())));
     for (double percentile : TABLED) {
-      String name = "p" + Decimals.format(percentile, 3).replaceFirst("\\.?0+$", "");
+      String name = "p" + Units.fixed(percentile, 3).replaceFirst("\\.?0+$", "");
       heads.add(Table.Head.figures((percentile == 0 ? "min" : name) + " (ms)"));
     }
     return new Table("Response time by percentile", "", heads, bodies);
@@ -102,7 +101,7 @@ final class PercentilePart {
                 percentile ->
                     points.stream()
                         .filter(at -> at.percentile() == percentile)
-                        .map(at -> Amounts.ms(at.ms()))
+                        .map(at -> Units.ms(at.ms()))
                         .findFirst()
                         .orElse(""))
             .toArray(String[]::new));
@@ -115,7 +114,7 @@ final class PercentilePart {
       for (double percentile : PERCENTILES) {
         if (supported(latency.count(), percentile)) {
           long ns = Math.min(histogram.getValueAtPercentile(percentile), latency.maxNs());
-          points.add(new At(percentile, ns / Decimals.NS_PER_MS));
+          points.add(new At(percentile, ns / Units.NS_PER_MS));
         }
       }
     }

@@ -3,7 +3,7 @@ package org.etcdbench.report.html;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.table.FigureColumn;
 import org.etcdbench.report.table.PhaseLine;
 import org.etcdbench.report.table.Row;
@@ -38,7 +38,7 @@ final class PhasePart {
     List<String> cells = new ArrayList<>();
     FigureColumn.ALL.forEach(column -> cells.add(column.cell(phase.measured())));
     cells.add(phase.backlog());
-    cells.add(Decimals.format(phase.measured().errors(), 0));
+    cells.add(Units.fixed(phase.measured().errors(), 0));
     return Table.Line.of(phase.label(), cells.toArray(String[]::new));
   }
 }

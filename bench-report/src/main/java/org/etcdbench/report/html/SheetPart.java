@@ -12,13 +12,12 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.chart.ValueBar;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.html.Sheet.Badge;
 import org.etcdbench.report.html.Sheet.Goal;
 import org.etcdbench.report.html.Sheet.Line;
@@ -77,8 +76,7 @@ final class SheetPart {
   private String further(int omittedTests) {
     return Stream.concat(
             omittedTests > 0
-                ? Stream.of(
-                    Decimals.count(omittedTests, "more test") + " in the Comparison section.")
+                ? Stream.of(Units.count(omittedTests, "more test") + " in the Comparison section.")
                 : Stream.empty(),
             summary.marks().stream().map(Mark::footnote))
         .collect(Collectors.joining(" "));
@@ -135,8 +133,8 @@ final class SheetPart {
             outcome -> {
               String worst =
                   objective.slo().figure().atMost()
-                      ? Amounts.time(outcome.worst())
-                      : Amounts.number(outcome.worst()) + "/s";
+                      ? Units.time(outcome.worst())
+                      : Units.number(outcome.worst()) + "/s";
               String value = summary.compares() ? value(outcome.value()) + ": " : "";
               String test = outcome.test().isEmpty() ? "" : " (" + outcome.test() + ")";
               return switch (outcome.verdict()) {
@@ -284,9 +282,7 @@ final class SheetPart {
     String ms = test.latencyText(figures);
     boolean throttled = !ms.isEmpty() && test.marks().contains(Mark.THROTTLED);
     String latency =
-        (ms.equals(Amounts.ms(figures.latencyMs()))
-                ? Amounts.time(figures.latencyMs())
-                : ms + " ms")
+        (ms.equals(Units.ms(figures.latencyMs())) ? Units.time(figures.latencyMs()) : ms + " ms")
             + (throttled ? " " + Mark.THROTTLED.symbol() : "");
     boolean drawn = figures.usable() && value <= greatest && greatest > 0;
     return new Line(
@@ -302,10 +298,10 @@ final class SheetPart {
   }
 
   private static String rate(Figures figures) {
-    String done = Amounts.number(figures.perSec());
+    String done = Units.number(figures.perSec());
     return figures.keptUp() || Double.isNaN(figures.offeredPerSec())
         ? done
-        : done + " of " + Amounts.number(figures.offeredPerSec());
+        : done + " of " + Units.number(figures.offeredPerSec());
   }
 
   /** Why figures are invalid stands in the badge, and of each below. */

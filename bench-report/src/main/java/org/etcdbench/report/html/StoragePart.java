@@ -1,16 +1,18 @@
 package org.etcdbench.report.html;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_MIB;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.report.chart.SizeChart;
 import org.etcdbench.report.chart.Unit;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.StorageFigure;
 import org.etcdbench.report.summary.StorageSize;
@@ -18,7 +20,6 @@ import org.etcdbench.report.summary.StorageTables;
 
 /** Each figure of a storage result against the size of the database. */
 final class StoragePart {
-  private static final double BYTES_PER_MIB = 1 << 20;
 
   private static final List<Plot> PLOTS =
       List.of(
@@ -83,7 +84,7 @@ final class StoragePart {
               "Values of "
                   + ByteSizes.exact(database.valueSizeBytes())
                   + ", "
-                  + Decimals.count(database.history(), "revision")
+                  + Units.count(database.history(), "revision")
                   + " for each key, and "
                   + database.freePct()
                   + "% free space."));

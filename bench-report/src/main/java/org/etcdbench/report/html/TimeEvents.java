@@ -1,5 +1,7 @@
 package org.etcdbench.report.html;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.MemberEvents;
@@ -19,8 +22,6 @@ import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.report.chart.Marker;
 import org.etcdbench.report.chart.TimeChart;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 
 /** What happened while a scenario was measured, and when: what explains a dent in its curves. */
 final class TimeEvents {
@@ -29,8 +30,6 @@ final class TimeEvents {
 
   /** Shorter pauses of the generator are in every run, and in the self-checks. */
   private static final double PAUSE_MS = 40;
-
-  private static final double MS_PER_S = 1000;
 
   private final ScenarioResult row;
   private final Timeline timeline;
@@ -169,7 +168,7 @@ final class TimeEvents {
     for (SeriesPoint point : part.points()) {
       double perSec = point.value(SeriesColumn.SLOW_APPLIES_PER_SEC).orElse(0.0);
       if (perSec > 0) {
-        String text = Decimals.format(perSec, 1) + " per second on " + member(point.source());
+        String text = Units.fixed(perSec, 1) + " per second on " + member(point.source());
         add(part, point.at(), Marker.DOWN, "slow applies", text, perSec);
       }
     }
@@ -183,8 +182,8 @@ final class TimeEvents {
       if (worst >= PAUSE_MS) {
         String text =
             "the load generator was paused for "
-                + Amounts.time(hiccupMs)
-                + (gcMs > 0 ? ", garbage collection " + Amounts.time(gcMs) : "");
+                + Units.time(hiccupMs)
+                + (gcMs > 0 ? ", garbage collection " + Units.time(gcMs) : "");
         add(part, point.at(), Marker.CROSS, "pause", text, worst);
       }
     }
@@ -203,9 +202,8 @@ final class TimeEvents {
   private void logged(
       Timeline.Part part, String member, LogEvents.Kind kind, LogEvents.Sample sample) {
     Long tookNs = sample.tookNs();
-    double tookMs = tookNs == null ? 0 : tookNs / Decimals.NS_PER_MS;
-    String text =
-        member + ": " + sample.text() + (tookNs == null ? "" : ", " + Amounts.time(tookMs));
+    double tookMs = tookNs == null ? 0 : tookNs / Units.NS_PER_MS;
+    String text = member + ": " + sample.text() + (tookNs == null ? "" : ", " + Units.time(tookMs));
     Marker marker = kind == LogEvents.Kind.COMPACTION ? Marker.PLUS : Marker.SQUARE;
     add(part, sample.at(), marker, name(kind), text, tookMs);
   }

@@ -1,5 +1,7 @@
 package org.etcdbench.report.html;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_MIB;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
@@ -17,7 +20,6 @@ import org.etcdbench.report.chart.TimeChart.Line;
 import org.etcdbench.report.chart.TimeChart.Panel;
 import org.etcdbench.report.chart.TimeChart.Summary;
 import org.etcdbench.report.chart.Unit;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.table.Row;
 
 /** Draws what load, generator and members did over time, a drawing for each row. */
@@ -30,8 +32,6 @@ final class TimePart {
 
   /** Drawings; where there are more rows, each has fewer points, panels and events too. */
   private static final int MOST = 20;
-
-  private static final double BYTES_PER_MIB = 1 << 20;
 
   private final Reading reading;
   private final boolean detailed;
@@ -93,7 +93,7 @@ final class TimePart {
     List<Block> blocks = new ArrayList<>();
     blocks.add(new Block.Plots(drawings));
     if (left > 0) {
-      String more = Decimals.count(left, "more test");
+      String more = Units.count(left, "more test");
       blocks.add(new Block.Prose("See timeseries.csv for the per-second data of " + more + "."));
     }
     List<Block> tables = new ArrayList<>(List.of(new Block.Grid(TimeTables.runs(timelines))));

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.report.chart.Point;
@@ -42,7 +43,7 @@ final class TimeTables {
       cells.add("" + seconds(part, SeriesColumn.OK_PER_SEC).length);
       for (int i = 0; i < digits.length; i++) {
         int places = digits[i];
-        shown(part, COLUMNS.get(i)).forEach(value -> cells.add(Decimals.format(value, places)));
+        shown(part, COLUMNS.get(i)).forEach(value -> cells.add(Units.fixed(value, places)));
       }
       lines.add(Table.Line.of("" + part.run(), cells.toArray(String[]::new)));
     }
@@ -101,7 +102,7 @@ final class TimeTables {
   private static Table.Line line(TimeEvents.Marked marked) {
     return Table.Line.of(
         marked.event().kind(),
-        Decimals.format(marked.event().atSec(), 1),
+        Units.fixed(marked.event().atSec(), 1),
         "" + marked.run(),
         marked.event().text());
   }
@@ -113,8 +114,7 @@ final class TimeTables {
         : Optional.of(
             found.left().entrySet().stream()
                 .map(
-                    kind ->
-                        Decimals.count(kind.getValue(), "more event") + " (" + kind.getKey() + ")")
+                    kind -> Units.count(kind.getValue(), "more event") + " (" + kind.getKey() + ")")
                 .collect(Collectors.joining(", ")));
   }
 }

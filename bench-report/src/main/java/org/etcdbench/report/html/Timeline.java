@@ -1,5 +1,7 @@
 package org.etcdbench.report.html;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +22,6 @@ import org.etcdbench.report.chart.TimeChart;
  * which other scenarios ran, is left out.
  */
 final class Timeline {
-  private static final double NS_PER_S = 1e9;
 
   /** Shorter ones are what is left at the end of a window. */
   private static final Duration LEAST_SLICE = Duration.ofMillis(500);

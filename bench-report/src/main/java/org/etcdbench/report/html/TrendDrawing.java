@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.chart.Call;
 import org.etcdbench.report.chart.TrendChart;
 import org.etcdbench.report.chart.Unit;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.trend.TrendChange;
 import org.etcdbench.report.trend.TrendChange.Meaning;
@@ -69,16 +68,14 @@ final class TrendDrawing {
             change ->
                 new TrendChart.Change(
                     change.index(),
-                    Decimals.signedPercent(change.changePct(), 1),
+                    Units.signedPercent(change.changePct(), 1),
                     change.meaning() == Meaning.WORSE ? Call.WORSE : Call.BETTER))
         .toList();
   }
 
   /** A value with its unit. */
   static String text(Metric metric, double value) {
-    return unit(metric) == Unit.MS
-        ? Amounts.time(scaled(metric, value))
-        : Amounts.number(value) + "/s";
+    return unit(metric) == Unit.MS ? Units.time(scaled(metric, value)) : Units.number(value) + "/s";
   }
 
   private static Unit unit(Metric metric) {
@@ -86,6 +83,6 @@ final class TrendDrawing {
   }
 
   private static double scaled(Metric metric, double value) {
-    return unit(metric) == Unit.MS ? value / Decimals.NS_PER_MS : value;
+    return unit(metric) == Unit.MS ? value / Units.NS_PER_MS : value;
   }
 }

@@ -7,10 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.chart.Spark;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.html.Sheet.Goal;
 import org.etcdbench.report.html.Sheet.Picture;
 import org.etcdbench.report.summary.TrendAnswer;
@@ -36,13 +35,13 @@ final class TrendSheet {
     List<TrendRow> shown = answer.rows().stream().limit(MOST_LINES).toList();
     int left = answer.rows().size() - shown.size();
     return new Sheet(
-        "Trend of " + Decimals.count(trend.results().size(), "result"),
+        "Trend of " + Units.count(trend.results().size(), "result"),
         List.of(),
         new Sheet.Badge(tone(first.badge()), first.badge().word(), "", ""),
         remarks.sentence(),
         answer.remarks().stream().skip(1).limit(MOST_REMARKS).map(TrendSheet::goal).toList(),
         pictures(shown),
-        left > 0 ? Decimals.count(left, "more test") + " in the History by test section." : "",
+        left > 0 ? Units.count(left, "more test") + " in the History by test section." : "",
         List.of(new Sheet.Fact("Based on", remarks.basis(), "")));
   }
 
@@ -93,7 +92,7 @@ final class TrendSheet {
         values.length == 0 ? "" : Spark.svg(values),
         TrendCells.throughput(row),
         change.map(TrendSheet::cell).orElse(Table.Cell.EMPTY),
-        TrendCells.latencyMs(row).map(Amounts::time).orElse(""));
+        TrendCells.latencyMs(row).map(Units::time).orElse(""));
   }
 
   private static Table.Cell cell(TrendChange change) {

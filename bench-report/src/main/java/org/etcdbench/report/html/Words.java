@@ -1,8 +1,8 @@
 package org.etcdbench.report.html;
 
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Decimals;
 
 /** Values of the compared key as one would speak of them. */
 final class Words {
@@ -17,7 +17,7 @@ final class Words {
   /** A value of the compared key: {@code 3 members}. */
   static String value(ScenarioKey key, String value) {
     return switch (key) {
-      case MEMBERS -> Decimals.count(Integer.parseInt(value), "member");
+      case MEMBERS -> Units.count(Integer.parseInt(value), "member");
       case RATE -> value + "/s";
       case CLIENTS -> value + " clients";
       case DRIVER -> value;

@@ -1,5 +1,7 @@
 package org.etcdbench.report.imported;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,7 +29,6 @@ final class CheckPerfText {
   private static final String DEFAULT_PREFIX = "/etcdctl-check-perf/";
   private static final int KEY_BYTES = 256;
   private static final int VALUE_BYTES = 1024;
-  private static final double NS_PER_S = 1e9;
 
   /** The check passes above this share of the rate. */
   private static final double PASSING = 0.9;

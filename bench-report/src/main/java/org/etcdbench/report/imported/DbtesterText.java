@@ -1,5 +1,7 @@
 package org.etcdbench.report.imported;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +28,6 @@ final class DbtesterText {
   private static final Pattern FIGURE =
       Pattern.compile("(\\d{1,3}(?:,\\d{3}){1,4}|\\d{1,15}(?:\\.\\d{1,9})?) ?(req/sec|ms|)");
   private static final Pattern PERCENTILE = Pattern.compile("LATENCY P(\\d\\d(?:\\.\\d)?)");
-  private static final double NS_PER_MS = 1e6;
 
   private final String file;
   private final Notes notes;

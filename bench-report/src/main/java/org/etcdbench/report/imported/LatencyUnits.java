@@ -1,5 +1,7 @@
 package org.etcdbench.report.imported;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +23,6 @@ final class LatencyUnits {
   /** A median may be much below the mean, and hardly above it. */
   private static final double MEDIAN_NEAR = 10;
 
-  private static final double NS_PER_S = 1e9;
   private static final Map<String, Double> UNITS =
       Map.of("ns", 1.0, "us", 1e3, "ms", 1e6, "s", 1e9);
 

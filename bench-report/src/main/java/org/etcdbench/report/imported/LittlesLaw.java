@@ -1,5 +1,7 @@
 package org.etcdbench.report.imported;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
@@ -15,7 +17,6 @@ final class LittlesLaw {
   private static final double ROUGH_PCT = 10;
 
   private static final double TWO_DIGITS_BELOW = 10;
-  private static final double NS_PER_MS = 1e6;
 
   private LittlesLaw() {}
 

@@ -1,5 +1,7 @@
 package org.etcdbench.report.imported;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * one summary.
  */
 final class Summary {
-  private static final double NS_PER_S = 1e9;
   private static final double PERCENT = 100;
   private static final int DECIMALS = 4;
   private static final BigDecimal TENTHS_OF_PERCENT = BigDecimal.TEN;

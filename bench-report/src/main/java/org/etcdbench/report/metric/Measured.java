@@ -1,5 +1,7 @@
 package org.etcdbench.report.metric;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import com.google.common.collect.MapMaker;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * requests. Figures that there is no data for are NaN.
  */
 public final class Measured {
-  private static final double NS_PER_S = 1e9;
   private static final Verdict UNJUDGED = new Verdict(List.of());
 
   /** The fastest requests met no queue. */

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
@@ -18,7 +19,6 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.table.PlainTable;
@@ -98,9 +98,9 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
               "Mean latency ("
                   + load
                   + ") went from "
-                  + Decimals.format(parts.fromMs(), 1)
+                  + Units.fixed(parts.fromMs(), 1)
                   + " to "
-                  + Decimals.format(parts.toMs(), 1)
+                  + Units.fixed(parts.toMs(), 1)
                   + " ms. Estimated causes: "
                   + parts.parts()
                   + ".");
@@ -209,13 +209,13 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
     }
     return Optional.of(
         "Writes became "
-            + Decimals.format(slowdown, 1)
+            + Units.fixed(slowdown, 1)
             + " times slower, but with equal members, going from "
             + from
             + " to "
             + to
             + " explains at most "
-            + Decimals.format(explained, 1)
+            + Units.fixed(explained, 1)
             + " times. These figures do not show the cause. Check whether the new members have slower disks (etcd_disk_wal_fsync_duration_seconds)"
             + " or are further away (etcd_network_peer_round_trip_time_seconds), and whether the leader changed.");
   }
@@ -263,7 +263,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
 
   private String at(Size size, String text) {
     return sizes.size() > 1
-        ? "With " + Decimals.count(size.members(), "member") + ", " + uncapitalized(text)
+        ? "With " + Units.count(size.members(), "member") + ", " + uncapitalized(text)
         : text;
   }
 
@@ -291,9 +291,9 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
                   : position < run.quorum().size()
                       ? "in the quorum"
                       : position == run.quorum().size() ? "completes the quorum" : "not waited for",
-              Decimals.format(member.syncMs(), 2),
-              i == 0 || !run.roundTripsKnown() ? "-" : Decimals.format(member.roundTripMs(), 2),
-              Decimals.format(member.acknowledgementMs(), 2)));
+              Units.fixed(member.syncMs(), 2),
+              i == 0 || !run.roundTripsKnown() ? "-" : Units.fixed(member.roundTripMs(), 2),
+              Units.fixed(member.acknowledgementMs(), 2)));
     }
     return new PlainTable(
         "Quorum of " + size.members() + " members, run " + run.run().run(),

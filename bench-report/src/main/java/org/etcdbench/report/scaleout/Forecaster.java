@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.QuorumRun;
@@ -22,7 +23,6 @@ import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.stats.LogEstimate;
 
 /** Predicts writes at larger cluster sizes from a result. It reads nothing but that result. */
@@ -210,11 +210,11 @@ public final class Forecaster {
     boolean cpusMayExplain = concurrent && modelMs < measuredMs && models.get(0).cpus().isEmpty();
     return Optional.of(
         "The model gives "
-            + Amounts.time(modelMs)
+            + Units.time(modelMs)
             + " for "
             + current
             + " members, but "
-            + Amounts.time(measuredMs)
+            + Units.time(measuredMs)
             + " was measured"
             + (cpusMayExplain
                 ? "; if the leader's CPUs are the limit, give their number with --cpus."
@@ -372,7 +372,7 @@ public final class Forecaster {
                 "With "
                     + largest
                     + " members, the leader would send "
-                    + Amounts.number(megabits)
+                    + Units.number(megabits)
                     + " Mbit/s; check that its link allows that.")
         .findFirst();
   }

@@ -4,9 +4,9 @@ import java.util.Collections;
 import java.util.OptionalDouble;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * Why mean write latency changed between two cluster sizes. The model gives the first three parts
@@ -71,7 +71,7 @@ public record LatencySplit(
   }
 
   static String signed(double ms) {
-    String digits = Decimals.format(Math.abs(ms), 1);
+    String digits = Units.fixed(Math.abs(ms), 1);
     return digits.equals("0.0") ? digits : (ms < 0 ? "-" : "+") + digits;
   }
 }

@@ -7,9 +7,9 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.report.digits.Amounts;
 
 /**
  * The members that would join.
@@ -101,8 +101,7 @@ public record NewMembers(List<Candidate> candidates, OptionalDouble cpus) {
   }
 
   private static String list(List<MemberTiming> members, ToDoubleFunction<MemberTiming> ms) {
-    List<String> each =
-        members.stream().map(member -> Amounts.ms(ms.applyAsDouble(member))).toList();
+    List<String> each = members.stream().map(member -> Units.ms(ms.applyAsDouble(member))).toList();
     return String.join("/", Set.copyOf(each).size() == 1 ? each.subList(0, 1) : each) + " ms";
   }
 }

@@ -1,5 +1,7 @@
 package org.etcdbench.report.scaleout;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -32,7 +34,6 @@ record RunModel(
   /** The rest of a raft entry and its message. */
   private static final int ENTRY_OVERHEAD_BYTES = 60;
 
-  private static final double MS_PER_SEC = 1e3;
   private static final double PERCENT = 100;
 
   private int current() {
@@ -70,7 +71,7 @@ record RunModel(
     double perMs =
         row.clients().isPresent()
             ? row.clients().getAsInt() / predictedMs(members)
-            : run.run().okPerSec() / MS_PER_SEC;
+            : run.run().okPerSec() / MS_PER_S;
     return Stream.of(
             Map.entry(
                 Resource.LEADER_CPU,
@@ -108,7 +109,7 @@ record RunModel(
     return machine
         .map(
             use ->
-                (use.busyPct() + use.stolenPct()) / PERCENT * MS_PER_SEC / run.run().okPerSec()
+                (use.busyPct() + use.stolenPct()) / PERCENT * MS_PER_S / run.run().okPerSec()
                     + (members - current())
                         * (1 + MeasuredWrites.LEADER_SHARE_PER_FOLLOWER)
                         * MeasuredWrites.followerCpuMs(run)
@@ -119,7 +120,7 @@ record RunModel(
   /** The time to send a write to all followers; 0 if the link's speed is unknown. */
   private double linkMs(int members) {
     return linkBytesPerSec().stream()
-        .map(speed -> MS_PER_SEC * bytesPerWrite(members) / speed)
+        .map(speed -> MS_PER_S * bytesPerWrite(members) / speed)
         .findFirst()
         .orElse(0);
   }

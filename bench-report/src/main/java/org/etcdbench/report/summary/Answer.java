@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.metric.Metric;
 
 /** Says in a sentence how much load a cluster took, for results without a {@link Headline}. */
@@ -78,11 +78,11 @@ final class Answer {
         .filter(Figures::keptUp)
         .max(Comparator.comparingDouble(Figures::offeredPerSec))
         .ifPresent(
-            most -> kept.add(Amounts.number(most.offeredPerSec()) + what + latency(test, most)));
+            most -> kept.add(Units.number(most.offeredPerSec()) + what + latency(test, most)));
     figures.stream()
         .filter(Figures::fellBehind)
         .min(Comparator.comparingDouble(Figures::offeredPerSec))
-        .ifPresent(least -> tooMuch.add(Amounts.number(least.offeredPerSec()) + what));
+        .ifPresent(least -> tooMuch.add(Units.number(least.offeredPerSec()) + what));
   }
 
   /**
@@ -104,7 +104,7 @@ final class Answer {
     boolean plain =
         tests.stream().allMatch(test -> test.open() && test.times().isEmpty())
             && all.stream().allMatch(one -> one.keptUp() && one.phases().isEmpty())
-            && all.stream().map(one -> Amounts.number(one.offeredPerSec())).distinct().count() == 1;
+            && all.stream().map(one -> Units.number(one.offeredPerSec())).distinct().count() == 1;
     if (!plain || tests.size() <= MOST_LISTED) {
       return Optional.empty();
     }
@@ -114,18 +114,13 @@ final class Answer {
             .filter(Double::isFinite)
             .mapToObj(
                 ms ->
-                    " The highest "
-                        + latencyName
-                        + " latency was "
-                        + Amounts.time(ms)
-                        + label
-                        + ".")
+                    " The highest " + latencyName + " latency was " + Units.time(ms) + label + ".")
             .findFirst()
             .orElse("");
     return Optional.of(
         members
             + " kept up with "
-            + Amounts.number(all.get(0).offeredPerSec())
+            + Units.number(all.get(0).offeredPerSec())
             + " requests/s in all "
             + tests.size()
             + " tests."
@@ -146,7 +141,7 @@ final class Answer {
 
   private String latency(TestRow test, Figures figures) {
     return Double.isFinite(figures.latencyMs())
-        ? " (" + latencyName + " " + Amounts.time(figures.latencyMs()) + throttled(test) + ")"
+        ? " (" + latencyName + " " + Units.time(figures.latencyMs()) + throttled(test) + ")"
         : "";
   }
 
@@ -230,7 +225,7 @@ final class Answer {
         .filter(rate -> which.test(rate.figures()))
         .map(
             rate ->
-                Amounts.number(rate.figures().perSec())
+                Units.number(rate.figures().perSec())
                     + " "
                     + RowWords.perSecond(rate.test().operation().toLowerCase(Locale.ROOT))
                     + latency(rate.test(), rate.figures()))
@@ -260,6 +255,6 @@ final class Answer {
     }
     return worstPct > PERCENT
         ? "Runs vary too much to estimate throughput (95% confidence: more than \u00b1100%)."
-        : "Throughput is accurate to \u00b1" + Amounts.error(worstPct) + " (95% confidence).";
+        : "Throughput is accurate to \u00b1" + Units.error(worstPct) + " (95% confidence).";
   }
 }

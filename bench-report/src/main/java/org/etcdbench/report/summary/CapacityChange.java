@@ -4,10 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * How one capacity differs from another of the same test.
@@ -41,8 +40,8 @@ public record CapacityChange(
         changes.add(
             new CapacityChange(
                 other.test(),
-                Decimals.count(base.members(), "member"),
-                Decimals.count(other.members(), "member"),
+                Units.count(base.members(), "member"),
+                Units.count(other.members(), "member"),
                 base,
                 other));
       }
@@ -63,7 +62,7 @@ public record CapacityChange(
                 base ->
                     changes.add(
                         new CapacityChange(
-                            Decimals.count(base.members(), "member") + ", " + base.test(),
+                            Units.count(base.members(), "member") + ", " + base.test(),
                             first.id(),
                             result.id(),
                             base,
@@ -92,8 +91,8 @@ public record CapacityChange(
           test,
           to,
           from,
-          Amounts.number(after),
-          Amounts.number(before));
+          Units.number(after),
+          Units.number(before));
     }
     return String.format(
         Locale.ROOT,
@@ -101,12 +100,12 @@ public record CapacityChange(
         test,
         to,
         other.estimate().isPresent() ? "about" : "at least",
-        Amounts.number(after),
+        Units.number(after),
         base.estimate().isPresent() && other.estimate().isPresent() ? "" : "at least ",
         Math.abs(after / before - 1) * PERCENT,
         after < before ? "less" : "more",
         from,
-        Amounts.number(before));
+        Units.number(before));
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
@@ -18,8 +19,6 @@ import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
 
 /** Puts a capacity answer into words. */
@@ -44,7 +43,7 @@ record CapacitySentences(CapacityAnswer answer) {
         + capacity()
         + answer
             .planningPerSec()
-            .map(perSec -> " Plan for up to " + Amounts.number(perSec) + "/s.")
+            .map(perSec -> " Plan for up to " + Units.number(perSec) + "/s.")
             .orElse("");
   }
 
@@ -68,7 +67,7 @@ record CapacitySentences(CapacityAnswer answer) {
             nodes ->
                 "The request rate is enough for "
                     + (answer.estimate().isEmpty() ? "at least " : "about ")
-                    + Amounts.number(nodes)
+                    + Units.number(nodes)
                     + " nodes; check their data, lists and compaction with 'run -p nodes="
                     + nodes
                     + "'. ");
@@ -80,9 +79,9 @@ record CapacitySentences(CapacityAnswer answer) {
         .map(
             estimate ->
                 "The request rate is enough for between "
-                    + Amounts.number((double) twoDigits(estimate.lowPerSec() * nodesPerRate))
+                    + Units.number((double) twoDigits(estimate.lowPerSec() * nodesPerRate))
                     + " and "
-                    + Amounts.number((double) twoDigits(estimate.highPerSec() * nodesPerRate))
+                    + Units.number((double) twoDigits(estimate.highPerSec() * nodesPerRate))
                     + " nodes in a rollout. ");
   }
 
@@ -92,7 +91,7 @@ record CapacitySentences(CapacityAnswer answer) {
   }
 
   private String capacity() {
-    String who = Decimals.count(answer.members(), "member");
+    String who = Units.count(answer.members(), "member");
     Optional<CapacityEstimate> estimate = answer.estimate();
     if (estimate.isPresent()) {
       return who
@@ -101,9 +100,9 @@ record CapacitySentences(CapacityAnswer answer) {
           + " with "
           + targets()
           + (answer.searches().get(0).estimate() == null ? " (range: " : " (90% interval: ")
-          + Amounts.number(estimate.get().lowPerSec())
+          + Units.number(estimate.get().lowPerSec())
           + " to "
-          + Amounts.number(estimate.get().highPerSec())
+          + Units.number(estimate.get().highPerSec())
           + ").";
     }
     return answer
@@ -127,11 +126,11 @@ record CapacitySentences(CapacityAnswer answer) {
   }
 
   private String rate(double perSec) {
-    return Amounts.number(perSec) + " " + RowWords.perSecond(answer.test());
+    return Units.number(perSec) + " " + RowWords.perSecond(answer.test());
   }
 
   private String asked(CapacityResult search, double perSec) {
-    String who = Decimals.count(answer.members(), "member");
+    String who = Units.count(answer.members(), "member");
     String what = rate(perSec) + " with " + targets() + ".";
     return switch (search.askedVerdict()) {
       case HOLDS -> who + " sustained " + what;
@@ -172,9 +171,9 @@ record CapacitySentences(CapacityAnswer answer) {
           "This is the median of "
               + estimates.size()
               + " searches, which ranged from "
-              + Amounts.number(estimates.get(0).perSec())
+              + Units.number(estimates.get(0).perSec())
               + " to "
-              + Amounts.number(estimates.get(estimates.size() - 1).perSec())
+              + Units.number(estimates.get(estimates.size() - 1).perSec())
               + "/s.");
     }
     advice(last).ifPresent(remarks::add);
@@ -220,7 +219,7 @@ record CapacitySentences(CapacityAnswer answer) {
         .map(
             ms ->
                 "Even the median latency at that rate was "
-                    + Amounts.time(ms)
+                    + Units.time(ms)
                     + ", so relax the target.");
   }
 
@@ -284,8 +283,8 @@ record CapacitySentences(CapacityAnswer answer) {
             ? ""
             : " with a p99 of "
                 + (p99.size() > 1 ? "at most " : "")
-                + Amounts.time(p99.get(p99.size() - 1));
-    return Amounts.number(perSec)
+                + Units.time(p99.get(p99.size() - 1));
+    return Units.number(perSec)
         + "/s passed for "
         + time
         + latency
@@ -302,7 +301,7 @@ record CapacitySentences(CapacityAnswer answer) {
             trial -> {
               long seconds = Math.round(trial.recovery().orElse(0.0));
               return "After the overload at "
-                  + Amounts.number(trial.perSec())
+                  + Units.number(trial.perSec())
                   + "/s, latency recovered "
                   + (seconds == 0 ? "at once." : "in " + seconds + " s.");
             });

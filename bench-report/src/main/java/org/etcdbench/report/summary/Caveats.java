@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
@@ -20,7 +21,6 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * What figures are not good for, a sentence each. What a machine gave to each member belongs here,
@@ -153,8 +153,7 @@ final class Caveats {
             .collect(Collectors.joining(" or "));
     return runs.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            "Replaced " + Decimals.count(runs.size(), "run") + " in which " + reasons + ".");
+        : Optional.of("Replaced " + Units.count(runs.size(), "run") + " in which " + reasons + ".");
   }
 
   private Optional<String> withheld() {
@@ -174,7 +173,7 @@ final class Caveats {
         ? Optional.empty()
         : Optional.of(
             "Withheld in "
-                + Decimals.count(byTest.size(), "measurement")
+                + Units.count(byTest.size(), "measurement")
                 + " because of load generator delays: "
                 + figures
                 + ".");

@@ -1,8 +1,8 @@
 package org.etcdbench.report.summary;
 
 import java.util.Objects;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.Difference;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -94,9 +94,9 @@ public record Change(Kind kind, double ratio, double low, double high) {
    */
   public String text() {
     return switch (kind) {
-      case BETTER, WORSE, PRELIMINARY -> Amounts.change(ratio);
+      case BETTER, WORSE, PRELIMINARY -> Units.change(ratio);
       case SAME -> "no change";
-      case UNCLEAR -> unconfirmed() ? "maybe " + Amounts.change(ratio) : "unclear";
+      case UNCLEAR -> unconfirmed() ? "maybe " + Units.change(ratio) : "unclear";
       case UNKNOWN -> "";
     };
   }
@@ -104,7 +104,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
   /** Such as {@code -55% to -48%}; empty where there is none. */
   public String interval() {
     return Double.isFinite(low) && Double.isFinite(high)
-        ? Amounts.change(low) + " to " + Amounts.change(high)
+        ? Units.change(low) + " to " + Units.change(high)
         : "";
   }
 }

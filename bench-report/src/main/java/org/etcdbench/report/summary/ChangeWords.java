@@ -1,7 +1,6 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 
 /** Words a change and its interval for the headline. */
 final class ChangeWords {
@@ -23,9 +22,9 @@ final class ChangeWords {
       case UNCLEAR ->
           change.unconfirmed()
               ? "maybe " + withDirection(change, what)
-              : Amounts.change(change.ratio()) + ", not significant (" + change.interval() + ")";
+              : Units.change(change.ratio()) + ", not significant (" + change.interval() + ")";
       case PRELIMINARY, UNKNOWN ->
-          what + " " + Amounts.change(change.ratio()) + " (one run; may be noise)";
+          what + " " + Units.change(change.ratio()) + " (one run; may be noise)";
     };
   }
 
@@ -52,11 +51,11 @@ final class ChangeWords {
   }
 
   private static String times(double ratio) {
-    return Decimals.format(ratio, ratio < 1.05 ? 3 : ratio < 9.95 ? 1 : 0) + "x";
+    return Units.fixed(ratio, ratio < 1.05 ? 3 : ratio < 9.95 ? 1 : 0) + "x";
   }
 
   private static String percent(double ratio) {
     double pct = 100 * Math.abs(ratio - 1);
-    return Decimals.percent(pct, pct < 0.95 || ratio < 0.01 ? 1 : 0);
+    return Units.percent(pct, pct < 0.95 || ratio < 0.01 ? 1 : 0);
   }
 }

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.digits.Amounts;
 
 /**
  * How long a disk that all members share takes to sync, at each size, while they are written to.
@@ -24,7 +24,7 @@ final class DiskTimes {
       if (ms.isEmpty()) {
         return Optional.empty();
       }
-      String time = Amounts.time(ms.get());
+      String time = Units.time(ms.get());
       times.add(times.isEmpty() ? "WAL sync " + time : time + " with " + value + " members");
     }
     return times.size() > 1 ? Optional.of(String.join(", ", times)) : Optional.empty();

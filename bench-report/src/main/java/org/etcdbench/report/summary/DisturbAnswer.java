@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbResult;
@@ -27,8 +28,6 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * What a disturbance of a cluster comes to.
@@ -158,9 +157,9 @@ public record DisturbAnswer(
   /** A value of the figure that a target limits. */
   static String amount(Slo slo, double value) {
     return switch (slo.figure()) {
-      case QPS -> Amounts.number(value) + "/s";
-      case ERRORS -> Decimals.percent(value, 2);
-      default -> Amounts.time(value);
+      case QPS -> Units.number(value) + "/s";
+      case ERRORS -> Units.percent(value, 2);
+      default -> Units.time(value);
     };
   }
 
@@ -181,7 +180,7 @@ public record DisturbAnswer(
     }
     String loads =
         perSec.entrySet().stream()
-            .map(load -> Amounts.number(load.getValue()) + " " + words(load.getKey()) + "/s")
+            .map(load -> Units.number(load.getValue()) + " " + words(load.getKey()) + "/s")
             .collect(Collectors.joining(" and "));
     int members =
         result.scenarios().stream().mapToInt(row -> row.scenario().members()).max().orElse(0);
@@ -189,7 +188,7 @@ public record DisturbAnswer(
     return "etcd"
         + (version.isEmpty() ? "" : " " + version)
         + ": "
-        + (members == 0 ? "members" : Decimals.count(members, "member"))
+        + (members == 0 ? "members" : Units.count(members, "member"))
         + treated
         + (loads.isEmpty() ? "" : " under " + loads);
   }
@@ -332,7 +331,7 @@ public record DisturbAnswer(
             Locale.ROOT,
             " (%,d checked on %s)",
             audit.acknowledged(),
-            Decimals.count(audit.asked().size(), "member"));
+            Units.count(audit.asked().size(), "member"));
     if (audit.clean()) {
       return "No acknowledged write was lost" + audited + ".";
     }

@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.apache.commons.math3.util.CombinatoricsUtils;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.WriteAudit;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.DisturbAnswer.Standing;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
 
@@ -136,7 +135,7 @@ public record DisturbComparison(List<Side> sides) {
     if (runs() < runsNeeded()) {
       return List.of(
           "With "
-              + Decimals.count(runs(), "run")
+              + Units.count(runs(), "run")
               + " each, a difference cannot be told from chance. Use --runs "
               + runsNeeded()
               + " or more.");
@@ -155,11 +154,11 @@ public record DisturbComparison(List<Side> sides) {
                     + ", "
                     + one.variant()
                     + " was unavailable for "
-                    + Amounts.time(one.gapMs())
+                    + Units.time(one.gapMs())
                     + " and "
                     + sides.get(0).name()
                     + " for "
-                    + Amounts.time(one.baselineGapMs())
+                    + Units.time(one.baselineGapMs())
                     + " (medians; the ranges do not overlap).")
         .toList();
   }

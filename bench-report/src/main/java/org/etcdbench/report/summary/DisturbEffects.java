@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.StepEffect.Check;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.report.digits.Amounts;
 
 /**
  * The sentences that say which events had an effect.
@@ -95,7 +95,7 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
               event ->
                   worst
                       .computeIfAbsent(event, known -> new ArrayList<>())
-                      .add(Amounts.time(gapMs(event, operation)) + " for " + operation.noun()));
+                      .add(Units.time(gapMs(event, operation)) + " for " + operation.noun()));
     }
     return worst.entrySet().stream()
         .map(
@@ -133,9 +133,7 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
         .max(Double::compare)
         .map(
             ms ->
-                "An unavailability of "
-                    + Amounts.time(ms)
-                    + " could not be attributed to an event.");
+                "An unavailability of " + Units.time(ms) + " could not be attributed to an event.");
   }
 
   private static boolean isUnattributed(double gapMs, StepEffect effect) {
@@ -153,9 +151,9 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
         .map(
             check ->
                 "Without an event, requests took up to "
-                    + Amounts.time(check.undisturbed())
+                    + Units.time(check.undisturbed())
                     + ", so delays below "
-                    + Amounts.time(check.limit())
+                    + Units.time(check.limit())
                     + " may go undetected.");
   }
 }

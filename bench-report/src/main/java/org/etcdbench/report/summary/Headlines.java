@@ -7,14 +7,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
@@ -74,7 +73,7 @@ final class Headlines {
             .toList();
     int omitted = all.size() - shown.size();
     String rest =
-        omitted == 0 ? "" : "The full report has " + Decimals.count(omitted, "more change") + ".";
+        omitted == 0 ? "" : "The full report has " + Units.count(omitted, "more change") + ".";
     return new Headline(
         heading(),
         shown,
@@ -196,9 +195,7 @@ final class Headlines {
         .map(
             row -> {
               double value = source.metric().of(Measured.of(row.result()));
-              return (throughput
-                      ? Amounts.number(value) + "/s"
-                      : Amounts.time(value / Decimals.NS_PER_MS))
+              return (throughput ? Units.number(value) + "/s" : Units.time(value / Units.NS_PER_MS))
                   + " with "
                   + row.value();
             })

@@ -9,19 +9,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ApiServers;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 
@@ -54,7 +52,7 @@ record KubernetesAnswer(ScenarioResult row) {
     }
 
     private static double p99Ms(Measured some) {
-      return some.response().quantileNs(P99_PERMILLE) / Decimals.NS_PER_MS;
+      return some.response().quantileNs(P99_PERMILLE) / Units.NS_PER_MS;
     }
 
     boolean late() {
@@ -70,9 +68,8 @@ record KubernetesAnswer(ScenarioResult row) {
     /** A percentile is printed only if enough requests support it. */
     String text() {
       return Double.isNaN(Metrics.LATENCY_P99.ifSupported(measured))
-          ? "the slowest request took "
-              + Amounts.time(measured.response().maxNs() / Decimals.NS_PER_MS)
-          : "p99 is " + Amounts.time(p99Ms());
+          ? "the slowest request took " + Units.time(measured.response().maxNs() / Units.NS_PER_MS)
+          : "p99 is " + Units.time(p99Ms());
     }
   }
 
@@ -142,22 +139,22 @@ record KubernetesAnswer(ScenarioResult row) {
         + String.format(
             Locale.ROOT,
             " Targets: p99 under %s in %s and %s otherwise, errors under %.0f%%, database under %.0f%% of quota.",
-            Amounts.time(ApiServers.SUSTAINED_TARGET.limit()),
+            Units.time(ApiServers.SUSTAINED_TARGET.limit()),
             name(0),
-            Amounts.time(PEAK_LIMIT_MS),
+            Units.time(PEAK_LIMIT_MS),
             ERRORS_PCT,
             QUOTA_PCT);
   }
 
   private String members() {
-    return Decimals.count(row.scenario().members(), "member");
+    return Units.count(row.scenario().members(), "member");
   }
 
   private String nodes() {
     return row.scenario()
         .apiServers()
         .map(ApiServers::nodes)
-        .map(nodes -> Amounts.number(nodes) + (nodes == 1 ? " node" : " nodes"))
+        .map(nodes -> Units.number(nodes) + (nodes == 1 ? " node" : " nodes"))
         .orElse("this load");
   }
 
@@ -178,7 +175,7 @@ record KubernetesAnswer(ScenarioResult row) {
   private boolean lateInCluster(PhaseResult phase) {
     return phase.late()
         && (!row.verdict().withholds(Slo.Figure.P99)
-            || Metrics.SERVICE_P99.of(phase.measured()) / Decimals.NS_PER_MS > phase.limitMs());
+            || Metrics.SERVICE_P99.of(phase.measured()) / Units.NS_PER_MS > phase.limitMs());
   }
 
   private String verdict() {
@@ -221,7 +218,7 @@ record KubernetesAnswer(ScenarioResult row) {
                             "over 1% of the requests in "
                                 + phase.name()
                                 + " took longer than "
-                                + Amounts.time(phase.limitMs())
+                                + Units.time(phase.limitMs())
                                 + phase.lateRuns()))
         .or(() -> findings(Finding.Code.API_SERVER_FAILED).findFirst().map(Finding::message));
   }
@@ -286,10 +283,10 @@ record KubernetesAnswer(ScenarioResult row) {
         .map(
             member ->
                 "the database reached "
-                    + ByteSizes.format(member.dbSizeBytes())
+                    + Units.bytes(member.dbSizeBytes())
                     + (member.quotaBytes() == null
                         ? " (quota unknown)"
-                        : " of a quota of " + ByteSizes.format(member.quotaBytes())));
+                        : " of a quota of " + Units.bytes(member.quotaBytes())));
   }
 
   private Optional<String> memory() {
@@ -298,6 +295,6 @@ record KubernetesAnswer(ScenarioResult row) {
         .flatMap(observed -> observed.members().stream())
         .flatMap(member -> member.mostResidentBytes().stream().boxed())
         .max(Double::compare)
-        .map(bytes -> "a member used up to " + ByteSizes.format(Math.round(bytes)) + " of memory");
+        .map(bytes -> "a member used up to " + Units.bytes(Math.round(bytes)) + " of memory");
   }
 }

@@ -10,14 +10,13 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.core.result.log.SlowRequest.Cost;
 import org.etcdbench.core.result.log.SlowRequests;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * The diagnosis of an analysis of logs, in the words that all formats share.
@@ -55,8 +54,8 @@ public record LogAnswer(
   /** A duration with the unit that fits. */
   public static String time(Duration time) {
     return time.toMinutes() >= 10
-        ? Amounts.number((double) time.toMinutes()) + " min"
-        : Amounts.time(time.toNanos() / Decimals.NS_PER_MS);
+        ? Units.number((double) time.toMinutes()) + " min"
+        : Units.time(time.toNanos() / Units.NS_PER_MS);
   }
 
   private static String headline(LogAnalysis logs, List<Diagnosis> diagnoses) {
@@ -81,7 +80,7 @@ public record LogAnswer(
             .filter(kind -> always.contains(kind) || logs.count(kind) > 0)
             .map(
                 kind ->
-                    Amounts.number((double) logs.count(kind))
+                    Units.number((double) logs.count(kind))
                         + " "
                         + kind.noun(logs.count(kind))
                         + (kind == LogCount.LEADER_CHANGES ? planned(logs) : ""))
@@ -96,7 +95,7 @@ public record LogAnswer(
         + ": "
         + Stream.of(Cost.values())
             .filter(cost -> requests.count(cost) > 0)
-            .map(cost -> Amounts.number((double) requests.count(cost)) + " " + words(cost))
+            .map(cost -> Units.number((double) requests.count(cost)) + " " + words(cost))
             .collect(Collectors.joining(", ", "", "."));
   }
 

@@ -3,13 +3,12 @@ package org.etcdbench.report.summary;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LoggedRequest;
 import org.etcdbench.core.result.log.SlowRequest;
-import org.etcdbench.core.scenario.ByteSizes;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.summary.LogAnswer.Diagnosis;
 
 /** Words the evidence and the advice for each cause in etcd's logs. */
@@ -25,7 +24,7 @@ final class LogDiagnoses {
   }
 
   static String count(long number, String noun) {
-    return Amounts.number((double) number) + " " + noun + (number == 1 ? "" : "s");
+    return Units.number((double) number) + " " + noun + (number == 1 ? "" : "s");
   }
 
   private static String times(long number) {
@@ -145,7 +144,7 @@ final class LogDiagnoses {
                 slow.keys() == null ? "" : count(slow.keys(), "key"),
                 slow.bytes() == null || request.type() == LoggedRequest.Type.COUNT
                     ? ""
-                    : ByteSizes.format(slow.bytes()))
+                    : Units.bytes(slow.bytes()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(", "));
     String verb =

@@ -3,12 +3,11 @@ package org.etcdbench.report.summary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.RequestGroup;
 import org.etcdbench.core.result.log.SlowRequest;
-import org.etcdbench.core.scenario.ByteSizes;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.table.PlainTable;
 
 /** The tables of an analysis of logs, for the terminal and the page. */
@@ -89,7 +88,7 @@ public final class LogTables {
                         number(group.requests()),
                         number(group.expensive()),
                         LogAnswer.time(group.time()),
-                        group.bytes() == 0 ? "-" : ByteSizes.format(group.bytes())))
+                        group.bytes() == 0 ? "-" : Units.bytes(group.bytes())))
             .toList());
   }
 
@@ -102,10 +101,10 @@ public final class LogTables {
         slow.at() == null ? "-" : LogAnswer.time(slow.at()),
         slow.took() == null ? "-" : LogAnswer.time(slow.took()),
         slow.keys() == null ? "-" : number(slow.keys()),
-        slow.bytes() == null ? "-" : ByteSizes.format(slow.bytes()));
+        slow.bytes() == null ? "-" : Units.bytes(slow.bytes()));
   }
 
   private static String number(long count) {
-    return Amounts.number((double) count);
+    return Units.number((double) count);
   }
 }

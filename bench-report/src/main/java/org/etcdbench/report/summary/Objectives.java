@@ -3,6 +3,7 @@ package org.etcdbench.report.summary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.Latency;
@@ -11,7 +12,6 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -79,7 +79,7 @@ final class Objectives {
         test += ", slowest request";
       }
       if (row.verdict().withholds(slo.figure())) {
-        figure = Metrics.byName(slo.figure().metric()).of(Measured.of(row)) / Decimals.NS_PER_MS;
+        figure = Metrics.byName(slo.figure().metric()).of(Measured.of(row)) / Units.NS_PER_MS;
         test = RowWords.capitalized(words.of(row)) + ", including load generator delays";
         if (!slo.isMetBy(figure) && !missedWithoutDelays(slo, row, figure)) {
           undecided = Optional.of(new Outcome(value, Verdict.UNKNOWN, figure, test, 0));
@@ -113,7 +113,7 @@ final class Objectives {
             .flatMap(run -> run.observations().flatMap(Observations::generatorPauses).stream())
             .mapToLong(GeneratorPauses::longestNs)
             .reduce(startDelayNs, Math::max);
-    return !slo.isMetBy(latencyMs - longestNs / Decimals.NS_PER_MS);
+    return !slo.isMetBy(latencyMs - longestNs / Units.NS_PER_MS);
   }
 
   /**
@@ -130,7 +130,7 @@ final class Objectives {
   }
 
   private static double slowestMs(ScenarioResult row) {
-    return Metrics.LATENCY_MAX.ifSupported(Measured.of(row)) / Decimals.NS_PER_MS;
+    return Metrics.LATENCY_MAX.ifSupported(Measured.of(row)) / Units.NS_PER_MS;
   }
 
   /** In the unit of the target's limit; NaN where too few requests say it. */
@@ -143,6 +143,6 @@ final class Objectives {
     }
     Metric metric = Metrics.byName(slo.figure().metric());
     double value = metric.ifSupported(Measured.of(row));
-    return metric.unit() == Metric.Unit.NS ? value / Decimals.NS_PER_MS : value;
+    return metric.unit() == Metric.Unit.NS ? value / Units.NS_PER_MS : value;
   }
 }

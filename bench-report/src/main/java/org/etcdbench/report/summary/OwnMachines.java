@@ -3,13 +3,12 @@ package org.etcdbench.report.summary;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 
 /** Says what a cluster size would change if each member had its own machine. */
 final class OwnMachines {
   private static final String BASIS =
-      "CPU time per request (\u00b1" + Decimals.percent(CpuBoundRate.MODEL_ERROR_PCT, 0) + ")";
+      "CPU time per request (\u00b1" + Units.percent(CpuBoundRate.MODEL_ERROR_PCT, 0) + ")";
 
   private OwnMachines() {}
 
@@ -33,7 +32,7 @@ final class OwnMachines {
                 figure ->
                     (oneStep ? figure.source().operation() : figure.name()).toLowerCase(Locale.ROOT)
                         + " "
-                        + Amounts.change(figure.estimate()))
+                        + Units.change(figure.estimate()))
             .toList();
     return parts.isEmpty()
         ? Optional.empty()

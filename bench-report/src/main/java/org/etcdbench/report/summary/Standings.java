@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.Standing.Badge;
 
 /** Judges whether figures can be decided by. */
@@ -142,8 +142,8 @@ final class Standings {
   private static String runs(List<Figures> measured, int fewest) {
     int most = measured.stream().mapToInt(Figures::runs).max().orElse(0);
     return (fewest == most
-            ? Decimals.count(fewest, "run")
-            : fewest + " to " + Decimals.count(most, "run"))
+            ? Units.count(fewest, "run")
+            : fewest + " to " + Units.count(most, "run"))
         + " per test";
   }
 
@@ -154,13 +154,13 @@ final class Standings {
             .mapToInt(ScenarioResult::runCount)
             .sum();
     String after =
-        runs == 0 ? " before anything was measured" : " after " + Decimals.count(runs, "run");
+        runs == 0 ? " before anything was measured" : " after " + Units.count(runs, "run");
     return switch (result.status()) {
       case INTERRUPTED ->
           "Stopped by the user" + duringRun(result).filter(during -> runs > 0).orElse(after) + ".";
       case FAILED -> new EarlyStop(result).describe(after);
       case PARTIAL, COMPLETE ->
-          "Not finished: " + (runs == 0 ? "no runs" : Decimals.count(runs, "run")) + " so far.";
+          "Not finished: " + (runs == 0 ? "no runs" : Units.count(runs, "run")) + " so far.";
     };
   }
 
@@ -198,7 +198,7 @@ final class Standings {
             + (reasons.size() > MOST_REASONS ? "; ..." : "");
     return bad.size()
         + " of "
-        + Decimals.count(all, "measurement")
+        + Units.count(all, "measurement")
         + (bad.size() == 1 ? " is invalid: " : " are invalid: ")
         + why
         + ".";

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.StorageRun;
-import org.etcdbench.report.digits.Decimals;
 
 /**
  * What a cluster needs, and what its clients notice, at each database size.
@@ -178,7 +178,7 @@ public record StorageAnswer(
             .sum();
     if (failed > 0) {
       caveats.add(
-          Decimals.count(failed, "request")
+          Units.count(failed, "request")
               + " failed while all members were running; latencies cover only successes.");
     }
     if (sizes.stream()

@@ -7,9 +7,9 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.StorageRun;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.LogEstimate;
 import org.jspecify.annotations.Nullable;
@@ -192,7 +192,7 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
     }
     return List.of(
         "No difference above 10% was confirmed in "
-            + Decimals.count(pairs(), "pair")
+            + Units.count(pairs(), "pair")
             + " of runs. "
             + (pairs() < PAIRS_ADVISED
                 ? "That is too few to rule one out; raise --runs to get at least "

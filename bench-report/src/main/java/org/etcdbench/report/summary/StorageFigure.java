@@ -1,5 +1,8 @@
 package org.etcdbench.report.summary;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_MIB;
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,14 +11,13 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.result.StorageRun.Kind;
 import org.etcdbench.core.result.StorageRun.Memory;
 import org.etcdbench.core.result.StorageRun.Phase;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.metric.Metrics;
 
 /**
@@ -61,9 +63,6 @@ public enum StorageFigure {
   /** The part of it that the kernel can reclaim. */
   MAPPED("Peak mapped", Unit.MIB);
 
-  private static final double BYTES_PER_MIB = 1 << 20;
-  private static final double MS_PER_S = 1000;
-
   private final String label;
   private final Unit unit;
 
@@ -95,18 +94,18 @@ public enum StorageFigure {
     /** A value without the symbol. */
     public String number(double value) {
       return this == MIB
-          ? Amounts.number(Math.rint(value))
+          ? Units.number(Math.rint(value))
           : this == SECONDS && value < 1
               ? String.format(Locale.ROOT, "%.1f", value)
-              : Amounts.ms(value);
+              : Units.ms(value);
     }
 
     /** A value with the symbol that fits it. */
     String text(double value) {
       return switch (this) {
-        case MS -> Amounts.time(value);
+        case MS -> Units.time(value);
         case SECONDS -> number(value) + " s";
-        case MIB -> ByteSizes.format(Math.round(value * BYTES_PER_MIB));
+        case MIB -> Units.bytes(Math.round(value * BYTES_PER_MIB));
       };
     }
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.table.PlainTable;
 
 /** The tables of a storage result, for all formats. */
@@ -102,9 +102,9 @@ public final class StorageTables {
                                                 size.label(),
                                                 Integer.toString(run.run()),
                                                 peak.member(),
-                                                ByteSizes.format(peak.residentBytes()),
-                                                ByteSizes.format(peak.heapBytes()),
-                                                ByteSizes.format(peak.mappedBytes())))))
+                                                Units.bytes(peak.residentBytes()),
+                                                Units.bytes(peak.heapBytes()),
+                                                Units.bytes(peak.mappedBytes())))))
             .toList();
     if (!members.isEmpty()) {
       tables.add(

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
@@ -27,7 +28,6 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -174,7 +174,7 @@ final class Summarizer {
   private String members() {
     List<String> sizes =
         rows().flatMap(row -> row.key(ScenarioKey.MEMBERS).stream()).distinct().toList();
-    return sizes.size() == 1 ? Decimals.count(Long.parseLong(sizes.get(0)), "member") : "";
+    return sizes.size() == 1 ? Units.count(Long.parseLong(sizes.get(0)), "member") : "";
   }
 
   private TestRow test(Comparison.Group group) {
@@ -236,7 +236,7 @@ final class Summarizer {
   }
 
   private static double ms(Metric metric, Measured measured) {
-    return metric.ifSupported(measured) / Decimals.NS_PER_MS;
+    return metric.ifSupported(measured) / Units.NS_PER_MS;
   }
 
   private Change change(Comparison.Row row, Metric metric) {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.report.digits.Amounts;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.digits.ComparedFigures;
 
 /**
@@ -97,19 +97,19 @@ public record TestRow(
   public String rateText(Figures of) {
     return !open && checkable(of)
         ? ComparedFigures.rates(all(Figures::perSec)).get(figures.indexOf(of))
-        : Amounts.number(of.perSec());
+        : Units.number(of.perSec());
   }
 
   /** The summary's latency in milliseconds, likewise. */
   public String latencyText(Figures of) {
     return open && checkable(of)
         ? ComparedFigures.ms(all(Figures::latencyMs)).get(figures.indexOf(of))
-        : Amounts.ms(of.latencyMs());
+        : Units.ms(of.latencyMs());
   }
 
   private boolean checkable(Figures of) {
     boolean sameLoad =
-        figures.stream().map(one -> Amounts.number(one.offeredPerSec())).distinct().count() == 1;
+        figures.stream().map(one -> Units.number(one.offeredPerSec())).distinct().count() == 1;
     return sameLoad
         && figures.contains(of)
         && figures.stream().map(this::telling).anyMatch(Change::printedAsNumber);

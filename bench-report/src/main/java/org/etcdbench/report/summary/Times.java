@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Amounts;
 
 /** Says how long things took of which that is all that matters. */
 final class Times {
@@ -35,8 +35,8 @@ final class Times {
 
   private static String range(Collection<Double> times) {
     TreeSet<Double> sorted = new TreeSet<>(times);
-    String least = Amounts.time(sorted.first());
-    String most = Amounts.time(sorted.last());
+    String least = Units.time(sorted.first());
+    String most = Units.time(sorted.last());
     return least.equals(most) ? least : least + " to " + most;
   }
 }

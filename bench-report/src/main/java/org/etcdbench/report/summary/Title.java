@@ -3,12 +3,12 @@ package org.etcdbench.report.summary;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.digits.Decimals;
 
 /** Says in a few words what was measured. */
 final class Title {
@@ -61,7 +61,7 @@ final class Title {
             .distinct()
             .toList();
     String members =
-        sizes.size() == 1 ? ", " + Decimals.count(Long.parseLong(sizes.get(0)), "member") : "";
+        sizes.size() == 1 ? ", " + Units.count(Long.parseLong(sizes.get(0)), "member") : "";
     return etcd
         + members
         + peerDelay(results)

@@ -3,9 +3,9 @@ package org.etcdbench.report.summary;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.digits.Decimals;
 
 /** How many member failures a cluster tolerates without losing quorum. */
 final class Tolerance {
@@ -29,7 +29,7 @@ final class Tolerance {
     }
     String first =
         "With "
-            + Decimals.count(smallest, "member")
+            + Units.count(smallest, "member")
             + " the cluster tolerates "
             + failures(smallest, "failure");
     return sizes.stream()
@@ -62,7 +62,7 @@ final class Tolerance {
   }
 
   private static String failures(int members, String noun) {
-    return tolerated(members) == 0 ? "no " + noun + "s" : Decimals.count(tolerated(members), noun);
+    return tolerated(members) == 0 ? "no " + noun + "s" : Units.count(tolerated(members), noun);
   }
 
   private static int tolerated(int members) {

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.trend.TestBed;
 import org.etcdbench.report.trend.Trend;
@@ -100,7 +100,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
             .map(entry -> new Remark(entry.getKey().badge(), text(entry, rows)))
             .collect(Collectors.toCollection(ArrayList::new));
     if (remarks.isEmpty()) {
-      String tests = Decimals.count(rows.size(), "test");
+      String tests = Units.count(rows.size(), "test");
       remarks.add(new Remark(Badge.NOT_WORSE, "No lasting change in " + tests + "."));
     }
     return new TrendAnswer(remarks, rows);
@@ -158,7 +158,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     String by = ": " + by(parts) + ".";
     if (step.badge() == Badge.WAIT) {
       int missing = parts.stream().mapToInt(Part::missing).max().orElse(1);
-      String more = Decimals.count(missing, "more result");
+      String more = Units.count(missing, "more result");
       return what + " may be " + how + by + " " + more + " needed to confirm.";
     }
     String still =
@@ -204,7 +204,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     List<String> texts =
         changesPct.stream()
             .sorted(Comparator.comparing(Math::abs))
-            .map(pct -> Decimals.signedPercent(pct, 0))
+            .map(pct -> Units.signedPercent(pct, 0))
             .toList();
     String least = texts.get(0);
     String most = texts.get(texts.size() - 1);

@@ -3,13 +3,12 @@ package org.etcdbench.report.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.summary.CapacityAnswer;
 
 /** What a search for the capacity says, for all that write it. */
@@ -69,10 +68,10 @@ public final class CapacityCells {
   /** Of a trial. */
   public static List<String> cells(CapacityTrial trial) {
     return List.of(
-        Amounts.number(trial.perSec()),
-        trial.p50().map(Amounts::ms).orElse("-"),
-        trial.p99().map(Amounts::ms).orElse("-"),
-        Decimals.percent(trial.latePct(), trial.latePct() < 9.95 ? 2 : 0),
+        Units.number(trial.perSec()),
+        trial.p50().map(Units::ms).orElse("-"),
+        trial.p99().map(Units::ms).orElse("-"),
+        Units.percent(trial.latePct(), trial.latePct() < 9.95 ? 2 : 0),
         Integer.toString(trial.episodes()),
         String.format(Locale.ROOT, "%.0f s", trial.seconds()),
         CapacityWords.verdict(trial),
@@ -91,7 +90,7 @@ public final class CapacityCells {
   public static String interval(CapacityAnswer answer) {
     return answer
         .estimate()
-        .map(it -> Amounts.number(it.lowPerSec()) + " to " + Amounts.number(it.highPerSec()))
+        .map(it -> Units.number(it.lowPerSec()) + " to " + Units.number(it.highPerSec()))
         .orElse("-");
   }
 
@@ -99,7 +98,7 @@ public final class CapacityCells {
   public static String capacity(CapacityAnswer answer) {
     return answer
         .capacityPerSec()
-        .map(perSec -> (answer.estimate().isPresent() ? "" : ">= ") + Amounts.number(perSec))
+        .map(perSec -> (answer.estimate().isPresent() ? "" : ">= ") + Units.number(perSec))
         .orElse("none");
   }
 }

@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.RequestImpact;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.summary.DisturbAnswer;
 
 /** The steps of a disturbance, for all that write them. */
@@ -75,7 +75,7 @@ public final class DisturbCells {
         DisturbAnswer.words(impact.operation()),
         gap(impact.gapMs(), List.of(impact)),
         failed(impact),
-        Amounts.time(impact.longestMs()),
+        Units.time(impact.longestMs()),
         time(impact.p99Before()),
         time(impact.p99Meanwhile()),
         time(impact.p99After()),
@@ -109,7 +109,7 @@ public final class DisturbCells {
 
   /** An unavailability, which is a lower bound if the load was paused. */
   static String gap(double gapMs, List<RequestImpact> impacts) {
-    return (paused(impacts) ? ">= " : "") + Amounts.time(gapMs);
+    return (paused(impacts) ? ">= " : "") + Units.time(gapMs);
   }
 
   static boolean paused(List<RequestImpact> impacts) {
@@ -119,13 +119,13 @@ public final class DisturbCells {
   private static String failed(RequestImpact impact) {
     String down =
         impact.failedWhereDown().entrySet().stream()
-            .map(member -> Amounts.number((double) member.getValue()) + " on " + member.getKey())
+            .map(member -> Units.number((double) member.getValue()) + " on " + member.getKey())
             .collect(Collectors.joining(", "));
-    return Amounts.number((double) impact.failed()) + (down.isEmpty() ? "" : " (" + down + ")");
+    return Units.number((double) impact.failed()) + (down.isEmpty() ? "" : " (" + down + ")");
   }
 
   private static String time(Optional<Double> ms) {
-    return ms.map(Amounts::time).orElse("-");
+    return ms.map(Units::time).orElse("-");
   }
 
   /** What members did by themselves, in the order of time, each with when it was seen. */

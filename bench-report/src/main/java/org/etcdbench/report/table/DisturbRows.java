@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
-import org.etcdbench.report.digits.Amounts;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
@@ -89,8 +89,8 @@ public final class DisturbRows {
         time,
         name,
         gap(event),
-        attributed(event, Figure.ERRORS).map(Amounts::number).orElse(NONE),
-        attributed(event, Figure.LONGEST_MS).map(Amounts::time).orElse(NONE),
+        attributed(event, Figure.ERRORS).map(Units::number).orElse(NONE),
+        attributed(event, Figure.LONGEST_MS).map(Units::time).orElse(NONE),
         impacts.isEmpty() ? NONE : DisturbCells.recovery(impacts));
   }
 
@@ -132,6 +132,6 @@ public final class DisturbRows {
 
   /** Only a recovery time can be infinite. */
   private static String whole(double value) {
-    return Double.isFinite(value) ? Amounts.number(Math.rint(value)) : "unknown";
+    return Double.isFinite(value) ? Units.number(Math.rint(value)) : "unknown";
   }
 }

@@ -1,8 +1,7 @@
 package org.etcdbench.report.table;
 
 import java.util.List;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -37,11 +36,11 @@ public record FigureColumn(String name, String heading, Metric metric) {
 
   /** The value in the column's unit; NaN if there are too few requests. */
   public double value(Measured measured) {
-    return metric.ifSupported(measured) / (isLatency() ? Decimals.NS_PER_MS : 1);
+    return metric.ifSupported(measured) / (isLatency() ? Units.NS_PER_MS : 1);
   }
 
   /** The value, rounded independently of the other rows; empty if there is none. */
   public String cell(Measured measured) {
-    return isLatency() ? Amounts.ms(value(measured)) : Amounts.number(value(measured));
+    return isLatency() ? Units.ms(value(measured)) : Units.number(value(measured));
   }
 }

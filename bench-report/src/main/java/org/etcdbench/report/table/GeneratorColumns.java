@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.ServerCount;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
@@ -121,7 +121,7 @@ public final class GeneratorColumns {
   }
 
   private static double cpuUs(Row row) {
-    return row.value(Metrics.GENERATOR_CPU) / Decimals.NS_PER_US;
+    return row.value(Metrics.GENERATOR_CPU) / Units.NS_PER_US;
   }
 
   private static double busiestPct(Row row) {
@@ -137,7 +137,7 @@ public final class GeneratorColumns {
   }
 
   private static double longestMs(GeneratorPauses pauses) {
-    return pauses.longestNs() / Decimals.NS_PER_MS;
+    return pauses.longestNs() / Units.NS_PER_MS;
   }
 
   private static ToDoubleFunction<Row> most(ToDoubleFunction<GeneratorPauses> of) {

@@ -1,5 +1,7 @@
 package org.etcdbench.report.table;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_MB;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.HostInfo;
 import org.etcdbench.core.result.HostSetup;
@@ -19,12 +22,10 @@ import org.etcdbench.core.result.MemberHost;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.report.compare.RowLabels;
 
 /** The tables about the hosts of members that were started over SSH. */
 public final class HostTables {
-  private static final double BYTES_PER_MB = 1e6;
   private static final double BYTES_PER_MEGABIT = 1e6 / Byte.SIZE;
 
   private HostTables() {}
@@ -62,8 +63,8 @@ public final class HostTables {
                         host.arch(),
                         host.fileSystem(),
                         Integer.toString(host.cpus()),
-                        ByteSizes.format(host.memoryBytes()),
-                        ByteSizes.format(host.freeBytes()),
+                        Units.bytes(host.memoryBytes()),
+                        Units.bytes(host.freeBytes()),
                         ms(host.syncMs()),
                         ms(host.generatorRoundTripMs())))
             .toList());

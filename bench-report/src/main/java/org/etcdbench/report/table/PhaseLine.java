@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.Phase;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 
@@ -35,7 +35,7 @@ public record PhaseLine(String label, Measured measured) {
 
   /** One that is a time, in milliseconds. */
   public double ms(Metric metric) {
-    return value(metric) / Decimals.NS_PER_MS;
+    return value(metric) / Units.NS_PER_MS;
   }
 
   /** The most requests that were due and not sent at a time; empty if nothing was measured. */
@@ -48,7 +48,7 @@ public record PhaseLine(String label, Measured measured) {
     List<String> remarks = new ArrayList<>();
     measured.schedule().ifPresent(schedule -> addSchedule(remarks, schedule));
     if (measured.errors() > 0) {
-      remarks.add(Decimals.format(measured.errors(), 0) + " failed");
+      remarks.add(Units.fixed(measured.errors(), 0) + " failed");
     }
     return String.join(", ", remarks);
   }

@@ -1,11 +1,11 @@
 package org.etcdbench.report.table;
 
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -61,7 +61,7 @@ public record Row(String value, ScenarioResult result, Measured measured) {
 
   /** One that is a time, in milliseconds. */
   public double ms(Metric metric) {
-    return value(metric) / Decimals.NS_PER_MS;
+    return value(metric) / Units.NS_PER_MS;
   }
 
   /** Successes per second. */

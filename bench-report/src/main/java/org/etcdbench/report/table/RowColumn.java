@@ -1,7 +1,7 @@
 package org.etcdbench.report.table;
 
 import java.util.function.ToDoubleFunction;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 
 /**
  * Figures of rows under each other.
@@ -33,7 +33,7 @@ public record RowColumn(
 
   /** The figure of a row; empty where it has none. */
   public String cell(Row row) {
-    return Decimals.format(value.applyAsDouble(row), digits);
+    return Units.fixed(value.applyAsDouble(row), digits);
   }
 
   /** Whether texts show it too. */

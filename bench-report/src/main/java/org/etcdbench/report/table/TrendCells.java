@@ -2,8 +2,7 @@ package org.etcdbench.report.table;
 
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.report.digits.Amounts;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.summary.TrendRow;
 import org.etcdbench.report.trend.TrendChange;
@@ -25,17 +24,17 @@ public final class TrendCells {
 
   /** The latest throughput level; empty if the row has none. */
   public static String throughput(TrendRow row) {
-    return row.throughput().map(series -> Amounts.number(series.latestLevel())).orElse("");
+    return row.throughput().map(series -> Units.number(series.latestLevel())).orElse("");
   }
 
   /** The latest latency level in milliseconds. */
   public static Optional<Double> latencyMs(TrendRow row) {
-    return row.latency().map(series -> series.latestLevel() / Decimals.NS_PER_MS);
+    return row.latency().map(series -> series.latestLevel() / Units.NS_PER_MS);
   }
 
   /** The size of a change, followed by {@code ?} while it awaits confirmation. */
   public static String change(TrendChange change) {
-    return Amounts.change(change.after() / change.before()) + (change.waits() ? "?" : "");
+    return Units.change(change.after() / change.before()) + (change.waits() ? "?" : "");
   }
 
   /** The values for the sparkline: throughput if the row has it, otherwise latency. */

@@ -3,7 +3,7 @@ package org.etcdbench.report.table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendChange;
 import org.etcdbench.report.trend.TrendPoint;
@@ -51,6 +51,6 @@ public record TrendLine<T>(
 
   /** The relative change, such as {@code +8.0%}. */
   public String change() {
-    return Decimals.signedPercent(100 * (after / before - 1), 1);
+    return Units.signedPercent(100 * (after / before - 1), 1);
   }
 }

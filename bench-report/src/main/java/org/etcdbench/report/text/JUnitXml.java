@@ -1,5 +1,7 @@
 package org.etcdbench.report.text;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.io.IOException;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -39,7 +41,6 @@ public record JUnitXml(
   private static final DateTimeFormatter TIMESTAMP =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  private static final double MS_PER_S = 1e3;
   private static final String INDENT = "  ";
 
   public JUnitXml {

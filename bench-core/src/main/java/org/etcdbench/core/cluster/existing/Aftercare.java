@@ -13,12 +13,12 @@ import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.cluster.operate.DefragListener;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.cluster.operate.Snapshots;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.DefragReport;
 import org.etcdbench.core.result.member.DefragStep;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -101,11 +101,11 @@ final class Aftercare {
     return "the database of "
         + member.name()
         + " uses "
-        + ByteSizes.format(member.dbSizeBytes())
+        + Units.bytes(member.dbSizeBytes())
         + " of its quota of "
-        + ByteSizes.format(member.quota().orElseThrow())
+        + Units.bytes(member.quota().orElseThrow())
         + ", of which "
-        + ByteSizes.format(member.dbSizeInUseBytes())
+        + Units.bytes(member.dbSizeInUseBytes())
         + " is live data";
   }
 
@@ -133,7 +133,7 @@ final class Aftercare {
   }
 
   private static String size(@Nullable Long bytes) {
-    return bytes == null ? "an unknown size" : ByteSizes.format(bytes);
+    return bytes == null ? "an unknown size" : Units.bytes(bytes);
   }
 
   /** Only the alarm that a load can have raised, and only if it would not be raised again. */

@@ -11,11 +11,11 @@ import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
-import org.etcdbench.core.scenario.ByteSizes;
 
 /** Whether a cluster may be measured, and loaded, by what is known of it. Immutable. */
 public final class Fitness {
@@ -79,9 +79,9 @@ public final class Fitness {
                 "the quota of "
                     + member.name()
                     + " is unknown, so database growth is limited to "
-                    + ByteSizes.format(blindGrowth(member))
+                    + Units.bytes(blindGrowth(member))
                     + ", but this run may need "
-                    + ByteSizes.format(growthBytes)
+                    + Units.bytes(growthBytes)
                     + "; "
                     + QuotaLimits.HOW_TO_STATE);
   }
@@ -215,7 +215,7 @@ public final class Fitness {
                     + ", more than "
                     + QuotaLimits.START_PCT
                     + "% of its quota of "
-                    + ByteSizes.format(quota)
+                    + Units.bytes(quota)
                     + "; compact and defragment it, or raise its quota");
   }
 
@@ -231,17 +231,17 @@ public final class Fitness {
             quota ->
                 size(member)
                     + " and this run will add about "
-                    + ByteSizes.format(growthBytes)
+                    + Units.bytes(growthBytes)
                     + ", which together exceeds "
                     + QuotaLimits.STOP_PCT
                     + "% of its quota of "
-                    + ByteSizes.format(quota)
+                    + Units.bytes(quota)
                     + "; write less, or use "
                     + Allowance.GROWTH.option()
                     + " if the history is compacted during the run");
   }
 
   private static String size(MemberStatus member) {
-    return "the database of " + member.name() + " is " + ByteSizes.format(member.dbSizeBytes());
+    return "the database of " + member.name() + " is " + Units.bytes(member.dbSizeBytes());
   }
 }

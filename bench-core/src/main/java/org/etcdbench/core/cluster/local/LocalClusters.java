@@ -1,5 +1,7 @@
 package org.etcdbench.core.cluster.local;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +31,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalClusters implements ClusterProvider {
   private static final Logger log = LoggerFactory.getLogger(LocalClusters.class);
-
-  private static final double NS_PER_MS = 1e6;
 
   /** Between nearby members, if the relay is needed for distant ones. */
   private static final PeerDelay LEAST_DELAY =

@@ -13,12 +13,12 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberAddress;
 import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.DataHashes;
 import org.etcdbench.core.result.member.MemberEntry;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -167,8 +167,8 @@ public final class Snapshots {
     return largest <= hashUpToBytes
         ? ""
         : "the largest database is "
-            + ByteSizes.format(largest)
+            + Units.bytes(largest)
             + " and hashing reads all of it, so hashes are only requested up to "
-            + ByteSizes.format(hashUpToBytes);
+            + Units.bytes(hashUpToBytes);
   }
 }

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.local.Restore;
-import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.internal.Units;
 
 /** Sends each database to a host once. The host keeps it until the connection ends. */
 final class HostDatabases {
@@ -29,7 +29,7 @@ final class HostDatabases {
     if (!lacking.isEmpty()) {
       progress.accept(
           "Copying a database of "
-              + ByteSizes.format(restore.bytes())
+              + Units.bytes(restore.bytes())
               + " to "
               + lacking.stream().map(Host::name).collect(Collectors.joining(", ")));
     }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.binary.LinuxArch;
-import org.etcdbench.core.scenario.ByteSizes;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.time.Time;
 
 /** The first half of the preflight: logs in to every host, and checks it without writing to it. */
@@ -117,9 +117,9 @@ record HostSurvey(SshSettings settings, HostNeeds needs, Time time, HostProblems
                       found.add(
                           directory
                               + " has "
-                              + ByteSizes.format(free)
+                              + Units.bytes(free)
                               + " free, but a member needs "
-                              + ByteSizes.format(needs.diskBytes())
+                              + Units.bytes(needs.diskBytes())
                               + "; free some space, or "
                               + advice));
     }
@@ -132,9 +132,9 @@ record HostSurvey(SshSettings settings, HostNeeds needs, Time time, HostProblems
     }
     if (facts.memoryBytes() > 0 && facts.availableMemoryBytes() < needs.memoryBytes()) {
       found.add(
-          ByteSizes.format(facts.availableMemoryBytes())
+          Units.bytes(facts.availableMemoryBytes())
               + " of memory is available, but a member needs "
-              + ByteSizes.format(needs.memoryBytes())
+              + Units.bytes(needs.memoryBytes())
               + "; free some memory, or reduce key-space");
     }
     facts

@@ -1,5 +1,7 @@
 package org.etcdbench.core.cluster.ssh;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,7 +30,6 @@ record HostUsage(
   private static final int IO_WAIT = 4;
   private static final int STEAL = 7;
   private static final double PERCENT = 100;
-  private static final double MS_PER_SEC = 1e3;
 
   /** More than the few segments that wait for a delayed acknowledgement. */
   private static final long BACKLOG_BYTES = 8 << 10;
@@ -78,7 +79,7 @@ record HostUsage(
                                     PERCENT,
                                     PERCENT
                                         * (after.busyMs() - before.busyMs())
-                                        / MS_PER_SEC
+                                        / MS_PER_S
                                         / seconds),
                                 (after.writtenBytes() - before.writtenBytes()) / seconds)));
   }

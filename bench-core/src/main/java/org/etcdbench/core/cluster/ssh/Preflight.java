@@ -1,5 +1,8 @@
 package org.etcdbench.core.cluster.ssh;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -41,9 +44,6 @@ record Preflight(
   private static final int VALUE_BYTES = 256;
   private static final int HANDSHAKES = 5;
   private static final int CONNECT_TIMEOUT_MS = 5_000;
-  private static final double NS_PER_MS = 1e6;
-
-  private static final double MS_PER_SEC = 1e3;
 
   private record Probe(RemoteLauncher launcher, RemoteMember member) {
     Host host() {
@@ -202,7 +202,7 @@ record Preflight(
         }
         MetricReading.Histogram after = syncs(metrics, page);
         meansMs[batch] =
-            MS_PER_SEC * (after.sum() - before.sum()) / Math.max(1, after.count() - before.count());
+            MS_PER_S * (after.sum() - before.sum()) / Math.max(1, after.count() - before.count());
         before = after;
       }
       Arrays.sort(meansMs);

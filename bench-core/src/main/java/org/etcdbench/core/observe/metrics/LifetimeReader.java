@@ -1,5 +1,7 @@
 package org.etcdbench.core.observe.metrics;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -20,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * several threads.
  */
 public final class LifetimeReader {
-  private static final double MS_PER_SEC = 1e3;
 
   private final Time time;
   private final PageClient client;
@@ -96,7 +97,7 @@ public final class LifetimeReader {
     return new Lifetime(
         started == null
             ? null
-            : Duration.between(Instant.ofEpochMilli(Math.round(started * MS_PER_SEC)), now),
+            : Duration.between(Instant.ofEpochMilli(Math.round(started * MS_PER_S)), now),
         metrics);
   }
 

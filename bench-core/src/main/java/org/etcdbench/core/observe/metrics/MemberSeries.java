@@ -1,5 +1,8 @@
 package org.etcdbench.core.observe.metrics;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What one member's pages said, one after the other. Used by one thread at a time. */
 final class MemberSeries {
-  private static final double NS_PER_S = 1e9;
-  private static final double MS_PER_S = 1e3;
 
   private final MetricsTarget target;
   private final Map<String, CounterSum> counters = new HashMap<>();

@@ -1,5 +1,8 @@
 package org.etcdbench.core.observe.metrics;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
@@ -8,8 +11,6 @@ import org.etcdbench.core.result.SeriesPoint;
 
 /** What happened between two pages of a member. */
 final class PagePoint {
-  private static final double NS_PER_S = 1e9;
-  private static final double MS_PER_S = 1e3;
   private static final double PERCENT = 100;
 
   private final Page before;

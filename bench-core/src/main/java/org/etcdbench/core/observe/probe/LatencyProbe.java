@@ -1,5 +1,7 @@
 package org.etcdbench.core.observe.probe;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +32,6 @@ public final class LatencyProbe implements AutoCloseable {
 
   /** As long as etcd's own clients wait for an answer; an overdue one counts long before. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-  private static final double NS_PER_MS = 1e6;
 
   private final List<LatencyLimit> limits;
   private final Time time;

@@ -1,5 +1,7 @@
 package org.etcdbench.core.observe.probe;
 
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -17,8 +19,6 @@ final class RecentProbes {
 
   /** A single slow answer may be chance, such as a pause of this program. */
   private static final int FEWEST_SLOW = 2;
-
-  private static final double NS_PER_MS = 1e6;
 
   private final Deque<Probe> probes = new ArrayDeque<>();
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result.member;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +24,6 @@ public record Quorum(
   private static final double BATCH_INTERVAL_MS = 100;
 
   private static final int INTEGRATION_STEPS = 400;
-  private static final double MS_PER_SEC = 1e3;
 
   /**
    * Writes that can be in progress when another arrives.
@@ -36,7 +37,7 @@ public record Quorum(
 
     /** The probability that a member is in the middle of a sync. */
     double busy(MemberTiming member) {
-      double seconds = member.syncMs() / MS_PER_SEC;
+      double seconds = member.syncMs() / MS_PER_S;
       return evenPerSec * seconds > 1 ? 1 : Math.min(1, randomPerSec * seconds);
     }
   }

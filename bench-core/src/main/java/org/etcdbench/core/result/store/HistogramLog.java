@@ -1,5 +1,8 @@
 package org.etcdbench.core.result.store;
 
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -19,8 +22,6 @@ import org.HdrHistogram.HistogramLogWriter;
  * PrintStream}, which keeps the reason of a failed write to itself.
  */
 final class HistogramLog implements Closeable {
-  private static final double MS_PER_S = 1e3;
-  private static final double NS_PER_MS = 1e6;
 
   private final Path target;
   private final Path partial;

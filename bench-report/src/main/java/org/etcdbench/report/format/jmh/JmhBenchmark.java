@@ -7,12 +7,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -161,9 +161,7 @@ record JmhBenchmark(
 
   private static JmhScore score(Metric metric, List<List<Measured>> measured) {
     ToDoubleFunction<Measured> value =
-        metric.unit() == Metric.Unit.NS
-            ? m -> metric.of(m) / Decimals.NS_PER_US
-            : m -> metric.of(m);
+        metric.unit() == Metric.Unit.NS ? m -> metric.of(m) / Units.NS_PER_US : m -> metric.of(m);
     List<List<Double>> rawData =
         measured.stream()
             .map(run -> run.stream().map(m -> value.applyAsDouble(m)).toList())

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.apache.commons.math3.distribution.TDistribution;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Latency;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.stats.Sample;
 
 /** Response times as JMH's {@code sample} mode prints them: each request is one sample. */
@@ -26,15 +26,15 @@ final class JmhSampleRows {
       return List.of();
     }
     List<JmhTable.Row> rows = new ArrayList<>();
-    double meanMs = latency.meanNs() / Decimals.NS_PER_MS;
-    double errorMs = errorNs(latency.decode()) / Decimals.NS_PER_MS;
+    double meanMs = latency.meanNs() / Units.NS_PER_MS;
+    double errorMs = errorNs(latency.decode()) / Units.NS_PER_MS;
     rows.add(new JmhTable.Row(name, params, MODE, latency.count(), meanMs, errorMs, UNIT));
     for (String quantile : QUANTILES) {
       double percent = 100 * Double.parseDouble(quantile);
       double ns = percent == 0 ? (double) latency.minNs() : latency.percentileNs(percent);
       rows.add(
           new JmhTable.Row(
-              name + ":p" + quantile, params, MODE, 1, ns / Decimals.NS_PER_MS, Double.NaN, UNIT));
+              name + ":p" + quantile, params, MODE, 1, ns / Units.NS_PER_MS, Double.NaN, UNIT));
     }
     return rows;
   }

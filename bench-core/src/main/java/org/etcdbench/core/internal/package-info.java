@@ -1,0 +1,5 @@
+/** Units and number formats for all modules. Internal. */
+@NullMarked
+package org.etcdbench.core.internal;
+
+import org.jspecify.annotations.NullMarked;
