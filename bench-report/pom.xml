@@ -71,7 +71,7 @@
               <!-- one of its own: the plugin empties the directory of the package -->
               <targetDirectory>${project.build.directory}/jte-classes</targetDirectory>
               <contentType>Html</contentType>
-              <packageName>org.etcdbench.report.html</packageName>
+              <packageName>org.etcdbench.report.internal.write</packageName>
             </configuration>
           </execution>
         </executions>

@@ -1,9 +1,22 @@
-@import org.etcdbench.report.html.Block
-@import org.etcdbench.report.html.Figure
+@import org.etcdbench.report.internal.doc.Block
+@import org.etcdbench.report.internal.doc.Figure
+@import org.etcdbench.report.internal.doc.Table
 @import java.util.List
 @param List<Block> blocks
 @for(Block block : blocks)
-@if(block instanceof Block.Prose prose)
+@if(block instanceof Block.Answer answer)
+@template.answer(answer = answer)
+@elseif(block instanceof Block.Graphic graphic)
+@template.blocks(blocks = graphic.page().get())
+@elseif(block instanceof Block.Fitted fitted)
+@template.blocks(blocks = fitted.full())
+@elseif(block instanceof Block.Bars bars && !bars.tables().isEmpty())
+<div id="figures">
+@for(var picture : bars.tables())
+@template.picture(picture = picture)
+@endfor
+</div>
+@elseif(block instanceof Block.Prose prose && !prose.text().isEmpty())
 <p>${prose.text()}</p>
 @elseif(block instanceof Block.Items list)
 <ul>
@@ -11,28 +24,28 @@
 <li>${item}</li>
 @endfor
 </ul>
-@elseif(block instanceof Block.Notes notes)
+@elseif(block instanceof Block.Notes notes && !notes.notes().isEmpty())
 <ul class="notes">
 @for(Block.Note note : notes.notes())
-<li class="${note.tone().cssClass()}"><b class="word"><span aria-hidden="true">${note.tone().sign()}</span> ${note.word()}</b> <code>${note.head()}</code> ${note.text()}@if(!note.scope().isEmpty()) <span class="scope">(${note.scope()})</span>@endif</li>
+<li class="${note.tone().cssClass()}"><b class="word"><span aria-hidden="true">${note.tone().sign()}</span> ${note.word()}</b>@if(!note.head().isEmpty()) <code>${note.head()}</code>@endif ${note.text()}@if(!note.scope().isEmpty()) <span class="scope">(${note.scope()})</span>@endif</li>
 @endfor
 </ul>
-@elseif(block instanceof Block.Grid grid)
-@template.table(table = grid.table())
+@elseif(block instanceof Table table)
+@template.table(table = table)
 @elseif(block instanceof Block.Plots plots)
 <div class="plots">
 @for(Figure figure : plots.figures())
 <figure>
-<figcaption>${figure.caption()}</figcaption>
-$unsafe{figure.svg()}
+<figcaption>${figure.chart().title()}</figcaption>
+$unsafe{figure.chart().svg(figure.id())}
 </figure>
 @endfor
 </div>
-@elseif(block instanceof Block.Facts facts)
+@elseif(block instanceof Block.Facts facts && !facts.facts().isEmpty())
 <dl>
 @for(Block.Fact fact : facts.facts())
 <dt>@if(fact.link().isEmpty())${fact.name()}@else<a href="${fact.link()}">${fact.name()}</a>@endif</dt>
-<dd>${fact.value()}</dd>
+<dd>${fact.value()}@if(!fact.command().isEmpty()) <code>${fact.command()}</code>@endif</dd>
 @endfor
 </dl>
 @elseif(block instanceof Block.Verbatim verbatim)

@@ -1,5 +1,5 @@
-@import org.etcdbench.report.html.Page
-@import org.etcdbench.report.html.Section
+@import org.etcdbench.report.internal.write.HtmlWriter.Page
+@import org.etcdbench.report.internal.doc.Section
 @param Page page
 <!DOCTYPE html>
 <html lang="en">
@@ -7,15 +7,20 @@
 <meta charset="utf-8"/>
 <meta name="viewport" content="width=device-width, initial-scale=1"/>
 <meta name="generator" content="${page.tool()}"/>
-<title>${page.sheet().title()}</title>
+<title>${page.document().title()}</title>
 <style>
-$unsafe{page.assets().css()}
+$unsafe{page.css()}
 </style>
 </head>
 <body>
 <main>
-@template.sheet(sheet = page.sheet())
-@for(Section section : page.sections())
+<article id="sheet">
+<h1>${page.document().title()}</h1>
+<p class="dim">${String.join(" \u00b7 ", page.document().context())}</p>
+@template.blocks(blocks = page.document().summary())
+<p class="tools"><button id="copy-figures" type="button" hidden="hidden">Copy table</button> <button id="copy-picture" type="button" hidden="hidden">Copy as image</button></p>
+</article>
+@for(Section section : page.document().sections().get())
 @if(section.open())
 <details class="part" id="${section.id()}" open="open">
 <summary><h2>${section.title()}</h2> <span>${section.intro()}</span></summary>
@@ -34,7 +39,7 @@ $unsafe{page.assets().css()}
 </footer>
 <script type="application/json" id="data">$unsafe{page.data()}</script>
 <script>
-$unsafe{page.assets().script()}
+$unsafe{page.script()}
 </script>
 </body>
 </html>

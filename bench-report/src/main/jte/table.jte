@@ -1,12 +1,14 @@
-@import org.etcdbench.report.html.Table
-@import org.etcdbench.report.html.Table.Cell
+@import org.etcdbench.report.internal.doc.Table
+@import org.etcdbench.report.internal.doc.Table.Cell
 @param Table table
-<div class="scroll" role="region" tabindex="0" aria-label="${table.caption()}">
+<div class="scroll" role="region" tabindex="0" aria-label="${table.caption().isEmpty() ? "Table" : table.caption()}">
 <table border="1" cellpadding="4" cellspacing="0">
+@if(!table.caption().isEmpty())
 <caption>${table.caption()}</caption>
+@endif
 <thead>
 <tr>
-@for(Table.Head head : table.heads())<th scope="col" class="${head.numeric() ? "n" : null}" title="${head.help().isEmpty() ? null : head.help()}">${head.text()}</th>
+@for(Table.Head head : table.heads())<th scope="col" class="${head.numeric() ? "n" : null}" title="${head.help().isEmpty() ? null : head.help()}">${head.fullText()}</th>
 @endfor
 </tr>
 </thead>

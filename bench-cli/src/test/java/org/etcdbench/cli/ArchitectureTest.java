@@ -177,7 +177,7 @@ class ArchitectureTest {
 
   @Test
   void onlyThePageKnowsTemplates() {
-    onlyIn("gg.jte..", "org.etcdbench.report.html");
+    onlyIn("gg.jte..", "org.etcdbench.report.internal.write");
   }
 
   /** Formats make the page; it knows none of them. */

@@ -9,6 +9,10 @@ import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.chart.RateChart;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.table.CapacityCells;
 
@@ -28,7 +32,7 @@ final class CapacityPart {
                 + answer.test()
                 + (answer.searches().size() > 1 ? ", search " + (i + 1) : "");
         if (!search.trials().isEmpty()) {
-          drawings.add(Figure.of(chart(name, search), "capacity-" + drawings.size()));
+          drawings.add(new Figure(chart(name, search), "capacity-" + drawings.size()));
           bodies.add(
               new Table.Body(name, search.trials().stream().map(CapacityPart::line).toList()));
         }
@@ -43,7 +47,7 @@ final class CapacityPart {
     List<Block> blocks = new ArrayList<>();
     if (!drawings.isEmpty()) {
       blocks.add(new Block.Plots(drawings));
-      blocks.add(new Block.Grid(new Table("Trials in the order they ran", "", heads, bodies)));
+      blocks.add(new Table("Trials in the order they ran", "", heads, bodies));
     }
     return new Section(
         "capacity",

@@ -11,10 +11,12 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.chart.ValueBar;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.html.Sheet.Badge;
-import org.etcdbench.report.html.Sheet.Entry;
 import org.etcdbench.report.html.Sheet.Fact;
-import org.etcdbench.report.html.Sheet.Line;
-import org.etcdbench.report.html.Sheet.Picture;
+import org.etcdbench.report.internal.doc.BarTable;
+import org.etcdbench.report.internal.doc.BarTable.Entry;
+import org.etcdbench.report.internal.doc.BarTable.Line;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
 import org.etcdbench.report.summary.CapacityChange;
@@ -100,7 +102,7 @@ final class CapacitySheet {
     return answers.stream().anyMatch(answer -> answer.capacityPerSec().isPresent());
   }
 
-  private Picture picture() {
+  private BarTable picture() {
     double greatest =
         answers.stream()
             .flatMap(answer -> answer.capacityPerSec().stream())
@@ -122,7 +124,7 @@ final class CapacitySheet {
                     ofTest.stream()
                         .map(answer -> line(answer, sizes.indexOf(answer.members()), greatest))
                         .toList())));
-    return new Picture("", "members", "capacity (requests/s)", "90% interval", false, tests);
+    return new BarTable("", "members", "capacity (requests/s)", "90% interval", false, tests);
   }
 
   private static Line line(CapacityAnswer answer, int series, double greatest) {

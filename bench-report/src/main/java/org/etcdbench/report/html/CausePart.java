@@ -7,6 +7,9 @@ import java.util.Optional;
 import org.etcdbench.report.chart.SplitBar;
 import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.compare.TimeParts;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.table.BottleneckColumns;
 import org.etcdbench.report.table.Row;
 
@@ -25,10 +28,9 @@ final class CausePart {
       blocks.add(new Block.Plots(drawings));
     }
     blocks.add(
-        new Block.Grid(
-            new RowTable(reading)
-                .figures(BottleneckColumns.ALL)
-                .table("Supporting metrics", "Each value is the median of all runs.")));
+        new RowTable(reading)
+            .figures(BottleneckColumns.ALL)
+            .table("Supporting metrics", "Each value is the median of all runs."));
     return Optional.of(
         new Section(
             "cause",
@@ -60,7 +62,7 @@ final class CausePart {
       }
       if (!rows.isEmpty()) {
         SplitBar chart = new SplitBar(group.name() + ", mean latency", Unit.MS, rows, null);
-        drawings.add(Figure.of(chart, "split-" + drawings.size()));
+        drawings.add(new Figure(chart, "split-" + drawings.size()));
       }
     }
     return drawings;

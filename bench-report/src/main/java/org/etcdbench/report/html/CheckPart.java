@@ -3,6 +3,10 @@ package org.etcdbench.report.html;
 import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.report.html.Remarks.FindingRemark;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.table.GeneratorColumns;
 
 /** Says how far the figures can be trusted: what the load generator found out about itself. */
@@ -16,12 +20,12 @@ final class CheckPart {
     Table generator =
         new RowTable(reading).figures(GeneratorColumns.all()).table("Load generator", "");
     if (!generator.bodies().isEmpty()) {
-      blocks.add(new Block.Grid(generator));
+      blocks.add(generator);
     }
     addItems(blocks, remarks.generator());
     Table clusters = ClusterTable.of(reading);
     if (!clusters.bodies().isEmpty()) {
-      blocks.add(new Block.Grid(clusters));
+      blocks.add(clusters);
     }
     addItems(blocks, remarks.clusters());
     if (!remarks.logs().isEmpty()) {

@@ -15,8 +15,10 @@ import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.member.DataHashes;
-import org.etcdbench.report.html.Table.Cell;
-import org.etcdbench.report.html.Table.Head;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Table.Cell;
+import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.table.Row;
 
 /** What the runs of each row did to their clusters: the most that a member had, or a run did. */

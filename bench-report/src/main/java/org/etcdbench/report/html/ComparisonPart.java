@@ -13,8 +13,13 @@ import org.etcdbench.report.chart.IntervalChart;
 import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.digits.ComparedFigures;
-import org.etcdbench.report.html.Table.Cell;
-import org.etcdbench.report.html.Table.Head;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Table.Cell;
+import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -33,7 +38,7 @@ final class ComparisonPart {
   static Section of(Reading reading) {
     boolean compared = reading.pairs().findAny().isPresent();
     List<Block> blocks = new ArrayList<>();
-    blocks.add(new Block.Grid(table(reading, compared)));
+    blocks.add(table(reading, compared));
     List<Figure> drawings = intervals(reading);
     if (!drawings.isEmpty()) {
       blocks.add(new Block.Plots(drawings));
@@ -138,7 +143,7 @@ final class ComparisonPart {
     charts.forEach(
         (title, rows) ->
             drawings.add(
-                Figure.of(
+                new Figure(
                     new IntervalChart(title, TOLERANCE_PCT, rows), "changes-" + drawings.size())));
     return drawings;
   }

@@ -4,6 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.html.Sheet.Badge;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.table.DisturbCells;
 import org.etcdbench.report.table.DisturbRows;
@@ -73,15 +77,13 @@ final class DisturbPart {
       heads.add(
           i < firstFigure ? Table.Head.text(headers.get(i)) : Table.Head.figures(headers.get(i)));
     }
-    return new Block.Grid(
-        Table.plain(
-            caption,
-            note,
-            heads,
-            lines.stream()
-                .map(
-                    cells ->
-                        Table.Line.of(cells.get(0), cells.stream().skip(1).toArray(String[]::new)))
-                .toList()));
+    return Table.plain(
+        caption,
+        note,
+        heads,
+        lines.stream()
+            .map(
+                cells -> Table.Line.of(cells.get(0), cells.stream().skip(1).toArray(String[]::new)))
+            .toList());
   }
 }

@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.report.html.Block.Fact;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Block.Fact;
+import org.etcdbench.report.internal.doc.Section;
 
 /** Where and with what it was measured, how to measure it again, and which files there are. */
 final class EnvironmentPart {
@@ -98,7 +100,7 @@ final class EnvironmentPart {
         "Files in this directory",
         List.of(
             new Block.Facts(
-                there.map(file -> new Fact(file.name(), file.value(), file.name())).toList())));
+                there.map(file -> new Fact(file.name(), file.value(), file.name(), "")).toList())));
   }
 
   /** Whether results like this have it. */

@@ -8,6 +8,9 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.chart.HeatMap;
 import org.etcdbench.report.chart.HeatMap.Cell;
 import org.etcdbench.report.chart.HeatMap.Standing;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.table.Pair;
 
@@ -53,7 +56,7 @@ final class HeatPart {
     String title = what + (area.name().startsWith("compared") ? " " : ", ") + area.name();
     HeatMap chart =
         new HeatMap(title, name(sweep.across()), name(sweep.down()), higherIsBetter, columns, rows);
-    return Figure.of(chart, "heat-" + number);
+    return new Figure(chart, "heat-" + number);
   }
 
   private Cell cell(Sweep.Area area, String column, String row, Function<Pair, Change> of) {

@@ -8,6 +8,10 @@ import java.util.function.Function;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.write.HtmlWriter;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.table.HostTables;
@@ -69,14 +73,11 @@ public final class HtmlReport {
       Appendable out)
       throws IOException {
     Reading reading = Reading.of(result, series, remarks, beside);
-    Page page =
-        new Page(
-            sheet(reading, title),
-            sections(reading),
-            DataPart.of(reading),
-            Assets.page(),
-            "etcd-bench " + result.environment().toolVersion());
-    Templates.write(page, out);
+    HtmlWriter.write(
+        sheet(reading, title).document(sections(reading)),
+        DataPart.of(reading),
+        "etcd-bench " + result.environment().toolVersion(),
+        out);
   }
 
   private static Sheet sheet(Reading reading, String title) {
@@ -111,9 +112,7 @@ public final class HtmlReport {
       sections.add(CheckPart.of(reading));
     }
     List<Block> hosts =
-        HostTables.of(reading.result()).stream()
-            .<Block>map(table -> new Block.Grid(Table.of(table)))
-            .toList();
+        HostTables.of(reading.result()).stream().<Block>map(table -> Table.of(table)).toList();
     if (!hosts.isEmpty()) {
       sections.add(
           new Section(

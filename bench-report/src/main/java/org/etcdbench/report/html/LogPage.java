@@ -8,6 +8,11 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.internal.write.HtmlWriter;
 import org.etcdbench.report.summary.LogAnswer;
 import org.etcdbench.report.summary.LogTables;
 import org.etcdbench.report.table.PlainTable;
@@ -65,18 +70,11 @@ public final class LogPage {
               "The slowest requests, the members and other warnings.",
               grids(details)));
     }
-    Templates.write(
-        new Page(
-            sheet(logs, answer),
-            sections,
-            json.replace("<", "\\u003c"),
-            Assets.page(),
-            "etcd-bench"),
-        out);
+    HtmlWriter.write(sheet(logs, answer).document(sections), json, "etcd-bench", out);
   }
 
   private static List<Block> grids(List<PlainTable> tables) {
-    return tables.stream().<Block>map(table -> new Block.Grid(Table.of(table))).toList();
+    return tables.stream().<Block>map(table -> Table.of(table)).toList();
   }
 
   private static Sheet sheet(LogAnalysis logs, LogAnswer answer) {

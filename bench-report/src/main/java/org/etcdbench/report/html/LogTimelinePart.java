@@ -18,6 +18,10 @@ import org.etcdbench.report.chart.Marker;
 import org.etcdbench.report.chart.Point;
 import org.etcdbench.report.chart.TimeChart;
 import org.etcdbench.report.chart.Unit;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.summary.LogAnswer;
 import org.etcdbench.report.table.PlainTable;
 
@@ -61,8 +65,8 @@ final class LogTimelinePart {
             + Durations.format(timeline.step())
             + ". Zero means that nothing slow was logged.",
         List.of(
-            new Block.Plots(List.of(Figure.of(part.chart(), "log-timeline"))),
-            new Block.Folded("As a table", List.of(new Block.Grid(part.table())))));
+            new Block.Plots(List.of(new Figure(part.chart(), "log-timeline"))),
+            new Block.Folded("As a table", List.of(part.table()))));
   }
 
   private TimeChart chart() {

@@ -10,6 +10,10 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.chart.PercentileChart;
 import org.etcdbench.report.chart.PercentileChart.At;
 import org.etcdbench.report.chart.PercentileChart.Curve;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.table.Row;
 
@@ -51,7 +55,7 @@ final class PercentilePart {
                 .flatMap(slo -> target(slo).stream())
                 .toList();
         PercentileChart chart = new PercentileChart(group.name(), curves, targets);
-        drawings.add(Figure.of(chart, "percentiles-" + drawings.size()));
+        drawings.add(new Figure(chart, "percentiles-" + drawings.size()));
       }
     }
     return drawings.isEmpty()
@@ -66,9 +70,7 @@ final class PercentilePart {
         "Response time of all successful requests, on a logarithmic axis. Each line ends where fewer than "
             + Metrics.LEAST_BEYOND_QUANTILE
             + " requests were slower.",
-        List.of(
-            new Block.Plots(drawings),
-            new Block.Folded("As a table", List.of(new Block.Grid(table)))));
+        List.of(new Block.Plots(drawings), new Block.Folded("As a table", List.of(table))));
   }
 
   /** Empty where it is not of a percentile. */

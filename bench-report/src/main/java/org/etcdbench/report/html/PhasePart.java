@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.table.FigureColumn;
 import org.etcdbench.report.table.PhaseLine;
 import org.etcdbench.report.table.Row;
@@ -31,7 +33,7 @@ final class PhasePart {
     Table table = new Table("Results by phase, all runs combined", "", heads, bodies);
     return bodies.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Section("phases", "By phase", "", List.of(new Block.Grid(table))));
+        : Optional.of(new Section("phases", "By phase", "", List.of(table)));
   }
 
   private static Table.Line line(PhaseLine phase) {

@@ -7,6 +7,9 @@ import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.report.chart.SplitBar;
 import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.scaleout.Explanation;
 
 /** Shows which members a write waits for. */
@@ -38,7 +41,7 @@ final class QuorumPart {
                         .toList()),
                 new Block.Plots(
                     sizes.stream()
-                        .map(size -> Figure.of(chart(size), "quorum-" + size.members()))
+                        .map(size -> new Figure(chart(size), "quorum-" + size.members()))
                         .toList())));
     return Optional.of(reading.summary().explanation().isEmpty() ? section : section.opened());
   }

@@ -1,6 +1,11 @@
 package org.etcdbench.report.html;
 
 import java.util.List;
+import org.etcdbench.report.internal.doc.BarTable;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Tone;
 
 /**
  * What fits one screen and one printed page: all that somebody brings to a meeting.
@@ -21,7 +26,7 @@ record Sheet(
     Badge badge,
     String answer,
     List<Goal> goals,
-    List<Picture> pictures,
+    List<BarTable> pictures,
     String further,
     List<Fact> facts,
     List<KeyLine> headline) {
@@ -39,7 +44,7 @@ record Sheet(
       Badge badge,
       String answer,
       List<Goal> goals,
-      List<Picture> pictures,
+      List<BarTable> pictures,
       String further,
       List<Fact> facts) {
     this(title, circumstances, badge, answer, goals, pictures, further, facts, List.of());
@@ -66,40 +71,33 @@ record Sheet(
   /** A target, or one value of the compared key, with what became of it. */
   record Goal(Tone tone, String word, String text) {}
 
-  /**
-   * Tests that share a scale.
-   *
-   * @param title what they have in common
-   * @param key what their lines are told apart by
-   * @param figure what the bars show
-   * @param besides what the last column shows
-   * @param compares whether there are changes
-   */
-  record Picture(
-      String title,
-      String key,
-      String figure,
-      String besides,
-      boolean compares,
-      List<Entry> tests) {
-    Picture {
-      tests = List.copyOf(tests);
-    }
+  Document document(List<Section> sections) {
+    List<Block> blocks =
+        List.of(
+            new Block.Answer(
+                badge.tone(),
+                badge.word(),
+                answer,
+                headline.stream()
+                    .filter(line -> !line.label().isEmpty())
+                    .map(line -> new Block.KeyLine(line.label(), line.text(), line.tone()))
+                    .toList(),
+                headline.stream()
+                    .filter(line -> line.label().isEmpty())
+                    .map(KeyLine::text)
+                    .toList(),
+                badge.reason(),
+                badge.command()),
+            new Block.Notes(
+                goals.stream()
+                    .map(goal -> new Block.Note(goal.tone(), goal.word(), "", goal.text(), ""))
+                    .toList()),
+            new Block.Bars(pictures),
+            new Block.Prose(further),
+            new Block.Facts(
+                facts.stream()
+                    .map(fact -> new Block.Fact(fact.name(), fact.text(), "", fact.command()))
+                    .toList()));
+    return new Document(title, circumstances, blocks, () -> sections);
   }
-
-  /** The lines of a test, the base first. */
-  record Entry(String name, List<Line> lines) {
-    Entry {
-      lines = List.copyOf(lines);
-    }
-  }
-
-  /**
-   * The figures of a test for one value of the compared key.
-   *
-   * @param bar an {@code svg} element as long as the figure is great; may be empty
-   * @param change against the base
-   * @param besides another figure
-   */
-  record Line(String value, String bar, String figure, Table.Cell change, String besides) {}
 }

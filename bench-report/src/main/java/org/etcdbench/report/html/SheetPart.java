@@ -20,8 +20,10 @@ import org.etcdbench.report.chart.ValueBar;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.html.Sheet.Badge;
 import org.etcdbench.report.html.Sheet.Goal;
-import org.etcdbench.report.html.Sheet.Line;
-import org.etcdbench.report.html.Sheet.Picture;
+import org.etcdbench.report.internal.doc.BarTable;
+import org.etcdbench.report.internal.doc.BarTable.Line;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Mark;
@@ -162,8 +164,8 @@ final class SheetPart {
   }
 
   /** A mix and its kinds have a picture of their own. */
-  private List<Picture> pictures(List<TestRow> tests) {
-    List<Picture> pictures = new ArrayList<>();
+  private List<BarTable> pictures(List<TestRow> tests) {
+    List<BarTable> pictures = new ArrayList<>();
     List<TestRow> others = new ArrayList<>();
     for (int from = 0; from < tests.size(); ) {
       int end = from + 1;
@@ -181,7 +183,7 @@ final class SheetPart {
     return pictures;
   }
 
-  private Picture ofMix(List<TestRow> tests) {
+  private BarTable ofMix(List<TestRow> tests) {
     TestRow whole = tests.get(0);
     String title =
         Stream.of(whole.name(), whole.load(), whole.details())
@@ -192,7 +194,7 @@ final class SheetPart {
   }
 
   /** Tests of one load share a scale, or else those of one name. */
-  private List<Picture> ofOthers(List<TestRow> tests) {
+  private List<BarTable> ofOthers(List<TestRow> tests) {
     boolean byLoad = distinct(tests, TestRow::load) <= distinct(tests, TestRow::name);
     Function<TestRow, String> title = test -> withQuota(byLoad ? test.load() : test.name(), test);
     Function<TestRow, String> name = byLoad ? TestRow::name : TestRow::load;
@@ -242,10 +244,10 @@ final class SheetPart {
     }
   }
 
-  private Picture picture(Group group, Function<TestRow, String> name) {
+  private BarTable picture(Group group, Function<TestRow, String> name) {
     boolean timed = group.timed();
     double greatest = group.greatest(timed ? Figures::latencyMs : Figures::perSec);
-    List<Sheet.Entry> tests = new ArrayList<>();
+    List<BarTable.Entry> tests = new ArrayList<>();
     for (TestRow test : group.tests()) {
       boolean mixed = group.tests().stream().anyMatch(TestRow::part);
       String label =
@@ -261,9 +263,9 @@ final class SheetPart {
       List<Line> lines =
           test.figures().stream().map(one -> line(test, one, timed, greatest)).toList();
       String mark = test.marks().contains(Mark.SHARED_CPUS) ? " " + Mark.SHARED_CPUS.symbol() : "";
-      tests.add(new Sheet.Entry(label + mark, lines));
+      tests.add(new BarTable.Entry(label + mark, lines));
     }
-    return new Picture(
+    return new BarTable(
         group.title(),
         summary.values().size() > 1 ? summary.key().label().replace('_', ' ') : "",
         timed ? summary.latencyName() : "requests/s",
@@ -272,8 +274,8 @@ final class SheetPart {
         tests);
   }
 
-  private Sheet.Entry phase(TestRow test, Figures phase, boolean timed, double greatest) {
-    return new Sheet.Entry(
+  private BarTable.Entry phase(TestRow test, Figures phase, boolean timed, double greatest) {
+    return new BarTable.Entry(
         RowWords.capitalized(phase.value()), List.of(line(test, phase, timed, greatest)));
   }
 

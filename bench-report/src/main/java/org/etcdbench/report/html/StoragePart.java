@@ -13,6 +13,10 @@ import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.report.chart.SizeChart;
 import org.etcdbench.report.chart.Unit;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.StorageFigure;
 import org.etcdbench.report.summary.StorageSize;
@@ -90,7 +94,7 @@ final class StoragePart {
                   + "% free space."));
       blocks.add(new Block.Plots(figures(family, "storage-" + blocks.size())));
     }
-    StorageTables.all(answer).forEach(table -> blocks.add(new Block.Grid(Table.of(table))));
+    StorageTables.all(answer).forEach(table -> blocks.add(Table.of(table)));
     blocks.add(new Block.Prose(String.join(" ", answer.caveats())));
     return new Section("storage", "By database size", "", true, blocks);
   }
@@ -105,7 +109,7 @@ final class StoragePart {
               .toList();
       if (!lines.isEmpty()) {
         figures.add(
-            Figure.of(
+            new Figure(
                 new SizeChart(plot.title(), unit(plot.figures().get(0)), lines),
                 id + "-" + figures.size()));
       }

@@ -20,6 +20,9 @@ import org.etcdbench.report.chart.TimeChart.Line;
 import org.etcdbench.report.chart.TimeChart.Panel;
 import org.etcdbench.report.chart.TimeChart.Summary;
 import org.etcdbench.report.chart.Unit;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.table.Row;
 
 /** Draws what load, generator and members did over time, a drawing for each row. */
@@ -75,7 +78,7 @@ final class TimePart {
         charts.add(chart(name, row, timeline, found));
       }
       for (TimeChart chart : TimeChart.alike(charts)) {
-        drawings.add(Figure.of(chart, "time-" + drawings.size()));
+        drawings.add(new Figure(chart, "time-" + drawings.size()));
       }
     }
     return section(drawings, timelines, events, left);
@@ -96,9 +99,9 @@ final class TimePart {
       String more = Units.count(left, "more test");
       blocks.add(new Block.Prose("See timeseries.csv for the per-second data of " + more + "."));
     }
-    List<Block> tables = new ArrayList<>(List.of(new Block.Grid(TimeTables.runs(timelines))));
+    List<Block> tables = new ArrayList<>(List.of(TimeTables.runs(timelines)));
     if (detailed) {
-      TimeTables.events(events).ifPresent(table -> tables.add(new Block.Grid(table)));
+      TimeTables.events(events).ifPresent(table -> tables.add(table));
     }
     blocks.add(new Block.Folded("As tables", tables));
     String intro =

@@ -11,7 +11,8 @@ import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.report.chart.Point;
 import org.etcdbench.report.digits.Decimals;
-import org.etcdbench.report.html.Table.Head;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Table.Head;
 
 /** The figures of drawings over time, run by run, and what happened, for whoever reads tables. */
 final class TimeTables {

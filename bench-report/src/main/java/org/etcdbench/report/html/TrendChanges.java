@@ -3,6 +3,10 @@ package org.etcdbench.report.html;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.table.TrendLine;
 import org.etcdbench.report.trend.Trend;
@@ -50,7 +54,7 @@ final class TrendChanges {
 
   private static void add(List<Block> blocks, String caption, String note, List<Table.Line> lines) {
     if (!lines.isEmpty()) {
-      blocks.add(new Block.Grid(Table.plain(caption, note, HEADS, lines)));
+      blocks.add(Table.plain(caption, note, HEADS, lines));
     }
   }
 

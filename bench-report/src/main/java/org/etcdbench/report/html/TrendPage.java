@@ -6,6 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.write.HtmlWriter;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendPoint;
@@ -37,14 +42,12 @@ public final class TrendPage {
    */
   public static void write(Trend trend, Remarks remarks, Appendable out) throws IOException {
     TrendAnswer answer = TrendAnswer.of(trend);
-    Page page =
-        new Page(
-            TrendSheet.of(trend, answer, remarks),
-            List.of(TrendChanges.of(trend, answer), series(trend, answer)),
-            remarks.json().replace("<", "\\u003c"),
-            Assets.page(),
-            "etcd-bench");
-    Templates.write(page, out);
+    HtmlWriter.write(
+        TrendSheet.of(trend, answer, remarks)
+            .document(List.of(TrendChanges.of(trend, answer), series(trend, answer))),
+        remarks.json(),
+        "etcd-bench",
+        out);
   }
 
   private static Section series(Trend trend, TrendAnswer answer) {
@@ -63,8 +66,8 @@ public final class TrendPage {
       List<Block> tables = new ArrayList<>();
       for (TrendSeries series : row.getValue()) {
         number++;
-        drawings.add(Figure.of(TrendDrawing.of(series), "trend-" + number));
-        tables.add(new Block.Grid(points(series)));
+        drawings.add(new Figure(TrendDrawing.of(series), "trend-" + number));
+        tables.add(points(series));
       }
       groups.add(
           new Block.Group(

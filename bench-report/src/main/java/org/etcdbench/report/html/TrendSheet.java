@@ -11,7 +11,9 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.chart.Spark;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.html.Sheet.Goal;
-import org.etcdbench.report.html.Sheet.Picture;
+import org.etcdbench.report.internal.doc.BarTable;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.summary.TrendAnswer.Remark;
 import org.etcdbench.report.summary.TrendRow;
@@ -59,7 +61,7 @@ final class TrendSheet {
   }
 
   /** One for each machine and profile. */
-  private static List<Picture> pictures(List<TrendRow> rows) {
+  private static List<BarTable> pictures(List<TrendRow> rows) {
     Map<TestBed, List<TrendRow>> beds =
         rows.stream()
             .collect(Collectors.groupingBy(TrendRow::bed, LinkedHashMap::new, Collectors.toList()));
@@ -68,26 +70,26 @@ final class TrendSheet {
         .toList();
   }
 
-  private static Picture picture(String title, List<TrendRow> rows) {
+  private static BarTable picture(String title, List<TrendRow> rows) {
     Map<String, List<TrendRow>> tests =
         rows.stream()
             .collect(
                 Collectors.groupingBy(TrendRow::name, LinkedHashMap::new, Collectors.toList()));
-    List<Sheet.Entry> entries = new ArrayList<>();
+    List<BarTable.Entry> entries = new ArrayList<>();
     tests.forEach(
         (name, lines) ->
             entries.add(
-                new Sheet.Entry(
+                new BarTable.Entry(
                     RowWords.capitalized(name), lines.stream().map(TrendSheet::line).toList())));
     String members = TrendCells.membersHeading(rows);
     String latency = TrendCells.latencyHeading(rows).orElse("");
-    return new Picture(title, members, FigureColumn.QPS.heading(), latency, true, entries);
+    return new BarTable(title, members, FigureColumn.QPS.heading(), latency, true, entries);
   }
 
-  private static Sheet.Line line(TrendRow row) {
+  private static BarTable.Line line(TrendRow row) {
     Optional<TrendChange> change = row.throughput().or(row::latency).flatMap(TrendRow::change);
     double[] values = TrendCells.history(row);
-    return new Sheet.Line(
+    return new BarTable.Line(
         row.members(),
         values.length == 0 ? "" : Spark.svg(values),
         TrendCells.throughput(row),

@@ -1,16 +1,12 @@
-package org.etcdbench.report.html;
+package org.etcdbench.report.internal.doc;
 
 import org.etcdbench.report.summary.Change;
 
-/** How good something is: always said by a word and a sign too, as some see no colours. */
-enum Tone {
-  /** As it should be, or better than before. */
+/** Whether something is good or bad. A word always accompanies the color. */
+public enum Tone {
   GOOD("good", "\u2713"),
-  /** Must not be used, or worse than before. */
   BAD("bad", "\u2717"),
-  /** Something is to be known first. */
   WARN("warn", "\u26a0"),
-  /** Neither. */
   NEUTRAL("neutral", "\u2022");
 
   private final String cssClass;
@@ -21,7 +17,7 @@ enum Tone {
     this.sign = sign;
   }
 
-  static Tone of(Change change) {
+  public static Tone of(Change change) {
     return switch (change.kind()) {
       case BETTER -> GOOD;
       case WORSE -> BAD;
@@ -29,11 +25,11 @@ enum Tone {
     };
   }
 
-  String cssClass() {
+  public String cssClass() {
     return cssClass;
   }
 
-  String sign() {
+  public String sign() {
     return sign;
   }
 }

@@ -1,0 +1,24 @@
+package org.etcdbench.report.internal.doc;
+
+import java.util.List;
+
+/**
+ * Tests drawn as bars on a common scale.
+ *
+ * @param key the heading of the compared values, such as "members"; empty if there is only one
+ * @param figure the heading of the bars
+ * @param besides the heading of the last column
+ * @param compares whether it has a column of changes
+ */
+public record BarTable(
+    String title, String key, String figure, String besides, boolean compares, List<Entry> tests) {
+  /** The bars of one test, the baseline first. */
+  public record Entry(String name, List<Line> lines) {}
+
+  /**
+   * The figures for one compared value.
+   *
+   * @param bar an {@code svg} element; empty if the figure is unusable
+   */
+  public record Line(String value, String bar, String figure, Table.Cell change, String besides) {}
+}

@@ -1,0 +1,39 @@
+package org.etcdbench.report.internal.doc;
+
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A report for people, independent of its format. All text is plain; the writers escape it.
+ *
+ * @param title may be empty in text formats
+ * @param context short phrases below the page's title, such as the date
+ * @param summary the first screen
+ * @param sections the rest of the full report, built only if it is written
+ */
+public record Document(
+    String title, List<String> context, List<Block> summary, Supplier<List<Section>> sections) {
+  /** A document without context or sections. */
+  public static Document of(String title, List<Block> summary) {
+    return new Document(title, List.of(), summary, List::of);
+  }
+
+  /** Replaces the title, unless the new one is blank. */
+  public Document titled(String other) {
+    return other.isBlank() ? this : new Document(other, context, summary, sections);
+  }
+
+  public Document withContext(List<String> phrases) {
+    return new Document(title, phrases, summary, sections);
+  }
+
+  /** Appends sections. */
+  public Document plus(Supplier<List<Section>> more) {
+    return new Document(
+        title,
+        context,
+        summary,
+        () -> Stream.concat(sections.get().stream(), more.get().stream()).toList());
+  }
+}

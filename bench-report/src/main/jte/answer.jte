@@ -1,0 +1,16 @@
+@import org.etcdbench.report.internal.doc.Block
+@param Block.Answer answer
+<p class="badge ${answer.tone().cssClass()}"><strong>${answer.word()}</strong> ${answer.reason()}@if(!answer.command().isEmpty()) <code>${answer.command()}</code>@endif</p>
+@if(!answer.text().isEmpty())
+<p class="answer${answer.figures().isEmpty() ? "" : " heading"}">${answer.text()}</p>
+@endif
+@if(!answer.figures().isEmpty() || !answer.remarks().isEmpty())
+<div class="headline">
+@for(Block.KeyLine line : answer.figures())
+<span>${line.label()}</span> <b class="${line.tone().cssClass()}">${line.text()}</b>
+@endfor
+@for(String remark : answer.remarks())
+<p>${remark}</p>
+@endfor
+</div>
+@endif
