@@ -5,23 +5,21 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.report.format.CapacityText;
 import org.etcdbench.report.format.DisturbText;
 import org.etcdbench.report.format.ReportFormats;
-import org.etcdbench.report.format.StorageText;
 import org.etcdbench.report.format.TextSummary;
 import org.etcdbench.report.format.TurnsText;
+import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.ResultCommand;
-import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.Summary;
 
-/** Prints summaries for whoever looks. */
+/** Prints summaries to the terminal. */
 public final class SummaryOutput {
   private final Screen screen;
   private final PrintWriter out;
@@ -38,74 +36,43 @@ public final class SummaryOutput {
 
   /** Prints a summary whose suggested command fits these results in these directories. */
   public void print(Summary summary, List<BenchResult> results, List<Path> directories) {
-    PrintWriter coloured = screen.coloured();
-    PrintWriter to = coloured == null ? out : coloured;
-    out.flush();
-    try {
-      new TextSummary(
-              Invocations.runnable(summary, results, directories, screen.program()),
-              screen.width(),
-              coloured != null)
-          .write(to);
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
-    to.flush();
+    Summary runnable = Invocations.runnable(summary, results, directories, screen.program());
+    write((width, colors, to) -> new TextSummary(runnable, width, colors).write(to));
   }
 
   /** Prints how the second of two results that alternated compares with the first. */
   public void print(TurnsText turns, List<BenchResult> results) {
-    PrintWriter coloured = screen.coloured();
-    PrintWriter to = coloured == null ? out : coloured;
-    out.flush();
     Summary summary = Invocations.runnable(turns.summary(), results, List.of(), screen.program());
-    try {
-      new TurnsText(summary, turns.decision(), turns.allUsable())
-          .write(screen.width(), coloured != null, to);
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
-    to.flush();
+    write(new TurnsText(summary, turns.decision(), turns.allUsable())::write);
   }
 
-  /** Prints what searches for the capacity have found. */
-  public void print(BenchResult capacities) {
-    PrintWriter coloured = screen.coloured();
-    PrintWriter to = coloured == null ? out : coloured;
-    out.flush();
-    try {
-      new CapacityText(capacities, screen.width(), coloured != null).write(to);
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
-    to.flush();
+  /** Prints the summary that suits the kind of the result. */
+  public void print(BenchResult result) {
+    write(
+        (width, colors, to) ->
+            new TerminalWriter(width, colors).writeSummary(Views.of(result).orElseThrow(), to));
   }
 
-  /** Prints what a disturbance came to. */
+  /** Prints the impact of each event. */
   public void print(DisturbAnswer disturbed) {
-    PrintWriter coloured = screen.coloured();
-    PrintWriter to = coloured == null ? out : coloured;
-    out.flush();
-    try {
-      new DisturbText(disturbed, screen.width(), coloured != null).write(to);
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
-    to.flush();
+    write((width, colors, to) -> new DisturbText(disturbed, width, colors).write(to));
   }
 
-  /** Prints the summary of a result with events: by database size if it has that, else by event. */
+  /** Prints the summary of a disturb or storage result. */
   public void printDisturbed(BenchResult result) {
-    Optional<StorageAnswer> storage = StorageAnswer.of(result);
-    if (storage.isEmpty()) {
-      print(DisturbAnswer.of(result).orElseThrow());
-      return;
-    }
-    PrintWriter coloured = screen.coloured();
-    PrintWriter to = coloured == null ? out : coloured;
+    print(result);
+  }
+
+  private interface Text {
+    void write(int width, boolean colors, Appendable to) throws IOException;
+  }
+
+  private void write(Text text) {
+    PrintWriter colored = screen.coloured();
+    PrintWriter to = colored == null ? out : colored;
     out.flush();
     try {
-      StorageText.write(storage.get(), screen.width(), coloured != null, to);
+      text.write(screen.width(), colored != null, to);
     } catch (IOException e) {
       throw new FailedException("cannot print: " + e.getMessage(), e);
     }

@@ -10,12 +10,13 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.SizeSentence;
 import org.etcdbench.report.compare.SizeSentences;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.write.MarkdownWriter;
 import org.etcdbench.report.scaleout.Explanation;
-import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.Headline;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Standing;
-import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.table.HostTables;
 import org.etcdbench.report.text.Markdown;
@@ -39,16 +40,10 @@ final class MarkdownFormat implements ReportFormat {
 
   @Override
   public void write(BenchResult result, Appendable out) throws IOException {
-    if (!result.searches().isEmpty()) {
-      CapacityMarkdown.write(result, out);
-    }
-    Optional<StorageAnswer> storage = StorageAnswer.of(result);
-    if (storage.isPresent()) {
-      DisturbMarkdown.write(storage.get(), out);
-    }
-    Optional<DisturbAnswer> disturbed = DisturbAnswer.of(result);
-    if (disturbed.isPresent()) {
-      DisturbMarkdown.write(disturbed.get(), out);
+    Optional<Document> document = Views.of(result);
+    if (document.isPresent()) {
+      MarkdownWriter.write(document.get(), out);
+      out.append('\n');
     }
     Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
     ComparisonTable table = new ComparisonTable(comparison);

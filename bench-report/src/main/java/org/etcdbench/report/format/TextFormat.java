@@ -8,9 +8,9 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.jmh.JmhTable;
 import org.etcdbench.report.format.terminal.Wrap;
-import org.etcdbench.report.summary.DisturbAnswer;
-import org.etcdbench.report.summary.StorageAnswer;
-import org.etcdbench.report.summary.StorageTables;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.table.HostTables;
 
@@ -33,19 +33,9 @@ final class TextFormat implements ReportFormat {
 
   @Override
   public void write(BenchResult result, Appendable out) throws IOException {
-    if (!result.searches().isEmpty()) {
-      new CapacityText(result, TextSummary.USUAL_WIDTH, false).writeFull(out);
-      out.append('\n');
-    }
-    Optional<StorageAnswer> storage = StorageAnswer.of(result);
-    if (storage.isPresent()) {
-      StorageText.write(storage.get(), TextSummary.USUAL_WIDTH, false, out);
-      out.append('\n');
-      PlainTableText.write(StorageTables.all(storage.get()), out);
-    }
-    Optional<DisturbAnswer> disturbed = DisturbAnswer.of(result);
-    if (disturbed.isPresent()) {
-      new DisturbText(disturbed.get(), TextSummary.USUAL_WIDTH, false).writeFull(out);
+    Optional<Document> document = Views.of(result);
+    if (document.isPresent()) {
+      TerminalWriter.PLAIN.writeFull(document.get(), out);
       out.append('\n');
     }
     ComparisonText comparison = new ComparisonText(result);

@@ -11,9 +11,8 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.write.HtmlWriter;
-import org.etcdbench.report.summary.DisturbAnswer;
-import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.table.HostTables;
 
 /**
@@ -74,30 +73,17 @@ public final class HtmlReport {
       throws IOException {
     Reading reading = Reading.of(result, series, remarks, beside);
     HtmlWriter.write(
-        sheet(reading, title).document(sections(reading)),
+        Views.of(result)
+            .map(own -> own.titled(title).withContext(SheetPart.circumstances(result)))
+            .orElseGet(() -> SheetPart.of(reading, title).document(List.of()))
+            .plus(() -> sections(reading)),
         DataPart.of(reading),
         "etcd-bench " + result.environment().toolVersion(),
         out);
   }
 
-  private static Sheet sheet(Reading reading, String title) {
-    BenchResult result = reading.result();
-    if (!result.searches().isEmpty()) {
-      return CapacitySheet.of(result, title);
-    }
-    return StorageAnswer.of(result)
-        .map(answer -> StoragePart.sheet(answer, result, title))
-        .or(() -> DisturbAnswer.of(result).map(answer -> DisturbPart.sheet(answer, result, title)))
-        .orElseGet(() -> SheetPart.of(reading, title));
-  }
-
   private static List<Section> sections(Reading reading) {
     List<Section> sections = new ArrayList<>();
-    StorageAnswer.of(reading.result()).map(StoragePart::of).ifPresent(sections::add);
-    DisturbAnswer.of(reading.result()).map(DisturbPart::of).ifPresent(sections::add);
-    if (!reading.result().searches().isEmpty()) {
-      sections.add(CapacityPart.of(reading.result()));
-    }
     if (reading.rows().findAny().isPresent()) {
       sections.add(ComparisonPart.of(reading));
       QuorumPart.of(reading).ifPresent(sections::add);

@@ -12,6 +12,7 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.internal.doc.Block;
 import org.junit.jupiter.api.Test;
 
 class SweepTest {
@@ -128,8 +129,8 @@ class SweepTest {
   private static String svg(ResultSamples samples) {
     return HeatPart.of(reading(samples)).orElseThrow().blocks().stream()
         .flatMap(block -> ((Block.Plots) block).figures().stream())
-        .filter(figure -> figure.caption().startsWith("Throughput"))
-        .map(Figure::svg)
+        .filter(figure -> figure.chart().title().startsWith("Throughput"))
+        .map(figure -> figure.chart().svg(figure.id()))
         .reduce("", String::concat);
   }
 

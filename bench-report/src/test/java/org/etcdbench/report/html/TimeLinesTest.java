@@ -14,6 +14,7 @@ import org.etcdbench.report.chart.Point;
 import org.etcdbench.report.chart.TimeChart.Line;
 import org.etcdbench.report.chart.TimeChart.Range;
 import org.etcdbench.report.chart.TimeChart.Summary;
+import org.etcdbench.report.internal.doc.Table;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -15,7 +15,7 @@
   <testcase classname="etcd-bench.quick" name="the result is complete" time="0.000">
   </testcase>
   <testcase classname="etcd-bench.quick" name="there are enough runs for a decision" time="0.000">
-    <skipped message="INVALID: 1 of 5 measurements is invalid: overloaded."/>
+    <skipped message="INVALID: 1 of 5 measurements is invalid: overloaded. Set a lower rate with -p rate=N."/>
   </testcase>
   <testcase classname="etcd-bench.quick" name="put leader 1/1 members=3 key_size=8 value_size=256 key_space=100000 driver=lean" time="11.912">
     <system-out>

@@ -35,6 +35,9 @@ public sealed interface Block
       String reason,
       String command)
       implements Block {
+    /** The runs that the status RESULT needs. With fewer, a repeatable result is PRELIMINARY. */
+    public static final int MIN_RUNS = 5;
+
     /** The first sentence is the answer, and the others are remarks. */
     public static Answer of(Tone tone, String word, List<String> sentences, String reason) {
       return new Answer(

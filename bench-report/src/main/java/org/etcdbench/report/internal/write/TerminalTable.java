@@ -34,11 +34,13 @@ final class TerminalTable {
     this.cellWidths = IntStream.range(0, table.heads().size()).map(this::cellWidth).toArray();
   }
 
-  /** The lines of each part of the table. */
+  /** The lines of each part of the table. Empty columns are omitted. */
   List<List<String>> parts(boolean mayDropColumns) {
     List<Integer> columns = new ArrayList<>(IntStream.range(0, cellWidths.length).boxed().toList());
-    for (int column = cellWidths.length - 1; mayDropColumns && column > 0; column--) {
-      if (head(column).optional() && totalWidth(columns, width) > width) {
+    for (int column = cellWidths.length - 1; column > 0; column--) {
+      boolean droppable = mayDropColumns && head(column).optional();
+      if (cells(column).allMatch(String::isEmpty)
+          || (droppable && totalWidth(columns, width) > width)) {
         columns.remove(column);
       }
     }
@@ -154,13 +156,15 @@ final class TerminalTable {
     return head(column).numeric() ? cellWidths[column] : Math.min(cellWidths[column], textWidth);
   }
 
+  private Stream<String> cells(int column) {
+    return table.bodies().stream()
+        .flatMap(body -> body.lines().stream())
+        .map(row -> row.cells().get(column))
+        .flatMap(cell -> Stream.of(cell.text(), cell.below()));
+  }
+
   private int cellWidth(int column) {
-    Stream<String> cells =
-        table.bodies().stream()
-            .flatMap(body -> body.lines().stream())
-            .map(row -> row.cells().get(column))
-            .flatMap(cell -> Stream.of(cell.text(), cell.below()));
-    return Stream.concat(cells, heading(column, 1).stream())
+    return Stream.concat(cells(column), heading(column, 1).stream())
         .mapToInt(String::length)
         .max()
         .orElse(0);

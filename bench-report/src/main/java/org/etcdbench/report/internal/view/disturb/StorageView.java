@@ -1,4 +1,4 @@
-package org.etcdbench.report.html;
+package org.etcdbench.report.internal.view.disturb;
 
 import static org.etcdbench.core.internal.Units.BYTES_PER_MIB;
 
@@ -8,12 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.report.chart.SizeChart;
 import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
@@ -22,9 +22,8 @@ import org.etcdbench.report.summary.StorageFigure;
 import org.etcdbench.report.summary.StorageSize;
 import org.etcdbench.report.summary.StorageTables;
 
-/** Each figure of a storage result against the size of the database. */
-final class StoragePart {
-
+/** The figures of a storage result, by database size. */
+public final class StorageView {
   private static final List<Plot> PLOTS =
       List.of(
           new Plot(
@@ -59,14 +58,23 @@ final class StoragePart {
   /** Figures of one unit. */
   private record Plot(String title, List<StorageFigure> figures) {}
 
-  private StoragePart() {}
+  private StorageView() {}
 
-  static Sheet sheet(StorageAnswer answer, BenchResult result, String title) {
-    return DisturbPart.sheet(
-        title.isBlank() ? answer.title() : title, answer.standing(), answer.sentences(), result);
+  public static Document of(StorageAnswer answer) {
+    List<List<String>> rows = StorageTables.brief(answer, answer.sizes());
+    List<Block> brief =
+        answer.sizes().isEmpty()
+            ? List.of()
+            : List.of(Table.of("", "", rows.get(0), 1, rows.subList(1, rows.size())));
+    List<Block> summary =
+        List.of(
+            DisturbView.status(answer.standing(), answer.sentences(), answer.runs(), true),
+            new Block.Fitted(List.of(), 1, variant -> brief),
+            new Block.Prose(String.join(" ", answer.caveats())));
+    return Document.of(answer.title(), summary).plus(() -> List.of(bySize(answer)));
   }
 
-  static Section of(StorageAnswer answer) {
+  private static Section bySize(StorageAnswer answer) {
     // a line may only join databases that differ in nothing but their size
     Collection<List<StorageSize>> families =
         answer.sizes().stream()
@@ -95,7 +103,6 @@ final class StoragePart {
       blocks.add(new Block.Plots(figures(family, "storage-" + blocks.size())));
     }
     StorageTables.all(answer).forEach(table -> blocks.add(Table.of(table)));
-    blocks.add(new Block.Prose(String.join(" ", answer.caveats())));
     return new Section("storage", "By database size", "", true, blocks);
   }
 

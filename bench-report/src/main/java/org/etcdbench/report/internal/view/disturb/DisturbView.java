@@ -1,10 +1,9 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.internal.view.disturb;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -12,49 +11,90 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
-import org.etcdbench.report.format.terminal.TextGrid;
-import org.etcdbench.report.format.terminal.Tint;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.table.DisturbCells;
 import org.etcdbench.report.table.DisturbRows;
 
-/** The table of a disturb summary for a terminal, with its notes. */
-final class DisturbTable {
-
-  private static final int MIN_EVENT_WIDTH = 16;
+/** The impact of each event of a disturb result. */
+public final class DisturbView {
   private static final int MIN_ROWS = 3;
+  private static final int MAX_ROWS = 20;
 
   private final List<DisturbedEvent> events;
   private final DisturbRows rows;
   private final boolean repeated;
-  private final int width;
 
-  DisturbTable(DisturbAnswer answer, int width) {
+  private DisturbView(DisturbAnswer answer) {
     this.events = answer.events();
     this.rows = new DisturbRows(answer.runs());
     this.repeated = answer.runs() > 1;
-    this.width = width;
   }
 
-  /**
-   * The table and its notes. If it is too long, only the events with the most impact remain.
-   *
-   * @param otherLines the length of the rest of the summary
-   */
-  List<String> lines(int otherLines) {
-    int count = Math.min(events.size(), SummaryPage.MAX_LINES);
-    List<String> lines = render(worst(count));
-    while (count > MIN_ROWS && otherLines + lines.size() > SummaryPage.MAX_LINES) {
-      count--;
-      lines = render(worst(count));
+  /** Builds the document. An observation of an existing cluster is not {@code repeatable}. */
+  public static Document of(DisturbAnswer answer, boolean repeatable) {
+    Block status = status(answer.standing(), answer.sentences(), answer.runs(), repeatable);
+    return answer.steps().isEmpty()
+        ? Document.of(answer.title(), List.of(status))
+        : Document.of(answer.title(), List.of(status, new DisturbView(answer).impact()))
+            .plus(() -> List.of(details(answer)));
+  }
+
+  static Block status(
+      DisturbAnswer.Standing standing, List<String> sentences, int runs, boolean repeatable) {
+    if (standing == DisturbAnswer.Standing.RESULT && repeatable && runs < Block.Answer.MIN_RUNS) {
+      String reason =
+          Units.count(runs, "run")
+              + "; a reliable result needs at least "
+              + Block.Answer.MIN_RUNS
+              + " (--runs).";
+      return Block.Answer.of(Tone.WARN, "PRELIMINARY", sentences, reason);
     }
-    return lines;
+    Tone tone =
+        switch (standing) {
+          case RESULT -> Tone.GOOD;
+          case PARTIAL, NOISY -> Tone.WARN;
+          case LOST, INVALID -> Tone.BAD;
+        };
+    return Block.Answer.of(tone, standing.name(), sentences, "");
   }
 
-  /** The table with every event, and its legend. */
-  List<String> allLines() {
-    return page(events, rows.legend(events).stream().toList());
+  private static Section details(DisturbAnswer answer) {
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(
+        Table.of(
+            "All measurements",
+            DisturbCells.LEGEND + ".",
+            DisturbCells.HEADERS,
+            DisturbCells.FIRST_FIGURE,
+            DisturbCells.lines(answer)));
+    List<String> seen = DisturbCells.seen(answer);
+    if (!seen.isEmpty()) {
+      blocks.add(new Block.Group("Member events", List.of(new Block.Items(seen))));
+    }
+    return new Section("steps", "Impact of each event", "", true, blocks);
+  }
+
+  private Block impact() {
+    int most = Math.min(events.size(), MAX_ROWS);
+    return new Block.Fitted(
+        table(events, rows.legend(events).orElse("")),
+        Math.max(1, most - MIN_ROWS + 1),
+        omitted -> {
+          List<DisturbedEvent> shown = worst(most - omitted);
+          return table(shown, String.join(" ", notes(shown)));
+        });
+  }
+
+  private List<Block> table(List<DisturbedEvent> shown, String note) {
+    List<List<String>> lines = shown.stream().flatMap(event -> rows.lines(event).stream()).toList();
+    return List.of(Table.of("", note, rows.headers(), rows.eventColumn() + 1, lines));
   }
 
   /**
@@ -73,45 +113,6 @@ final class DisturbTable {
         .sorted()
         .map(events::get)
         .toList();
-  }
-
-  private List<String> render(List<DisturbedEvent> shown) {
-    return page(shown, notes(shown));
-  }
-
-  private List<String> page(List<DisturbedEvent> shown, List<String> notes) {
-    int eventWidth = width;
-    TextGrid grid = grid(shown, eventWidth);
-    while (grid.width() > width && eventWidth > MIN_EVENT_WIDTH) {
-      eventWidth--;
-      grid = grid(shown, eventWidth);
-    }
-    SummaryPage page = new SummaryPage(width, false);
-    page.add(grid.lines());
-    if (!notes.isEmpty()) {
-      page.blank();
-      page.paragraph(String.join(" ", notes));
-    }
-    return page.lines();
-  }
-
-  /** The last word of each header goes on the second line. */
-  private TextGrid grid(List<DisturbedEvent> shown, int eventWidth) {
-    List<String> headers = rows.headers();
-    TextGrid grid = new TextGrid(headers.size(), Set.of(rows.eventColumn()));
-    grid.addCells(
-        headers.stream()
-            .map(header -> header.substring(0, Math.max(0, header.lastIndexOf(' '))))
-            .toList());
-    grid.addCells(
-        headers.stream().map(header -> header.substring(header.lastIndexOf(' ') + 1)).toList());
-    shown.stream()
-        .flatMap(event -> rows.lines(event).stream())
-        .forEach(
-            line ->
-                grid.addWrapped(
-                    line.stream().map(Tint::plain).toList(), rows.eventColumn(), eventWidth));
-    return grid;
   }
 
   private static Optional<Double> max(
@@ -159,7 +160,7 @@ final class DisturbTable {
         shown.stream()
             .filter(event -> !event.checked() || event.caused(Figure.ERRORS))
             .flatMap(event -> event.first().impacts().stream())
-            .mapToDouble(DisturbTable::errorsWhereDown)
+            .mapToDouble(DisturbView::errorsWhereDown)
             .sum();
     return down > 0
         ? Optional.of(
@@ -169,7 +170,7 @@ final class DisturbTable {
         : Optional.empty();
   }
 
-  /** Of the errors in the table, which omits members that were down before the event. */
+  /** Counts only errors in the table, which omits members that were already down. */
   private static double errorsWhereDown(RequestImpact impact) {
     double shown =
         impact
@@ -192,7 +193,7 @@ final class DisturbTable {
     }
     notes.add(
         shown.size() < events.size()
-            ? SummaryPage.omitted(events.size() - shown.size(), "event")
+            ? Block.Fitted.omitted(events.size() - shown.size(), "event")
             : "The full report (--full) has all figures.");
     return notes;
   }

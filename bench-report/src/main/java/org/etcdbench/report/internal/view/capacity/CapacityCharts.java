@@ -1,0 +1,106 @@
+package org.etcdbench.report.internal.view.capacity;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.chart.RateChart;
+import org.etcdbench.report.chart.ValueBar;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.doc.BarTable;
+import org.etcdbench.report.internal.doc.BarTable.Entry;
+import org.etcdbench.report.internal.doc.BarTable.Line;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.summary.CapacityAnswer;
+import org.etcdbench.report.table.CapacityCells;
+
+/** The charts of a capacity result. */
+final class CapacityCharts {
+  /** The share of a cell that the longest bar fills. The rest holds its figure. */
+  private static final double LONGEST_BAR = 0.8;
+
+  private CapacityCharts() {}
+
+  static BarTable bars(List<CapacityAnswer> answers) {
+    double greatest =
+        answers.stream()
+            .flatMap(answer -> answer.capacityPerSec().stream())
+            .mapToDouble(perSec -> perSec)
+            .max()
+            .orElse(1);
+    List<Integer> sizes = answers.stream().map(CapacityAnswer::members).distinct().toList();
+    Map<String, List<CapacityAnswer>> byTest =
+        answers.stream()
+            .collect(
+                Collectors.groupingBy(
+                    CapacityAnswer::test, LinkedHashMap::new, Collectors.toList()));
+    List<Entry> tests = new ArrayList<>();
+    byTest.forEach(
+        (test, ofTest) ->
+            tests.add(
+                new Entry(
+                    RowWords.capitalized(test),
+                    ofTest.stream()
+                        .map(answer -> line(answer, sizes.indexOf(answer.members()), greatest))
+                        .toList())));
+    return new BarTable("", "members", "capacity (requests/s)", "90% interval", false, tests);
+  }
+
+  private static Line line(CapacityAnswer answer, int series, double greatest) {
+
+    return new Line(
+        Integer.toString(answer.members()),
+        answer
+            .capacityPerSec()
+            .map(perSec -> ValueBar.svg(series, LONGEST_BAR * perSec / greatest))
+            .orElse(""),
+        CapacityCells.capacity(answer),
+        Table.Cell.EMPTY,
+        CapacityCells.interval(answer));
+  }
+
+  /** Plots p99, or the median if all targets are for the median. */
+  static RateChart latencyByRate(String name, CapacityResult search) {
+    boolean median = search.targets().stream().allMatch(slo -> slo.figure() == Slo.Figure.P50);
+    Slo.Figure figure = median ? Slo.Figure.P50 : Slo.Figure.P99;
+    return new RateChart(
+        name,
+        figure.label(),
+        search.trials().stream()
+            .filter(trial -> trial.exclusion().isEmpty())
+            .map(trial -> trial(trial, median))
+            .toList(),
+        search.targets().stream()
+            .filter(slo -> slo.figure() == figure)
+            .map(slo -> new RateChart.Target(slo.text(), slo.limit()))
+            .toList(),
+        search
+            .estimated()
+            .map(it -> new RateChart.Range(it.lowPerSec(), it.highPerSec()))
+            .orElse(null),
+        marks(search));
+  }
+
+  private static RateChart.Trial trial(CapacityTrial trial, boolean median) {
+    double ms = (median ? trial.p50() : trial.p99()).orElse(Double.NaN);
+    RateChart.Outcome outcome =
+        switch (trial.verdict()) {
+          case HOLDS -> RateChart.Outcome.HOLDS;
+          case FAILS -> RateChart.Outcome.FAILS;
+          case UNDECIDED -> RateChart.Outcome.UNDECIDED;
+        };
+    return new RateChart.Trial(trial.perSec(), trial.overloaded() ? Double.NaN : ms, outcome);
+  }
+
+  private static List<RateChart.Mark> marks(CapacityResult search) {
+    return Stream.concat(
+            search.planningPerSec().map(perSec -> new RateChart.Mark("plan for", perSec)).stream(),
+            search.estimated().map(it -> new RateChart.Mark("estimate", it.perSec())).stream())
+        .toList();
+  }
+}

@@ -1,0 +1,247 @@
+package org.etcdbench.report.internal.view.capacity;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.summary.CapacityAnswer;
+import org.etcdbench.report.summary.CapacityAnswer.Standing;
+import org.etcdbench.report.summary.CapacityChange;
+import org.etcdbench.report.table.CapacityCells;
+
+/** The answers and trials of a capacity result. */
+public final class CapacityView {
+  private static final int MAX_TABLE_ROWS = 14;
+
+  /** The columns of {@link CapacityCells#HEADERS} that the summary shows. */
+  private static final List<Integer> SUMMARY_COLUMNS = List.of(0, 1, 2, 3, 5, 6);
+
+  /** The page shows the weakest status of its answers. */
+  private static final List<Standing> WEAKEST_FIRST =
+      List.of(
+          Standing.PARTIAL,
+          Standing.UNDECIDED,
+          Standing.NONE,
+          Standing.PRELIMINARY,
+          Standing.GENERATOR,
+          Standing.RESULT);
+
+  private final List<CapacityAnswer> answers;
+  private final List<String> changes;
+
+  /** How much a summary shows of each answer, from most to least. */
+  private enum Detail {
+    ALL_TRIALS,
+    DECIDING_TRIALS,
+    REMARKS,
+    SENTENCE
+  }
+
+  private CapacityView(BenchResult result) {
+    this.answers = CapacityAnswer.of(result);
+    this.changes =
+        CapacityChange.bySize(result).stream()
+            .map(change -> RowWords.capitalized(change.sentence()))
+            .toList();
+  }
+
+  public static Document of(BenchResult result) {
+    CapacityView view = new CapacityView(result);
+    return Document.of(CapacityCells.title(result), List.of(view.summary()))
+        .plus(() -> List.of(view.allTrials()));
+  }
+
+  /**
+   * If even a sentence for each answer is too long, the summary is a table with ever fewer rows.
+   */
+  private Block summary() {
+    Detail[] details = Detail.values();
+    int variants = details.length + Math.min(answers.size(), MAX_TABLE_ROWS);
+    return new Block.Fitted(
+        List.of(new Block.Graphic(this::firstScreen, describe(Detail.REMARKS))),
+        variants,
+        variant ->
+            variant < details.length ? brief(details[variant]) : overview(variants - variant));
+  }
+
+  private List<Block> describe(Detail detail) {
+    List<Block> blocks = new ArrayList<>(changes.stream().map(Block.Prose::new).toList());
+    for (CapacityAnswer answer : answers) {
+      List<String> sentences =
+          detail == Detail.SENTENCE ? List.of(answer.sentence()) : CapacityCells.sentences(answer);
+      blocks.add(Block.Answer.of(tone(answer.standing()), answer.standing().name(), sentences, ""));
+      answer.searches().stream()
+          .map(search -> trials(search, detail))
+          .filter(trials -> !trials.isEmpty())
+          .forEach(trials -> blocks.add(table("", trials, SUMMARY_COLUMNS)));
+    }
+    return blocks;
+  }
+
+  private List<Block> brief(Detail detail) {
+    List<Block> blocks = describe(detail);
+    int omitted =
+        answers.stream()
+            .flatMap(answer -> answer.searches().stream())
+            .mapToInt(search -> search.trials().size() - trials(search, detail).size())
+            .sum();
+    if (omitted > 0) {
+      blocks.add(
+          new Block.Prose(
+              detail == Detail.DECIDING_TRIALS
+                  ? Block.Fitted.omitted(omitted, "trial")
+                  : "The full report (--full) lists " + Units.count(omitted, "trial") + "."));
+    }
+    return blocks;
+  }
+
+  private static List<CapacityTrial> trials(CapacityResult search, Detail detail) {
+    return switch (detail) {
+      case ALL_TRIALS ->
+          search.trials().stream()
+              .sorted(Comparator.comparingDouble(CapacityTrial::perSec))
+              .toList();
+      case DECIDING_TRIALS ->
+          Stream.of(search.longestHeld(), search.holds(), search.fails(), search.asked())
+              .flatMap(Optional::stream)
+              .distinct()
+              .flatMap(perSec -> search.trialsAt(perSec).stream())
+              .toList();
+      case REMARKS, SENTENCE -> List.of();
+    };
+  }
+
+  private List<Block> overview(int rows) {
+    List<String> headings =
+        List.of("status", "test", "members", "capacity/s", "90% interval", "plan for");
+    String targets =
+        answers.stream()
+            .flatMap(answer -> answer.targetsHeld().stream())
+            .map(Slo::text)
+            .distinct()
+            .collect(Collectors.joining(", ", "Targets: ", "."));
+    return List.of(
+        Table.of(
+            "", "", headings, 2, answers.stream().limit(rows).map(CapacityView::cells).toList()),
+        new Block.Prose(targets),
+        new Block.Prose(
+            rows < answers.size()
+                ? Block.Fitted.omitted(answers.size() - rows, "row")
+                : "The full report (--full) has the details and all trials."));
+  }
+
+  private static List<String> cells(CapacityAnswer answer) {
+    return List.of(
+        answer.standing().name(),
+        answer.test(),
+        Integer.toString(answer.members()),
+        CapacityCells.capacity(answer),
+        CapacityCells.interval(answer),
+        answer.planningPerSec().map(Units::number).orElse("-"));
+  }
+
+  private List<Block> firstScreen() {
+    Standing standing =
+        answers.stream()
+            .map(CapacityAnswer::standing)
+            .min(Comparator.comparingInt(WEAKEST_FIRST::indexOf))
+            .orElse(Standing.PARTIAL);
+    String text =
+        String.join(
+            " ",
+            changes.isEmpty() ? answers.stream().map(CapacityAnswer::sentence).toList() : changes);
+    boolean found = answers.stream().anyMatch(answer -> answer.capacityPerSec().isPresent());
+    return List.of(
+        Block.Answer.of(tone(standing), standing.name(), List.of(text), reason(standing)),
+        new Block.Bars(found ? List.of(CapacityCharts.bars(answers)) : List.of()),
+        new Block.Facts(answers.stream().map(this::fact).toList()));
+  }
+
+  private Block.Fact fact(CapacityAnswer answer) {
+    boolean several = answers.stream().map(CapacityAnswer::test).distinct().count() > 1;
+    String name = Units.count(answer.members(), "member");
+    return new Block.Fact(
+        several ? name + ", " + answer.test() : name,
+        String.join(" ", changes.isEmpty() ? answer.remarks() : CapacityCells.sentences(answer)));
+  }
+
+  private static Tone tone(Standing standing) {
+    return switch (standing) {
+      case RESULT -> Tone.GOOD;
+      case NONE -> Tone.BAD;
+      case PRELIMINARY, UNDECIDED, GENERATOR, PARTIAL -> Tone.WARN;
+    };
+  }
+
+  private static String reason(Standing standing) {
+    return switch (standing) {
+      case RESULT -> "The estimate is precise, and a rate near it passed for minutes.";
+      case PRELIMINARY -> "The estimate has a wide interval, or rests on short trials.";
+      case UNDECIDED -> "The trials were too inconsistent for a useful interval.";
+      case NONE -> "A target was missed at every rate tested.";
+      case GENERATOR ->
+          "The load generator reached its limit, so the cluster's capacity is at least this rate.";
+      case PARTIAL -> "The search was stopped before it finished.";
+    };
+  }
+
+  private Section allTrials() {
+    List<Integer> columns = IntStream.range(0, CapacityCells.HEADERS.size()).boxed().toList();
+    List<Figure> charts = new ArrayList<>();
+    List<Block> blocks = new ArrayList<>();
+    for (CapacityAnswer answer : answers) {
+      for (int i = 0; i < answer.searches().size(); i++) {
+        CapacityResult search = answer.searches().get(i);
+        String name =
+            Units.count(answer.members(), "member")
+                + ", "
+                + answer.test()
+                + (answer.searches().size() > 1 ? ", search " + (i + 1) : "");
+        if (!search.trials().isEmpty()) {
+          charts.add(
+              new Figure(CapacityCharts.latencyByRate(name, search), "capacity-" + charts.size()));
+          blocks.add(table("Trials in the order they ran: " + name, search.trials(), columns));
+        }
+      }
+    }
+    blocks.add(0, new Block.Plots(charts));
+    return new Section(
+        "capacity",
+        "Response time by rate",
+        "Each point is a trial at one request rate. Trials in which the cluster could not keep up are drawn at the top.",
+        true,
+        blocks);
+  }
+
+  private static Table table(String caption, List<CapacityTrial> trials, List<Integer> columns) {
+    List<Table.Head> heads = new ArrayList<>();
+    for (int column : columns) {
+      String text = CapacityCells.HEADERS.get(column);
+      heads.add(
+          column < CapacityCells.FIRST_TEXT ? Table.Head.figures(text) : Table.Head.text(text));
+    }
+    return Table.plain(
+        caption,
+        "",
+        heads,
+        trials.stream()
+            .map(CapacityCells::cells)
+            .map(cells -> Table.Line.of(columns.stream().map(cells::get).toList()))
+            .toList());
+  }
+}

@@ -1,0 +1,112 @@
+package org.etcdbench.report.internal.view.disturb;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.StepEffect.Conclusion;
+import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.summary.DisturbComparison;
+import org.etcdbench.report.summary.DisturbedEvent;
+import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.table.DisturbRows;
+
+/** Compares disturb results, with a column for each side. */
+public final class DisturbComparisonView {
+  private static final String INDENT = "  ";
+
+  private DisturbComparisonView() {}
+
+  public static Document of(DisturbComparison comparison) {
+    List<String> names = comparison.sides().stream().map(DisturbComparison.Side::name).toList();
+    List<List<String>> rows = new ArrayList<>();
+    List<List<DisturbedEvent>> sides =
+        comparison.sides().stream().map(side -> side.answer().events()).toList();
+    int events = sides.stream().mapToInt(List::size).min().orElseThrow();
+    for (int i = 0; i < events; i++) {
+      int position = i;
+      addEvent(rows, sides.stream().map(side -> side.get(position)).toList());
+    }
+    String note =
+        (comparison.runs() > 1 ? "Figures are medians, with their range in parentheses. " : "")
+            + "A figure is listed if it exceeded the undisturbed variation in most runs of a configuration.";
+    List<Block> blocks = new ArrayList<>();
+    comparison.sentences().forEach(sentence -> blocks.add(new Block.Prose(sentence)));
+    blocks.add(Table.of("", note, Stream.concat(Stream.of(""), names.stream()).toList(), 1, rows));
+    String runs = Units.count(comparison.runs(), "run");
+    return Document.of(
+        "Impact of each event: " + String.join(" vs ", names) + ", " + runs + " each", blocks);
+  }
+
+  private static void addEvent(List<List<String>> rows, List<DisturbedEvent> sides) {
+    addLine(rows, sides.get(0).first().event(), sides, DisturbComparisonView::effect);
+    for (Figure figure : Figure.values()) {
+      if (sides.stream().anyMatch(side -> side.caused(figure))) {
+        DoubleFunction<String> digits = figure == Figure.ERRORS ? Units::number : Units::ms;
+        addLine(
+            rows, INDENT + label(figure), sides, side -> cell(side, side.range(figure), digits));
+      }
+    }
+    if (sides.stream().anyMatch(side -> side.mostly(Conclusion.EFFECT))) {
+      addLine(
+          rows,
+          INDENT + "recovery (s)",
+          sides,
+          side ->
+              cell(
+                  side,
+                  side.recoverySeconds(),
+                  seconds -> Double.isFinite(seconds) ? Units.number(seconds) : "unknown"));
+    }
+  }
+
+  private static void addLine(
+      List<List<String>> rows,
+      String label,
+      List<DisturbedEvent> sides,
+      Function<DisturbedEvent, String> cell) {
+    rows.add(Stream.concat(Stream.of(label), sides.stream().map(cell)).toList());
+  }
+
+  private static String effect(DisturbedEvent event) {
+    if (event.failed() || !event.checked()) {
+      return event.failed() ? "failed" : "not checked";
+    }
+    Conclusion shown =
+        event.count(Conclusion.EFFECT) > 0
+            ? Conclusion.EFFECT
+            : Collections.max(List.of(Conclusion.values()), Comparator.comparingInt(event::count));
+    int runs = event.runs().size();
+    return DisturbRows.words(shown)
+        + (runs == 1 ? "" : " in " + event.count(shown) + " of " + runs);
+  }
+
+  private static String label(Figure figure) {
+    return switch (figure) {
+      case GAP_MS -> "unavailable (ms)";
+      case ERRORS -> "errors";
+      case LONGEST_MS -> "max latency (ms)";
+      case MEDIAN_MS -> "median latency (ms)";
+    };
+  }
+
+  private static String cell(
+      DisturbedEvent event, Optional<Range> figure, DoubleFunction<String> digits) {
+    return figure
+        .map(
+            range ->
+                digits.apply(range.median())
+                    + (event.runs().size() == 1
+                        ? ""
+                        : " (" + digits.apply(range.min()) + "-" + digits.apply(range.max()) + ")"))
+        .orElse("-");
+  }
+}

@@ -1,0 +1,56 @@
+package org.etcdbench.report.internal.view.disturb;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.digits.RatioText;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.stats.Interval;
+import org.etcdbench.report.summary.DisturbComparison;
+import org.etcdbench.report.summary.StorageComparison;
+import org.etcdbench.report.summary.StorageFigure;
+
+/** Compares storage results, with a table for each variant. */
+public final class StorageComparisonView {
+  private StorageComparisonView() {}
+
+  public static Document of(StorageComparison comparison) {
+    List<String> names = comparison.sides().stream().map(DisturbComparison.Side::name).toList();
+    List<Block> blocks = new ArrayList<>();
+    comparison.sentences().forEach(sentence -> blocks.add(new Block.Prose(sentence)));
+    for (String variant : names) {
+      List<List<String>> rows =
+          comparison.changes().stream()
+              .filter(change -> change.variant().equals(variant))
+              .map(StorageComparisonView::row)
+              .toList();
+      if (!rows.isEmpty()) {
+        blocks.add(
+            Table.of(
+                "", "", List.of("", names.get(0), variant, "ratio", "95% interval", ""), 1, rows));
+      }
+    }
+    blocks.add(new Block.Prose("Figures are geometric means over all sizes and runs."));
+    String runs = Units.count(comparison.pairs(), "run");
+    return Document.of("Storage: " + String.join(" vs ", names) + ", " + runs + " each", blocks);
+  }
+
+  private static List<String> row(StorageComparison.Change change) {
+    StorageFigure.Unit unit = change.figure().unit();
+    Interval interval = change.interval();
+    String direction = change.ratio() < 1 ? "lower" : "higher";
+    RatioText ratio =
+        interval == null
+            ? new RatioText(change.ratio())
+            : new RatioText(change.ratio(), interval.low(), interval.high());
+    return List.of(
+        change.figure().label() + " (" + unit.symbol() + ")",
+        unit.number(change.baseline()),
+        unit.number(change.value()),
+        ratio.ratio(),
+        ratio.interval("-"),
+        change.differs() ? direction : interval == null || interval.contains(1) ? "" : "maybe");
+  }
+}
