@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.internal.view.capacity.CapacityView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
 import org.etcdbench.report.summary.CapacityChange;
@@ -116,7 +118,8 @@ class CapacityTextTest {
   @Test
   void theFullReportAddsLateEpisodesAndWhyEachRateWasTried() throws IOException {
     StringBuilder out = new StringBuilder();
-    new CapacityText(result(search(3, 4200, 4600, 600)), 80, false).writeFull(out);
+    new TerminalWriter(160, false)
+        .writeFull(CapacityView.of(result(search(3, 4200, 4600, 600))), out);
 
     assertThat(out.toString())
         .containsPattern(

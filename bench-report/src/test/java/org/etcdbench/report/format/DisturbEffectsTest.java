@@ -117,7 +117,7 @@ class DisturbEffectsTest {
 
     assertThat(as(format, result))
         .contains(
-            "RESULT",
+            "PRELIMINARY",
             "The longest unavailability was 1.1 s for writes",
             "1 of 2 events had no effect beyond the undisturbed variation.",
             "An unavailability of 2.5 s could not be attributed to an event.",

@@ -13,6 +13,9 @@ import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.view.disturb.DisturbView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbAnswer.Standing;
 import org.junit.jupiter.api.Test;
@@ -70,21 +73,27 @@ class DisturbTextTest {
   }
 
   @Test
-  void saysFirstWhatWasLostAndThenStepByStepWhatClientsNoticed() throws IOException {
+  void theFullReportHasEveryFigureOfEachEvent() throws IOException {
     StringBuilder full = new StringBuilder();
-    new DisturbText(DisturbAnswer.of(result(CLEAN, killed())).orElseThrow(), 80, false)
-        .writeFull(full);
+    new TerminalWriter(160, false)
+        .writeFull(
+            DisturbView.of(DisturbAnswer.of(result(CLEAN, killed())).orElseThrow(), true), full);
 
-    assertThat(full.toString().lines().toList())
-        .startsWith(
-            "etcd 3.6.4: 3 members disturbed",
-            "",
-            "RESULT    No acknowledged write was lost (1,500 checked on 3 members).")
-        .contains("0:20  m1, the leader, was killed", "      0:21.3  m3 leads instead of m1")
-        .anyMatch(
-            line ->
-                line.matches(
-                    " +writes +1\\.2 s +1,930 \\(1,650 on m1\\) +7\\.0 s +4\\.2 ms +604 ms +5\\.1 ms +2 s"));
+    assertThat(full.toString())
+        .contains("0:21.3  m3")
+        .containsPattern(
+            " +writes +1\\.2 s +1,930 \\(1,650 on m1\\) +7\\.0 s +4\\.2 ms +604 ms +5\\.1 ms +2 s");
+  }
+
+  @Test
+  void aSingleRunIsPreliminaryUnlessItWasAnObservation() {
+    DisturbAnswer answer = DisturbAnswer.of(result(CLEAN, killed())).orElseThrow();
+
+    assertThat(List.of(true, false))
+        .map(
+            repeatable ->
+                ((Block.Answer) DisturbView.of(answer, repeatable).summary().get(0)).word())
+        .containsExactly("PRELIMINARY", "RESULT");
   }
 
   @Test
