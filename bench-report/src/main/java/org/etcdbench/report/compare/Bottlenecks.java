@@ -6,7 +6,7 @@ import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.ScenarioResult;
 
-/** Names what limited a row, and tells a CPU quota of the test setup from a limit of etcd. */
+/** Names a row's bottleneck, distinguishing the test setup's CPU quota from etcd's limits. */
 public final class Bottlenecks {
   /** A member that is throttled in most scheduler periods is limited by its quota. */
   private static final double THROTTLED_LIMIT_PCT = 50;
@@ -18,7 +18,7 @@ public final class Bottlenecks {
     return row.foundCause().filter(cause -> isQuota(cause.kind(), row)).isPresent();
   }
 
-  /** The labels of all causes, the main one first; empty if none was looked for. */
+  /** The labels of all causes, the main one first; empty if causes were not analyzed. */
   public static List<String> labels(ScenarioResult row) {
     return row.foundCause().stream()
         .flatMap(

@@ -11,7 +11,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.ScenarioResult;
 
-/** What limited a row, in a few words with the figures that show it. */
+/** Describes a row's bottleneck briefly, with the supporting figures. */
 final class CauseWords {
   private final ScenarioResult row;
 
@@ -99,7 +99,7 @@ final class CauseWords {
     };
   }
 
-  /** What its host took from it is as gone as what it used. */
+  /** CPU time stolen by the hypervisor counts as busy time. */
   private static Stream<String> machine(Cause cause) {
     if (cause.indicator(Indicator.HOST_BUSY_PCT).isPresent()) {
       return percent("busiest host", cause, Indicator.HOST_BUSY_PCT);

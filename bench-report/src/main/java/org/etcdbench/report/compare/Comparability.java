@@ -19,30 +19,30 @@ import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
- * Whether the rows of several results may be set against each other: their fingerprints must be
- * equal but for what they are compared by. Rows of one result may always be.
+ * Checks whether rows of different results are comparable: their fingerprints must match except for
+ * the compared key. Rows of the same result are always comparable.
  */
 public final class Comparability {
   private static final Set<ScenarioKey> LOADS =
       Set.of(ScenarioKey.RATE, ScenarioKey.ARRIVAL, ScenarioKey.CONNS, ScenarioKey.CLIENTS);
 
-  /** Results of a day are those of one machine on one day; older ones may be of another. */
+  /** Results further apart than this get a note, because the machine may have changed. */
   private static final Duration APART = Duration.ofDays(1);
 
   private final List<BenchResult> results;
   private final Comparison comparison;
 
   /**
-   * Of a comparison.
+   * Creates the check for a comparison.
    *
-   * @param results that it was made of, in the same order
+   * @param results the compared results, in the comparison's order
    */
   public Comparability(List<BenchResult> results, Comparison comparison) {
     this.results = List.copyOf(results);
     this.comparison = comparison;
   }
 
-  /** Why the rows may not be compared, one sentence for each thing; empty if they may. */
+  /** One sentence for each fingerprint mismatch; empty if the rows are comparable. */
   public List<String> mismatches() {
     Map<Mismatch, Set<String>> rows = new LinkedHashMap<>();
     int compared = 0;
@@ -66,8 +66,8 @@ public final class Comparability {
   }
 
   /**
-   * Where no row of a result is also one of another: the two that are nearest to it, and the keys
-   * that are in the way, a line each. Empty if there is something to compare, or no row at all.
+   * If the results have no test in common, names the two closest tests and the keys in which they
+   * differ, one per line. Empty if the results share a test or have no rows.
    */
   public List<String> nothingShared() {
     if (results.size() < 2 || !comparison.shared().groups().isEmpty()) {
@@ -98,7 +98,7 @@ public final class Comparability {
     return Fingerprint.of(results.get(row.source()), row.result()).without(besides());
   }
 
-  /** The items that cannot but differ. */
+  /** The fingerprint items that necessarily vary with the compared key. */
   private Set<String> besides() {
     Set<String> besides = new HashSet<>();
     ComparedKey key = comparison.key();
@@ -112,7 +112,7 @@ public final class Comparability {
     return besides;
   }
 
-  /** What a reader must know that differs besides, one sentence each; it may have consequences. */
+  /** Differences that allow a comparison but may affect it, one sentence each. */
   public List<String> notes() {
     Set<String> notes = new LinkedHashSet<>();
     for (BenchResult other : results.subList(1, results.size())) {

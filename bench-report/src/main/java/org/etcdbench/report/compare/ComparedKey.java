@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.scenario.ScenarioKey;
 
-/** What the scenarios of a comparison differ in. */
+/** The setting that varies between the scenarios of a comparison. */
 public sealed interface ComparedKey {
   /** The name of {@link OfResult}. */
   String RESULT = "result";
@@ -13,21 +13,17 @@ public sealed interface ComparedKey {
   /** The name used on the command line and in tables. */
   String label();
 
-  /** The key of scenarios that it is; empty if it is none. */
+  /** The scenario key; empty for other kinds of key. */
   default Optional<ScenarioKey> ofScenario() {
     return this instanceof OfScenario of ? Optional.of(of.key()) : Optional.empty();
   }
 
-  /** The key of environments that it is; empty if it is none. */
+  /** The environment key; empty for other kinds of key. */
   default Optional<EnvironmentKey> ofEnvironment() {
     return this instanceof OfEnvironment of ? Optional.of(of.key()) : Optional.empty();
   }
 
-  /**
-   * A key of scenarios.
-   *
-   * @param key which
-   */
+  /** Compares by a scenario setting, such as the cluster size. */
   record OfScenario(ScenarioKey key) implements ComparedKey {
     public OfScenario {
       Objects.requireNonNull(key, "key is null");
@@ -39,11 +35,7 @@ public sealed interface ComparedKey {
     }
   }
 
-  /**
-   * Something about where and with what a result was measured.
-   *
-   * @param key what
-   */
+  /** Compares by a property of the environment, such as the etcd version. */
   record OfEnvironment(EnvironmentKey key) implements ComparedKey {
     public OfEnvironment {
       Objects.requireNonNull(key, "key is null");
@@ -55,7 +47,7 @@ public sealed interface ComparedKey {
     }
   }
 
-  /** The result that they stand in. */
+  /** Compares by the result that each row belongs to. */
   record OfResult() implements ComparedKey {
     @Override
     public String label() {
@@ -64,9 +56,9 @@ public sealed interface ComparedKey {
   }
 
   /**
-   * The key of this name.
+   * Parses a key name.
    *
-   * @throws IllegalArgumentException naming all of them, if there is none
+   * @throws IllegalArgumentException if the name is unknown; the message lists the valid names
    */
   static ComparedKey parse(String label) {
     if (label.equals(RESULT)) {

@@ -10,7 +10,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
 
-/** The keys of scenarios that the rows of a comparison may differ in: none, one, or two. */
+/** The scenario keys in which compared rows may differ. */
 final class ComparedKeys {
   private final Set<ScenarioKey> compared;
   private final Set<ScenarioKey> others;
@@ -20,7 +20,7 @@ final class ComparedKeys {
     this.others = Collections.unmodifiableSet(EnumSet.complementOf(compared));
   }
 
-  /** What these rows are compared by, and what cannot but differ with it. */
+  /** Returns the compared key together with the keys that necessarily vary with it. */
   static ComparedKeys of(ComparedKey key, List<ScenarioResult> rows) {
     return key.ofScenario()
         .map(of -> ofScenarios(of, rows))
@@ -30,7 +30,7 @@ final class ComparedKeys {
   private static ComparedKeys ofScenarios(ScenarioKey key, List<ScenarioResult> rows) {
     ComparedKeys alone = new ComparedKeys(EnumSet.of(key));
     return switch (key) {
-      // these are part of what a read is, so no put could be compared with one otherwise
+      // these keys depend on the operation, so a put could otherwise never match a read
       case OPERATION ->
           new ComparedKeys(
               EnumSet.of(
@@ -38,7 +38,7 @@ final class ComparedKeys {
                   ScenarioKey.CONSISTENCY,
                   ScenarioKey.LIMIT,
                   ScenarioKey.TTL));
-      // loads that were given as pairs differ in both
+      // loads given as conns/clients pairs differ in both keys
       case CONNS, CLIENTS ->
           alone.joinsAny(rows)
               ? alone
@@ -77,27 +77,26 @@ final class ComparedKeys {
         && load.conns() == row.scenario().members();
   }
 
-  /** Whether two rows differ in nothing else. */
+  /** Whether any two rows differ only in the compared keys. */
   private boolean joinsAny(List<ScenarioResult> rows) {
     return rows.stream().map(this::otherValues).distinct().count() < rows.size();
   }
 
-  /** The keys themselves. */
   Set<ScenarioKey> compared() {
     return compared;
   }
 
-  /** The keys that rows must agree in. */
+  /** The keys that must be equal within a group. */
   Set<ScenarioKey> others() {
     return others;
   }
 
-  /** The values that rows must agree in; empty where a row has none, or it is not known. */
+  /** The row's values of {@link #others}, each empty if absent or unknown. */
   List<Optional<String>> otherValues(ScenarioResult row) {
     return others.stream().map(row::key).toList();
   }
 
-  /** A row's value: of loads in pairs the pair, else what is known of each key. */
+  /** The row's value of the compared keys; a conns/clients pair if both are compared. */
   String value(ScenarioResult row) {
     if (compared.contains(ScenarioKey.MEMBERS)) {
       return row.key(ScenarioKey.MEMBERS).orElse("");

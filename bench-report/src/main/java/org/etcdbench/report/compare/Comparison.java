@@ -13,17 +13,16 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.metric.Metric;
 
 /**
- * Scenarios side by side that differ in one key.
+ * Groups of scenarios that differ in one key.
  *
- * @param key what they differ in
- * @param values the key's values: numbers of scenarios ascending, others in order of first
- *     occurrence; the first is the base, unless another was chosen. Closed loads that differ in
- *     both conns and clients are pairs of the two
+ * @param values the key's values: ascending for numeric scenario keys, otherwise in order of first
+ *     occurrence. The first is the baseline. Closed loads that differ in both conns and clients
+ *     appear as pairs
  * @param groups scenarios that are equal in all other keys, in order of first occurrence
  */
 public record Comparison(ComparedKey key, List<String> values, List<Group> groups) {
 
-  /** What a reader most likely wants to know of a result, first things first. */
+  /** Candidates for the default comparison key, in order of preference. */
   private static final List<ScenarioKey> MOST_TELLING =
       List.of(
           ScenarioKey.MEMBERS,
@@ -55,11 +54,10 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
   }
 
   /**
-   * One scenario.
+   * One scenario of a group.
    *
-   * @param value its value of the compared key
-   * @param result what was measured
-   * @param source the place, from 0, of the result that it is from
+   * @param value the value of the compared key
+   * @param source the zero-based index of the result that contains the scenario
    */
   public record Row(String value, ScenarioResult result, int source) {
     public Row {
@@ -67,16 +65,15 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
       Objects.requireNonNull(result, "result is null");
     }
 
-    /** How a metric of it differs from that of another row, over runs. */
+    /** Estimates how a metric differs from the baseline row, across runs. */
     public Difference differenceTo(Row base, Metric metric) {
       return Difference.of(metric, base.result, result, source == base.source);
     }
   }
 
   /**
-   * The key that tells most about a result: cluster sizes if there are several of one scenario,
-   * else drivers, else rates; sizes if nothing can be compared, so that all scenarios are shown.
-   * All scenarios have this key.
+   * Chooses the default comparison key: the first that varies, such as cluster size, driver or
+   * rate. Falls back to cluster size, so that no scenario is hidden.
    */
   public static ScenarioKey mostTelling(BenchResult result) {
     if (result.disturbed().map(DisturbResult::storage).isPresent()) {
@@ -89,25 +86,24 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
         .orElse(ScenarioKey.MEMBERS);
   }
 
-  /** Compares the scenarios of a result that have a key by that key. */
+  /** Compares a result's scenarios by a key, omitting those that lack the key. */
   public static Comparison by(ScenarioKey key, BenchResult result) {
     return by(new ComparedKey.OfScenario(key), List.of(result));
   }
 
   /**
-   * Compares the scenarios of some results that have a key by that key.
+   * Compares the scenarios of several results by a key, omitting those that lack the key.
    *
-   * @throws IllegalArgumentException if two rows, of several results or of one, are the same
-   *     scenario with the same value of the key, so that neither could be set against the other
+   * @throws IllegalArgumentException if two rows have the same scenario and key value
    */
   public static Comparison by(ComparedKey key, List<BenchResult> results) {
     return new SideBySide(key, results).comparison();
   }
 
   /**
-   * The same with another base.
+   * Returns a copy with another baseline.
    *
-   * @throws IllegalArgumentException naming all values, if this is none of them
+   * @throws IllegalArgumentException if {@code base} is not one of the values
    */
   public Comparison withBase(String base) {
     if (!values.contains(base)) {
@@ -129,21 +125,21 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
   }
 
   /**
-   * The same with those groups only whose labels match one of these; all if there are none.
+   * Keeps the groups whose label matches a pattern, or all groups if there is no pattern.
    *
-   * @throws IllegalArgumentException naming all labels, if one matches none
+   * @throws IllegalArgumentException if a pattern matches no label
    */
   public Comparison withRows(List<RowPattern> patterns) {
     RowPattern.requireMatches(patterns, groups.stream().map(Group::label).toList());
     return only(group -> RowPattern.chooses(patterns, group.label()));
   }
 
-  /** The same with those groups only in which something can be set against something else. */
+  /** Keeps only the groups with at least two rows. */
   public Comparison shared() {
     return only(group -> group.rows().size() > 1);
   }
 
-  /** The groups in which nothing can be set against anything. */
+  /** The groups with a single row. */
   public List<Group> alone() {
     return groups.stream().filter(group -> group.rows().size() == 1).toList();
   }
@@ -158,7 +154,7 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
     return new Comparison(key, values.stream().filter(stillThere::contains).toList(), left);
   }
 
-  /** The value that the others are set against, where a group has it; empty without scenarios. */
+  /** The baseline value; empty if there are no scenarios. */
   public Optional<String> base() {
     return values.stream().findFirst();
   }

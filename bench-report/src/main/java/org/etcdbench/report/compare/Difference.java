@@ -14,15 +14,13 @@ import org.etcdbench.report.stats.RatioEstimate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One metric of one scenario set against that of another.
+ * The difference in one metric between two scenarios.
  *
- * @param metric what is compared
- * @param base its value over all runs of the base; NaN where there is none
- * @param other its value over all runs of the other; NaN where there is none
- * @param ratio how they differ by their runs; null where that cannot be said
- * @param whyNot why it cannot be said; empty where it can
- * @param adjustedP how likely such a difference is by chance, in view of all that it is told with,
- *     0..1; NaN where there is no ratio
+ * @param base the baseline's value over all runs; NaN if unavailable
+ * @param other the other scenario's value over all runs; NaN if unavailable
+ * @param ratio the estimate of other / base; null if it cannot be estimated
+ * @param whyNot why the ratio is null; otherwise empty
+ * @param adjustedP the p-value adjusted for multiple comparisons; NaN without a ratio
  */
 public record Difference(
     Metric metric,
@@ -32,10 +30,10 @@ public record Difference(
     String whyNot,
     double adjustedP) {
 
-  /** A difference with an adjusted p above this may be chance. */
+  /** The significance level for adjusted p-values. */
   private static final double ALPHA = 0.05;
 
-  /** Histograms hold values to 0.1 %, so what is below twice that is none. */
+  /** Histograms have a precision of 0.1%, so differences below twice that are ignored. */
   static final double RESOLUTION = 0.002;
 
   public Difference {
@@ -46,18 +44,17 @@ public record Difference(
     }
   }
 
-  /** A difference that is told alone. */
+  /** Creates a difference without adjusting for multiple comparisons. */
   public Difference(
       Metric metric, double base, double other, @Nullable RatioEstimate ratio, String whyNot) {
     this(metric, base, other, ratio, whyNot, ratio == null ? Double.NaN : ratio.p());
   }
 
-  /** The same, told together with others. */
   Difference withAdjustedP(double p) {
     return new Difference(metric, base, other, ratio, whyNot, p);
   }
 
-  /** Whether the runs can say whether there is a difference. */
+  /** Whether there are enough runs for a significance test. */
   boolean isJudged() {
     return ratio != null && ratio.interval() != null;
   }
@@ -73,7 +70,7 @@ public record Difference(
     return estimated(metric, base, other, () -> quotient(metric, base, other, sameResult));
   }
 
-  /** The same with the Hodges-Lehmann ratio and a rank test, which {@code gate} builds on. */
+  /** Like {@link #of}, with the Hodges-Lehmann ratio and rank test that {@code gate} uses. */
   public static Difference byRanks(
       Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {
     return estimated(metric, base, other, () -> ranks(metric, base, other, sameResult));
@@ -89,32 +86,31 @@ public record Difference(
         .orElseGet(() -> new Difference(metric, baseValue, otherValue, ratio.get(), ""));
   }
 
-  /** How they differ by their runs; empty where that cannot be said. */
+  /** The estimated ratio; empty if it cannot be estimated. */
   public Optional<RatioEstimate> estimate() {
     return Optional.ofNullable(ratio);
   }
 
-  /** Whether it was estimated in this way. */
+  /** Whether the ratio was estimated with the given design. */
   public boolean has(RatioEstimate.Design design) {
     return ratio != null && ratio.design() == design;
   }
 
-  /** What the runs say about whether there is a difference. */
+  /** The outcome of the significance test. */
   public enum Shown {
-    /** It is larger than chance explains. */
+    /** The difference is statistically significant. */
     DIFFERENT,
     /**
-     * The interval contains 1, or among so many ratios one such may be chance, or it is smaller
-     * than what histograms resolve.
+     * The interval contains 1, the adjusted p-value is too high, or the difference is below the
+     * histogram resolution.
      */
     NOTHING,
     /** There are too few runs for an interval. */
     TOO_FEW_RUNS,
-    /** A side was not measured, or not well enough. */
+    /** One side has no usable measurement. */
     NOT_MEASURED
   }
 
-  /** What the runs say about whether there is a difference. */
   public Shown shown() {
     if (ratio == null) {
       return Shown.NOT_MEASURED;

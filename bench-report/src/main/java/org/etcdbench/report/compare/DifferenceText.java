@@ -5,7 +5,7 @@ import org.etcdbench.report.digits.RatioText;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
 
-/** A difference in digits, the same wherever it is printed. */
+/** Formats a difference consistently for all reports. */
 public final class DifferenceText {
   private DifferenceText() {}
 
@@ -18,9 +18,8 @@ public final class DifferenceText {
   }
 
   /**
-   * The cell of a table: the ratio, after {@code maybe} if it is unconfirmed, {@code ~} where no
-   * difference can be shown, the ratio with {@code ?} behind it where there are too few runs, and
-   * nothing where none can be made.
+   * Formats the ratio for a table: prefixed with {@code maybe} if unconfirmed, followed by {@code
+   * ?} with too few runs, {@code ~} if not significant, and empty if not measured.
    */
   public static String cell(Difference difference) {
     Optional<String> ratio = difference.estimate().map(of -> of(of).ratio());
@@ -32,7 +31,7 @@ public final class DifferenceText {
     };
   }
 
-  /** The ends of its interval, with this between them; empty if there is none. */
+  /** The interval's bounds joined by {@code between}; empty without an interval. */
   public static String interval(Difference difference, String between) {
     return difference.estimate().map(of -> of(of).interval(between)).orElse("");
   }

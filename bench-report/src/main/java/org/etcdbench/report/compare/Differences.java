@@ -9,13 +9,12 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.BenjaminiHochberg;
 
 /**
- * All differences of a comparison: of each row to the base of its group, by each metric that is
- * compared. They are judged together, since of many ratios some look like differences by chance
- * alone; so tables, sentences and drawings of one comparison agree.
+ * The differences between each row of a comparison and its baseline, for every compared metric.
+ * They are adjusted together for multiple comparisons, so that tables, sentences and charts agree.
  */
 public final class Differences {
 
-  /** What is compared over runs. */
+  /** The metrics that are compared across runs. */
   public static final List<Metric> COMPARED =
       List.of(
           Metrics.QPS,
@@ -24,12 +23,11 @@ public final class Differences {
           Metrics.LATENCY_P99,
           Metrics.LATENCY_P999);
 
-  /** Rows are told apart by being the same object: comparing them would compare all their runs. */
+  /** Keyed by identity, because {@code equals} would compare every run of a row. */
   private final IdentityHashMap<Comparison.Row, List<Difference>> byRow = new IdentityHashMap<>();
 
   private Differences() {}
 
-  /** Of this comparison. */
   public static Differences of(Comparison comparison) {
     List<Comparison.Row> rows = new ArrayList<>();
     List<List<Difference>> all = new ArrayList<>();
@@ -48,10 +46,7 @@ public final class Differences {
     return differences;
   }
 
-  /**
-   * The same differences, judged together by Benjamini and Hochberg: those for which there are
-   * enough runs are so many tests.
-   */
+  /** Applies the Benjamini-Hochberg adjustment to all differences that have enough runs. */
   public static List<List<Difference>> together(List<List<Difference>> lists) {
     double[] adjusted =
         BenjaminiHochberg.adjusted(
@@ -77,7 +72,7 @@ public final class Differences {
     return byRow.getOrDefault(row, List.of());
   }
 
-  /** The same by one metric; empty for the base itself, and for a metric that is not compared. */
+  /** The difference in one metric; empty for the baseline or a metric that is not compared. */
   public Optional<Difference> of(Comparison.Row row, Metric metric) {
     return of(row).stream().filter(one -> one.metric().equals(metric)).findFirst();
   }

@@ -8,8 +8,8 @@ public final class Growth {
   private Growth() {}
 
   /**
-   * Such as {@code mean latency +3.1 ms, of which 1.3 ms WAL sync}; empty where members' metrics do
-   * not tell it, or the mean did not grow.
+   * Returns text such as {@code mean latency +3.1 ms, of which 1.3 ms WAL sync}; empty if member
+   * metrics are missing or the mean did not grow.
    */
   public static Optional<String> of(ScenarioResult base, ScenarioResult other) {
     if (!base.verdict().valid() || !other.verdict().valid()) {

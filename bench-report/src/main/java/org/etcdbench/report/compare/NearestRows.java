@@ -9,13 +9,13 @@ import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
- * Two rows of different results that are nearly the same scenario.
+ * The two most similar rows of different results.
  *
- * @param one label of the one
- * @param other label of the other
- * @param oneSource the place, from 0, of the result that the one is from
- * @param otherSource likewise of the other
- * @param inTheWay the keys that keep them apart, besides what is compared
+ * @param one the first row's label
+ * @param other the second row's label
+ * @param oneSource the zero-based index of the first row's result
+ * @param otherSource the zero-based index of the second row's result
+ * @param inTheWay the keys in which the rows differ, apart from the compared key
  */
 record NearestRows(
     String one, String other, int oneSource, int otherSource, List<Mismatch> inTheWay) {
@@ -25,7 +25,7 @@ record NearestRows(
 
   private record Named(String label, Comparison.Row row) {}
 
-  /** Those of a comparison that differ in fewest keys; empty without rows of several results. */
+  /** Finds the rows that differ in the fewest keys; empty unless two results have rows. */
   static Optional<NearestRows> in(Comparison comparison) {
     List<Named> rows = new ArrayList<>();
     for (Comparison.Group group : comparison.groups()) {

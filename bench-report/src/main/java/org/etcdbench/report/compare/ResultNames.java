@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 
-/** Short names of several results, no two of which are the same. */
+/** Gives several results short, unique names. */
 public final class ResultNames {
   private static final String BEHIND_STAMP = "-";
 
   private ResultNames() {}
 
   /**
-   * The names of their variants if they alternated; else when each began, where that tells them
-   * apart and they are of one profile; else their ids; with {@code #2} and so on behind those that
-   * stand there twice.
+   * Names results of one profile by variant or else by start time, if those are unique. Otherwise
+   * uses the IDs, with a suffix such as {@code #2} if any ID repeats.
    */
   public static List<String> of(List<BenchResult> results) {
     boolean oneProfile = results.stream().map(r -> r.profile().name()).distinct().count() == 1;

@@ -16,9 +16,8 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
- * Names scenarios for a reader, as short as tells them apart: {@code range linearizable all
- * 100/100}. Operation, consistency, target and load are always named, the other keys only if they
- * vary in the result.
+ * Builds short, unique scenario labels, such as {@code range linearizable all 100/100}. Operation,
+ * consistency, target and load always appear; other keys appear only if they vary.
  */
 public final class RowLabels {
   private static final List<ScenarioKey> ALWAYS =
@@ -54,12 +53,12 @@ public final class RowLabels {
     this.named = named;
   }
 
-  /** Names these rows without the keys that stand elsewhere. */
+  /** Creates labels for rows, omitting the keys in {@code leftOut}. */
   public static RowLabels of(List<ScenarioResult> rows, Set<ScenarioKey> leftOut) {
     return varying(rows, ScenarioResult::key, leftOut);
   }
 
-  /** Names these scenarios without the keys that stand elsewhere. */
+  /** Creates labels for scenarios, omitting the keys in {@code leftOut}. */
   public static RowLabels ofScenarios(List<Scenario> scenarios, Set<ScenarioKey> leftOut) {
     return varying(scenarios, (scenario, key) -> key.of(scenario), leftOut);
   }
@@ -76,10 +75,7 @@ public final class RowLabels {
     return new RowLabels(named);
   }
 
-  /**
-   * Names every key that a scenario has, so that one scenario has one name in all results: for
-   * those who keep a history by name.
-   */
+  /** Creates labels with every key, which are stable across results and so suit a history. */
   public static RowLabels ofAllKeys() {
     return new RowLabels(EnumSet.allOf(ScenarioKey.class));
   }
@@ -89,12 +85,12 @@ public final class RowLabels {
     return of(new Named(row.scenario(), row::key));
   }
 
-  /** The name of a scenario of which everything is known, likewise. */
+  /** The label of a scenario whose keys are all known. */
   public String of(Scenario scenario) {
     return of(new Named(scenario, key -> key.of(scenario)));
   }
 
-  /** A scenario, and what is known of it. */
+  /** A scenario with a lookup of its known keys. */
   private record Named(Scenario scenario, Function<ScenarioKey, Optional<String>> keys) {
     Optional<String> key(ScenarioKey key) {
       return keys.apply(key);
@@ -128,7 +124,7 @@ public final class RowLabels {
       words.add(load.label());
     } else {
       LOAD.stream()
-          // what is even goes without saying
+          // even arrivals are the default, so they are not named
           .filter(key -> poisson || key != ScenarioKey.ARRIVAL)
           .forEach(key -> addWithName(words, key, row));
     }

@@ -7,14 +7,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Chooses rows by their labels: by a part of the label, or, with {@code *} or {@code ?} in it, by
- * the whole of it. Upper and lower case are the same.
+ * Selects rows by label, ignoring case. A pattern with {@code *} or {@code ?} must match the whole
+ * label; any other pattern matches a substring.
  *
- * @param text as it was given, not blank
+ * @param text the pattern, not blank
  */
 public record RowPattern(String text) {
 
-  /** Checks that there is something to look for. */
   public RowPattern {
     Objects.requireNonNull(text, "text is null");
     if (text.isBlank()) {
@@ -22,7 +21,6 @@ public record RowPattern(String text) {
     }
   }
 
-  /** Whether the label is one of those that are meant. */
   public boolean matches(String label) {
     String lower = label.toLowerCase(Locale.ROOT);
     String wanted = text.strip().toLowerCase(Locale.ROOT);
@@ -30,15 +28,15 @@ public record RowPattern(String text) {
     return glob ? Pattern.matches(regex(wanted), lower) : lower.contains(wanted);
   }
 
-  /** Whether a label is chosen by one of these; any is, if there are none. */
+  /** Whether any pattern matches the label; true if there are no patterns. */
   public static boolean chooses(List<RowPattern> patterns, String label) {
     return patterns.isEmpty() || patterns.stream().anyMatch(pattern -> pattern.matches(label));
   }
 
   /**
-   * Checks that each of these chooses something.
+   * Checks that every pattern matches at least one label.
    *
-   * @throws IllegalArgumentException naming all labels, if one matches none
+   * @throws IllegalArgumentException otherwise, listing the labels
    */
   public static void requireMatches(List<RowPattern> patterns, List<String> labels) {
     for (RowPattern pattern : patterns) {

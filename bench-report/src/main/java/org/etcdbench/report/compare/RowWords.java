@@ -21,8 +21,8 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 
 /**
- * Names scenarios in words: {@code linearizable reads over all members at 100 clients}. What is the
- * same in all of them is left out, but for operation, target and load.
+ * Names scenarios in words: {@code linearizable reads over all members at 100 clients}. Settings
+ * that all scenarios share are omitted, except operation, target and load.
  */
 public final class RowWords {
   private static final List<ScenarioKey> IF_VARYING =
@@ -51,7 +51,7 @@ public final class RowWords {
             .noneMatch(leftOut::contains);
     this.namesArrival = !leftOut.contains(ScenarioKey.ARRIVAL);
     this.hasWholeMix = rows.stream().anyMatch(row -> row.scenario().operation() == Operation.MIX);
-    // the kinds of a mix differ in more than a name can tell
+    // the parts of a mix differ in too many keys to list in a name
     List<ScenarioResult> wholes =
         rows.stream().filter(row -> !row.scenario().partOfAnother()).toList();
     this.named =
@@ -71,18 +71,15 @@ public final class RowWords {
   }
 
   /**
-   * Names these rows.
+   * Creates names for the given rows.
    *
-   * @param leftOut keys that stand elsewhere; none of the load is named if one of its keys does
+   * @param leftOut the keys to omit; omitting any load key omits the whole load
    */
   public static RowWords of(List<ScenarioResult> rows, Set<ScenarioKey> leftOut) {
     return new RowWords(rows, leftOut);
   }
 
-  /**
-   * Where operations differ, the name of each tells it from the others, and not what it has
-   * besides.
-   */
+  /** Whether the key varies within an operation family; families already differ by name. */
   private static boolean varies(ScenarioKey key, List<ScenarioResult> rows) {
     return rows.stream()
         .collect(
@@ -100,7 +97,7 @@ public final class RowWords {
         : Operation.MIX;
   }
 
-  /** Whether two loads are the same but for their connections. */
+  /** Whether any two loads differ only in their connection count. */
   private static boolean connsTellApart(List<Load> loads) {
     Set<String> words = new TreeSet<>();
     return !loads.stream().allMatch(load -> words.add(load(load)));
@@ -110,7 +107,7 @@ public final class RowWords {
     return loads.stream().map(Load::conns).distinct().count();
   }
 
-  /** The row's name, beginning with a small letter; what is not known of it is left out. */
+  /** The row's name, starting in lower case. Unknown settings are omitted. */
   public String of(ScenarioResult row) {
     String circumstances = circumstances(row);
     if (circumstances.isEmpty()) {
@@ -119,7 +116,7 @@ public final class RowWords {
     return subject(row) + (load(row).isEmpty() ? ", " : " ") + circumstances;
   }
 
-  /** A text in words as a line begins with it. */
+  /** Converts the first letter to upper case. */
   public static String capitalized(String text) {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
@@ -129,14 +126,14 @@ public final class RowWords {
     return (message.startsWith("etcd ") ? message : capitalized(message)) + ".";
   }
 
-  /** What is asked of whom: {@code linearizable reads over all members}. */
+  /** The request and its target: {@code linearizable reads over all members}. */
   public String subject(ScenarioResult row) {
     return row.key(ScenarioKey.TARGET).isPresent()
         ? request(row) + ' ' + target(row.scenario())
         : request(row);
   }
 
-  /** What is asked: {@code writes}, {@code writes of 1KiB} where that tells tests apart. */
+  /** The request: {@code writes}, or {@code writes of 1KiB} if value sizes vary. */
   public String request(ScenarioResult row) {
     return names(ScenarioKey.VALUE_SIZE, row)
         ? operation(row) + " of " + sizes(row.scenario().data())
@@ -148,7 +145,7 @@ public final class RowWords {
     return (least == null ? "" : Units.bytes(least) + " to ") + Units.bytes(data.valueSizeBytes());
   }
 
-  /** At which load, and what else tells it from others: {@code at 100 clients}; may be empty. */
+  /** The load and other distinguishing settings: {@code at 100 clients}; may be empty. */
   public String circumstances(ScenarioResult row) {
     return Stream.of(load(row), details(row))
         .filter(part -> !part.isEmpty())
@@ -160,7 +157,7 @@ public final class RowWords {
     return load(row).replaceFirst("^(at|with) ", "");
   }
 
-  /** What else tells a row from others: {@code 10000 keys, driver lean}; mostly empty. */
+  /** Other distinguishing settings: {@code 10000 keys, driver lean}; usually empty. */
   public String details(ScenarioResult row) {
     Scenario scenario = row.scenario();
     List<String> parts = new ArrayList<>();
@@ -193,7 +190,7 @@ public final class RowWords {
       parts.add("driver " + scenario.driver().label());
     }
     if (names(ScenarioKey.MIX, row) || (scenario.partOfMix() && !isPart(row))) {
-      // its shares show in the rows of its kinds
+      // the name suffices, because the rows of the mix's parts show the shares
       scenario.mixed().map(Mix::name).ifPresent(parts::add);
     }
     if (named.contains(ScenarioKey.VARIANT)) {
@@ -212,7 +209,7 @@ public final class RowWords {
     };
   }
 
-  /** Whether it belongs below another row; other tools report the parts of a mix but no total. */
+  /** Whether the row is listed under a mix. Other tools report a mix's parts but no total. */
   public boolean isPart(ScenarioResult row) {
     return row.scenario().partOfMix()
         && (hasWholeMix || row.importedRow().isEmpty() || row.scenario().operation().watches());
@@ -222,7 +219,7 @@ public final class RowWords {
     return named.contains(key) && row.key(key).isPresent() && !row.scenario().partOfMix();
   }
 
-  /** What is asked: {@code writes}, {@code linearizable reads}. */
+  /** The operation in words: {@code writes}, {@code linearizable reads}. */
   public static String operation(ScenarioResult row) {
     String noun =
         row.scenario().operation().noun()
@@ -246,8 +243,8 @@ public final class RowWords {
   }
 
   /**
-   * What response times say, where they are what is measured: {@code took}; empty where the rate
-   * says more.
+   * The verb for a scenario that is judged by latency, such as {@code took}; empty if it is judged
+   * by throughput.
    */
   public static String times(Scenario scenario) {
     if (scenario.operation().endsLeasesAtOnce()) {
@@ -259,7 +256,7 @@ public final class RowWords {
     return scenario.operation().takesTurns() || scenario.whileLeasesEnd() ? "took" : "";
   }
 
-  /** How many of them there are in a second: {@code linearizable lists/s of 500 keys}. */
+  /** Turns a request name into a rate unit: {@code linearizable lists/s of 500 keys}. */
   public static String perSecond(String requests) {
     return requests.replaceFirst("( (?:of|by|at|while|to|from|over) | \\(|$)", "/s$1");
   }

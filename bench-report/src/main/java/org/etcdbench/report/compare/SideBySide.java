@@ -9,7 +9,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
 
-/** Puts the rows of some results beside each other that differ in one key only. */
+/** Builds a comparison by grouping the rows that differ in only one key. */
 final class SideBySide {
   private final ComparedKey key;
   private final List<BenchResult> results;
@@ -24,7 +24,7 @@ final class SideBySide {
     this.rows = rows();
   }
 
-  /** The rows of a result that have the key; all have what is no key of scenarios. */
+  /** The rows that have the key. Environment and result keys apply to every row. */
   private static List<ScenarioResult> having(ComparedKey key, BenchResult result) {
     return result.scenarios().stream()
         .filter(row -> key.ofScenario().map(of -> row.key(of).isPresent()).orElse(true))
@@ -52,10 +52,9 @@ final class SideBySide {
   }
 
   /**
-   * The comparison.
+   * Builds the comparison.
    *
-   * @throws IllegalArgumentException if two rows are the same scenario with the same value of the
-   *     key, so that neither could be set against the other
+   * @throws IllegalArgumentException if two rows have the same scenario and key value
    */
   Comparison comparison() {
     RowLabels labels = RowLabels.of(rows.stream().map(Row::result).toList(), keys.compared());

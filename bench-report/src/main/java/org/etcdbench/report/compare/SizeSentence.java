@@ -3,13 +3,13 @@ package org.etcdbench.report.compare;
 import java.util.Objects;
 
 /**
- * What another cluster size does to one row, in words.
+ * Describes the effect of a change in cluster size on one test.
  *
- * @param from the size that it is set against
- * @param to the other size
- * @param subject what was done: {@code writes to the leader at 100 clients}; empty where the
+ * @param from the baseline size
+ * @param to the compared size
+ * @param subject the test, such as {@code writes to the leader at 100 clients}; empty if the
  *     sentence is about the cluster itself
- * @param statement what became of it, without a full stop
+ * @param statement the effect, without a final period
  */
 public record SizeSentence(String from, String to, String subject, String statement) {
 
@@ -20,7 +20,7 @@ public record SizeSentence(String from, String to, String subject, String statem
     Objects.requireNonNull(statement, "statement is null");
   }
 
-  /** The step alone: {@code From 3 to 7 members}. */
+  /** The change in size: {@code From 3 to 7 members}. */
   public String step() {
     return "From " + from + " to " + to + " members";
   }
@@ -30,7 +30,7 @@ public record SizeSentence(String from, String to, String subject, String statem
     return (subject.isEmpty() ? "" : subject + ": ") + statement + ".";
   }
 
-  /** All of it, as one sentence. */
+  /** The complete sentence. */
   public String text() {
     return step() + ", " + item();
   }

@@ -15,7 +15,7 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
 
-/** What a planner asks of a comparison of sizes, in sentences: one per row and larger size. */
+/** Describes a comparison of cluster sizes, with one sentence per test and compared size. */
 public final class SizeSentences {
   private final Comparison comparison;
   private final RowWords words;
@@ -34,8 +34,8 @@ public final class SizeSentences {
   }
 
   /**
-   * The sentences, by size and then in the order of the rows, each size's ending with what it
-   * tolerates; none of a comparison by something else, or where there is one size only.
+   * Returns the sentences by size and then by test, ending each size with its fault tolerance.
+   * Empty unless at least two cluster sizes are compared.
    */
   public static List<SizeSentence> of(Comparison comparison) {
     boolean sizes =
@@ -77,7 +77,7 @@ public final class SizeSentences {
             : Units.count(after, "failed member") + " instead of " + before);
   }
 
-  /** A cluster works on as long as more than half of its members do. */
+  /** A cluster stays available while a majority of its members is up. */
   private static int tolerated(int members) {
     return (members - 1) / 2;
   }
@@ -98,7 +98,7 @@ public final class SizeSentences {
         base.value(), other.value(), words.of(other.result()), String.join("; ", parts));
   }
 
-  /** A gain above the ratio of the sizes looks like an error. The page has the measurements. */
+  /** A gain above the size ratio looks like an error, so link to the docs that explain it. */
   private Optional<String> beyondCpuShares(Comparison.Row base, Comparison.Row other) {
     double shares =
         (double) other.result().scenario().members() / base.result().scenario().members();
@@ -121,7 +121,7 @@ public final class SizeSentences {
     if (!base.result().verdict().valid() || !other.result().verdict().valid()) {
       return "not compared";
     }
-    // an open load gets what it asks for at any size; what changes is how long that takes
+    // an open load has the same throughput at every size, so compare latency
     boolean open = other.result().scenario().load() instanceof OpenLoad;
     Metric first = open ? Metrics.LATENCY_P50 : Metrics.QPS;
     Difference one = differences.of(other, first).orElseThrow();

@@ -15,10 +15,9 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 
 /**
- * Splits the mean response time of a row into what is known to be on its way, one behind the other:
- * a leader syncs its log while followers receive and sync theirs, so of the two the longer one
- * counts. What is left is waiting. Where the known parts are more than the whole, as requests
- * waited for a part of a sync only, there is no split.
+ * Splits a row's mean response time into sequential steps. The leader and its followers sync their
+ * logs in parallel, so only the slower path counts. The remainder is waiting time. There is no
+ * split if the steps exceed the mean, which happens when requests wait for only part of a sync.
  */
 public final class TimeParts {
   private static final String WAITING = "waiting: batches, queues, CPU";
@@ -31,7 +30,6 @@ public final class TimeParts {
     this.parts = parts;
   }
 
-  /** Those of a row. */
   public static TimeParts of(ScenarioResult row) {
     double meanMs = Metrics.LATENCY_MEAN.ifSupported(Measured.of(row)) / Units.NS_PER_MS;
     Map<String, Double> parts = new LinkedHashMap<>();
@@ -46,14 +44,14 @@ public final class TimeParts {
     return new TimeParts(meanMs, parts);
   }
 
-  /** The parts by their names, in milliseconds, in order; empty where metrics tell nothing. */
+  /** The milliseconds of each part, in order; empty if the metrics allow no split. */
   public Map<String, Double> milliseconds() {
     return Collections.unmodifiableMap(parts);
   }
 
   /**
-   * Which part grew most since a base: {@code mean latency +3.1 ms, of which 1.3 ms WAL sync};
-   * empty where that is not known, or nothing grew.
+   * Names the part that grew most: {@code mean latency +3.1 ms, of which 1.3 ms WAL sync}. Empty if
+   * either split is unknown or the mean did not grow.
    */
   Optional<String> growthSince(TimeParts base) {
     double allMs = meanMs - base.meanMs;

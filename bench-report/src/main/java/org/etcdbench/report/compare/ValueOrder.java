@@ -25,10 +25,7 @@ record ValueOrder(List<String> values) {
     values = List.copyOf(values);
   }
 
-  /**
-   * That of the values of a key: ascending if it is one of scenarios and all are numbers, or pairs
-   * of them; else as they come first.
-   */
+  /** Sorts numeric values of a scenario key ascending; other values keep their order. */
   static ValueOrder of(ComparedKey key, List<String> values) {
     List<String> distinct = values.stream().distinct().toList();
     if (key.ofScenario().equals(Optional.of(ScenarioKey.DB_SIZE))) {
@@ -51,21 +48,21 @@ record ValueOrder(List<String> values) {
         .toList();
   }
 
-  /** One of the two numbers; 0 where there is no first one. */
+  /** The number in the named regex group, or 0 if the group is absent. */
   private static double number(String value, String group) {
     Matcher matcher = NUMBERS.matcher(value);
     String number = matcher.matches() ? matcher.group(group) : null;
     return number == null ? 0 : Double.parseDouble(number);
   }
 
-  /** The same rows, in the order of their values. */
+  /** Sorts rows by the position of their values in this order. */
   <T> List<T> sort(List<T> rows, Function<T, String> value) {
     return rows.stream()
         .sorted(Comparator.comparingInt(row -> values.indexOf(value.apply(row))))
         .toList();
   }
 
-  /** The same with another base, which is one of the values. */
+  /** Returns a copy with {@code base}, one of the values, moved to the front. */
   ValueOrder withFirst(String base) {
     List<String> order = new ArrayList<>(values);
     order.remove(base);

@@ -23,27 +23,23 @@ import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was measured at one level: in an iteration, in a run, in a phase of several runs, or in all
- * runs of a scenario. A metric means the same at each of them. Times are those of successful
- * requests. Figures that there is no data for are NaN.
+ * The measurements of an iteration, a run, a phase or a whole scenario. A metric has the same
+ * meaning at every level. Latencies cover successful requests only. Figures without data are NaN.
  */
 public final class Measured {
   private static final Verdict UNJUDGED = new Verdict(List.of());
 
-  /** The fastest requests met no queue. */
+  /** Requests at this percentile are assumed not to have queued. */
   private static final double UNQUEUED_PERCENTILE = 1;
 
-  /**
-   * What runs and scenarios measured, as long as somebody has these: many figures are read off
-   * each, and the histograms below them take long to decode.
-   */
+  /** A weak cache by run or scenario, because decoding their histograms is slow. */
   private static final Map<Object, Measured> KNOWN = new MapMaker().weakKeys().makeMap();
 
   private final List<IterationResult> iterations;
   private final @Nullable ImportedFigures given;
   private final Verdict verdict;
 
-  // decoded when somebody asks: it takes long, and most do not
+  // computed lazily, because decoding is slow and often not needed
   private @Nullable TimeDistribution response;
   private @Nullable TimeDistribution service;
   private @Nullable TimeDistribution startDelay;
@@ -64,20 +60,16 @@ public final class Measured {
     this.verdict = UNJUDGED;
   }
 
-  /** What an iteration measured. */
   public static Measured of(IterationResult iteration) {
     return new Measured(List.of(iteration));
   }
 
-  /** What the measured iterations of a run measured. */
+  /** Combines the measured iterations of a run. */
   public static Measured of(RunResult run) {
     return KNOWN.computeIfAbsent(run, unknown -> new Measured(run.measured()));
   }
 
-  /**
-   * What the runs of a scenario measured: rates over all windows, all times merged; or what another
-   * tool says of it.
-   */
+  /** Combines all runs of a scenario, or wraps its imported figures. */
   public static Measured of(ScenarioResult row) {
     return KNOWN.computeIfAbsent(
         row,
@@ -87,17 +79,12 @@ public final class Measured {
                 .orElseGet(() -> new Measured(measured(row).toList(), row.verdict())));
   }
 
-  /**
-   * What some runs of ours measured together: rates over all their windows, all their times merged.
-   */
+  /** Combines the measured iterations of several runs. */
   static Measured ofRuns(List<RunResult> runs) {
     return new Measured(runs.stream().flatMap(run -> run.measured().stream()).toList());
   }
 
-  /**
-   * Each run by itself, of those that measured something; what another tool says of a scenario is
-   * one, for it tells of no other.
-   */
+  /** One entry for each run with measurements. An imported row counts as one run. */
   public static List<Measured> runs(ScenarioResult row) {
     return row.importedRow().isPresent() && row.measuredAnything()
         ? List.of(of(row))
@@ -105,9 +92,9 @@ public final class Measured {
   }
 
   /**
-   * What the runs of a scenario measured in one of its phases.
+   * Combines one phase across all runs of a scenario.
    *
-   * @param phase from 1, as the iterations that measured it are numbered
+   * @param phase the one-based phase number, which equals its iteration index
    */
   public static Measured ofPhase(ScenarioResult row, int phase) {
     return new Measured(measured(row).filter(i -> i.index() == phase).toList(), row.verdict());
@@ -130,7 +117,7 @@ public final class Measured {
             .toList());
   }
 
-  /** Successful requests per second of the windows. */
+  /** Successful requests per second within the measurement windows. */
   public double okPerSec() {
     if (given != null) {
       return Objects.requireNonNullElse(given.okPerSec(), Double.NaN);
@@ -140,9 +127,9 @@ public final class Measured {
   }
 
   /**
-   * Like {@link #okPerSec}, plus the requests of an open load that were due too late in a window to
-   * end in it. Time spent in a queue is no excuse, so only those count that were due in the last
-   * two unqueued response times: a follower takes two round trips to its peers, and a leader one.
+   * Like {@link #okPerSec}, plus the open-load requests that were due too late to complete within
+   * their window. To exclude queueing, only requests due in the last two unqueued response times
+   * count: a follower needs two peer round trips, and a leader one.
    */
   public double servedPerSec() {
     if (given != null || windowNs() == 0) {
@@ -167,26 +154,26 @@ public final class Measured {
     return schedule().map(schedule -> schedule.offeredPerSec(windowNs())).orElse(Double.NaN);
   }
 
-  /** Requests that ended, in whichever way; NaN if another tool does not say. */
+  /** Completed requests, including failures; NaN if missing from imported data. */
   public double requests() {
     return given == null
         ? sum(IterationResult::requests)
         : Optional.ofNullable(given.requests()).map(Long::doubleValue).orElse(Double.NaN);
   }
 
-  /** Successful requests; NaN if another tool does not say. */
+  /** Successful requests; NaN if missing from imported data. */
   public double okCount() {
     return given == null ? sum(iteration -> iteration.ok().count()) : given.okCount();
   }
 
-  /** Requests that did not succeed; NaN if another tool does not say. */
+  /** Failed requests; NaN if missing from imported data. */
   public double errors() {
     return given == null
         ? sum(IterationResult::errors)
         : Optional.ofNullable(given.errors()).map(Long::doubleValue).orElse(Double.NaN);
   }
 
-  /** Done − intended: what a user of the cluster waits. */
+  /** Response time: from the intended send time to completion. */
   public TimeDistribution response() {
     if (response == null) {
       response =
@@ -195,7 +182,7 @@ public final class Measured {
     return response;
   }
 
-  /** Done − sent: what the cluster and the client library take. */
+  /** Service time: from the actual send time to completion. */
   public TimeDistribution service() {
     if (service == null) {
       service = ok(outcome -> Stream.of(outcome.service()));
@@ -203,7 +190,7 @@ public final class Measured {
     return service;
   }
 
-  /** Sent − intended: how late the generator was; of nothing where it was not recorded. */
+  /** Start delay: from the intended to the actual send time. Empty if not recorded. */
   public TimeDistribution startDelay() {
     if (startDelay == null) {
       startDelay = ok(outcome -> outcome.recordedStartDelay().stream());
@@ -229,7 +216,7 @@ public final class Measured {
     return iterations.stream().flatMap(iteration -> iteration.recordedGenerator().stream());
   }
 
-  /** What became of the schedule of an open load; empty under a closed load. */
+  /** The combined schedule statistics of an open load; empty for a closed load. */
   public Optional<ScheduleResult> schedule() {
     return iterations.stream()
         .flatMap(iteration -> iteration.schedule().stream())

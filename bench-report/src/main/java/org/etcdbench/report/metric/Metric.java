@@ -11,13 +11,11 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.stats.Sample;
 
 /**
- * Something that can be read off a measurement.
+ * A named quantity that is computed from a measurement.
  *
- * @param name as files and the command line write it: {@code latency.p99}
- * @param unit of its values
- * @param better which direction is the good one
- * @param leastOk successful requests that it takes to say anything, at least 0
- * @param value reads it; NaN where there is no data
+ * @param name the name in files and on the command line, such as {@code latency.p99}
+ * @param leastOk the minimum number of successful requests for a meaningful value, at least 0
+ * @param value computes the value; NaN without data
  */
 public record Metric(
     String name, Unit unit, Better better, long leastOk, ToDoubleFunction<Measured> value) {
@@ -46,24 +44,24 @@ public record Metric(
     COUNT
   }
 
-  /** Which direction is the good one. */
+  /** The direction in which a metric improves. */
   public enum Better {
     /** More is better. */
     HIGHER,
     /** Less is better. */
     LOWER,
-    /** It is what was asked for, neither good nor bad. */
+    /** The value is an input, so neither direction is better. */
     NEITHER
   }
 
-  /** The value, however few requests it rests on; NaN where there is no data. */
+  /** The value, regardless of the number of requests; NaN without data. */
   public double of(Measured measured) {
     return value.applyAsDouble(measured);
   }
 
   /**
-   * The value; NaN where it rests on fewer than {@link #leastOk} successful requests, or is
-   * withheld. Where another tool does not say on how many, it is taken as it is.
+   * The value; NaN if it is withheld or based on fewer than {@link #leastOk} successful requests.
+   * An imported value without a request count is accepted.
    */
   public double ifSupported(Measured measured) {
     return measured.okCount() < leastOk || withheldBy(measured.verdict())
@@ -83,18 +81,17 @@ public record Metric(
                 figure -> name.equals(figure.metric()) || name.equals("service." + figure.label()));
   }
 
-  /** One value per run that measured something: the scores that intervals are made of. */
+  /** One value per measured run, as the sample for confidence intervals. */
   public Sample overRuns(ScenarioResult row) {
     return Sample.of(Measured.runs(row).stream().mapToDouble(this::of).toArray());
   }
 
   /**
-   * Half the width of the 95 % t-interval around the value over all runs together, in its unit; NaN
-   * of fewer than two runs. Each run is left out in turn, and what that changes is how far runs
-   * differ (jackknife; Tukey 1958). Where runs weigh the same, as with windows of one length, it is
-   * the t-interval of the mean over runs; where they do not, it still is one around the value that
-   * is printed. For rates and means: a quantile may not change at all when a run is left out, and
-   * yet not be sure.
+   * The half-width of the 95% t-interval around the value of all runs combined, in the metric's
+   * unit; NaN with fewer than two runs. Uses the jackknife (Tukey 1958), which equals the
+   * t-interval of the mean for equally weighted runs and otherwise stays centered on the printed
+   * value. Use only for rates and means: an uncertain quantile may not change when a run is left
+   * out.
    */
   public double halfWidth95(ScenarioResult row) {
     List<RunResult> runs = row.measuredRuns();
@@ -108,7 +105,7 @@ public record Metric(
     return Sample.of(pseudoValues).halfWidth95();
   }
 
-  /** The same in percent of the value. */
+  /** Returns {@link #halfWidth95} as a percentage of the value. */
   public double errorPct95(ScenarioResult row) {
     return PERCENT * halfWidth95(row) / of(Measured.of(row));
   }

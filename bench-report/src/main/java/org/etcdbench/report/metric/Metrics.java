@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.etcdbench.report.metric.Metric.Better;
 import org.etcdbench.report.metric.Metric.Unit;
 
-/** All metrics. Latency is response time: what a user of the cluster waits. */
+/** All metrics. Latency always means response time. */
 public final class Metrics {
 
   /** A quantile is supported if at least this many requests lie beyond it: N(1 − p) ≥ 10. */
@@ -49,11 +49,11 @@ public final class Metrics {
   /** 99th percentile of the service time of successes. */
   public static final Metric SERVICE_P99 = quantile("service.p99", Measured::service, 990);
 
-  /** 99.9th percentile of how late the generator sent successes. */
+  /** 99.9th percentile of the start delay of successful requests. */
   public static final Metric START_DELAY_P999 =
       quantile("start_delay.p99.9", Measured::startDelay, 999);
 
-  /** How late the generator sent a success at the most. */
+  /** Maximum start delay of a successful request. */
   public static final Metric START_DELAY_MAX = max("start_delay.max", Measured::startDelay);
 
   /** CPU time of the generator for each request. */
@@ -96,9 +96,9 @@ public final class Metrics {
   }
 
   /**
-   * The metric of this name.
+   * Looks up a metric by name.
    *
-   * @throws IllegalArgumentException naming all metrics, if there is none
+   * @throws IllegalArgumentException if the name is unknown; the message lists the valid names
    */
   public static Metric byName(String name) {
     return ALL.stream()
@@ -123,7 +123,7 @@ public final class Metrics {
 
   private static Metric quantile(
       String name, Function<Measured, TimeDistribution> time, int permille) {
-    // in whole numbers: 100 * (1 - 0.9) is less than 10 in doubles
+    // integer arithmetic, because 100 * (1 - 0.9) is less than 10 in doubles
     int beyond = PERMILLE - permille;
     int leastOk = (LEAST_BEYOND_QUANTILE * PERMILLE + beyond - 1) / beyond;
     return new Metric(

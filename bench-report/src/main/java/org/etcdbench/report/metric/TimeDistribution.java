@@ -9,22 +9,21 @@ import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.Latency;
 
 /**
- * One of the times of requests: response, service or start delay. Figures that there is no data for
- * are NaN.
+ * A distribution of response times, service times or start delays. Figures without data are NaN.
  */
 public sealed interface TimeDistribution {
 
-  /** The distribution of all values of all parts. */
+  /** Merges recorded latencies into one distribution. */
   static TimeDistribution of(List<Latency> parts) {
     return new Recorded(parts);
   }
 
-  /** What another tool says of its requests. */
+  /** Wraps the figures imported from another tool. */
   static TimeDistribution of(ImportedFigures given) {
     return new Given(given);
   }
 
-  /** How many values there are; NaN if another tool does not say. */
+  /** The number of values; NaN if missing from imported data. */
   double count();
 
   /** The exact mean in nanoseconds. */
@@ -40,14 +39,14 @@ public sealed interface TimeDistribution {
    */
   double quantileNs(int permille);
 
-  /** Of times that we recorded. */
+  /** A distribution backed by recorded histograms. */
   final class Recorded implements TimeDistribution {
     private static final Set<Integer> USUAL_PERMILLES = Set.of(500, 900, 950, 990, 999);
 
     private final List<Latency> parts;
     private final long count;
 
-    // found with the first of them: decoding takes long, and counts and means do without
+    // computed together on first use: decoding is slow, and counts and means do not need it
     private Map<Integer, Double> quantilesNs = Map.of();
 
     private Recorded(List<Latency> parts) {
@@ -91,13 +90,13 @@ public sealed interface TimeDistribution {
       return asked;
     }
 
-    /** A histogram answers with the upper edge of a bucket, which may lie beyond every value. */
+    /** Capped at the maximum, because a histogram returns the upper edge of a bucket. */
     private double quantileNs(Histogram histogram, int permille) {
       return Math.min((double) histogram.getValueAtPercentile(permille / 10.0), maxNs());
     }
   }
 
-  /** Of times that another tool recorded, and says little of. */
+  /** A distribution known only from imported summary figures. */
   final class Given implements TimeDistribution {
     private final ImportedFigures figures;
 

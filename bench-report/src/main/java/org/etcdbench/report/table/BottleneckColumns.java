@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.result.Indicator;
 
-/** How busy members and machine were, and what a write waited for: medians over runs. */
+/** Columns for resource usage and the steps of a write, as medians across runs. */
 public final class BottleneckColumns {
   private static final double KIB = 1024;
   private static final String QUORUM =
       "mean WAL sync time plus round trip of the follower that completes the quorum";
 
-  /** In the order in which a request meets them. */
+  /** All columns, in the order of a request's path through the cluster. */
   public static final List<RowColumn> ALL =
       List.of(
           column(
@@ -91,18 +91,18 @@ public final class BottleneckColumns {
     return row -> row.indicator(indicator);
   }
 
-  /** Log and database of members tell of writes alone. */
+  /** WAL and backend metrics are meaningful only for writes. */
   private static ToDoubleFunction<Row> ofWrites(Indicator indicator) {
     return row -> row.scenario().writes() ? row.indicator(indicator) : Double.NaN;
   }
 
-  /** The time in which the machine's CPUs worked or were taken away. */
+  /** The percentage of CPU time that was busy or stolen. */
   private static double machinePct(Row row) {
     return row.indicator(Indicator.MACHINE_BUSY_PCT)
         + zeroIfUnknown(row.indicator(Indicator.MACHINE_STOLEN_PCT));
   }
 
-  /** How long the quorum's followers took to have and sync an entry. */
+  /** The time for a quorum of followers to receive and sync an entry. */
   private static double quorumMs(Row row) {
     return ofWrites(Indicator.QUORUM_FSYNC_MEAN_MS).applyAsDouble(row)
         + zeroIfUnknown(row.indicator(QUORUM_ROUND_TRIP_MS));

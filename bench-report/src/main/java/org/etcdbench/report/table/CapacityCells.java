@@ -11,9 +11,9 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.summary.CapacityAnswer;
 
-/** What a search for the capacity says, for all that write it. */
+/** The text of a capacity search's tables, shared by all formats. */
 public final class CapacityCells {
-  /** Above the trials, text columns last. */
+  /** The headings of the trial table, with text columns last. */
   public static final List<String> HEADERS =
       List.of(
           "rate/s",
@@ -25,15 +25,12 @@ public final class CapacityCells {
           "verdict",
           "why tried");
 
-  /** From here on columns hold words. */
+  /** The index of the first text column. */
   public static final int FIRST_TEXT = 6;
 
   private CapacityCells() {}
 
-  /**
-   * What was searched where. Members that share a machine say so at once: the rates are not those
-   * of other machines.
-   */
+  /** The report title, with a warning if the members shared a machine. */
   public static String title(BenchResult result) {
     String version = result.environment().etcdVersion();
     String what =
@@ -65,7 +62,7 @@ public final class CapacityCells {
         .orElse("on one shared machine");
   }
 
-  /** Of a trial. */
+  /** The table row of a trial. */
   public static List<String> cells(CapacityTrial trial) {
     return List.of(
         Units.number(trial.perSec()),
@@ -78,7 +75,7 @@ public final class CapacityCells {
         CapacityWords.reason(trial.reason()));
   }
 
-  /** A search's answer with all that is to be said of it. */
+  /** The answer of a search, followed by its remarks. */
   public static List<String> sentences(CapacityAnswer answer) {
     List<String> all = new ArrayList<>();
     all.add(answer.sentence());

@@ -14,9 +14,9 @@ import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.report.summary.DisturbAnswer;
 
-/** The steps of a disturbance, for all that write them. */
+/** The text of a disturbance's event table, shared by all formats. */
 public final class DisturbCells {
-  /** Above the lines of {@link #lines}. */
+  /** The column headings for {@link #lines}. */
   public static final List<String> HEADERS =
       List.of(
           "time",
@@ -31,7 +31,7 @@ public final class DisturbCells {
           "recovery time",
           "conclusion");
 
-  /** Columns up to here hold words. */
+  /** The index of the first numeric column. */
   public static final int FIRST_FIGURE = 3;
 
   /** How the figures are measured, without a final period. */
@@ -45,7 +45,7 @@ public final class DisturbCells {
 
   private DisturbCells() {}
 
-  /** A line for each step and operation; the first of a step names it. */
+  /** One line per step and operation. Only a step's first line shows its time and name. */
   public static List<List<String>> lines(DisturbAnswer answer) {
     List<List<String>> lines = new ArrayList<>();
     for (DisturbStep step : answer.steps()) {
@@ -65,7 +65,7 @@ public final class DisturbCells {
     return lines;
   }
 
-  /** Of one operation: those behind what was done. */
+  /** The cells of one operation, which follow the time and event columns. */
   public static List<String> cells(RequestImpact impact) {
     if (impact.requests() == 0) {
       return List.of(
@@ -128,14 +128,14 @@ public final class DisturbCells {
     return ms.map(Units::time).orElse("-");
   }
 
-  /** What members did by themselves, in the order of time, each with when it was seen. */
+  /** The observed cluster changes in chronological order, with timestamps. */
   public static List<String> seen(DisturbAnswer answer) {
     return answer.steps().stream()
         .flatMap(step -> seen(step).stream().map(line -> run(answer, step) + line))
         .toList();
   }
 
-  /** The same until the next step; what was seen at once is one line. */
+  /** The changes observed until the next step. Simultaneous changes share a line. */
   public static List<String> seen(DisturbStep step) {
     Map<String, String> lines = new LinkedHashMap<>();
     step.seen().stream()

@@ -13,14 +13,13 @@ import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
 
-/** The table of what is attributed to each event, for all formats. */
+/** The table of each event's effects, shared by all formats. */
 public final class DisturbRows {
 
   private static final String NONE = "-";
 
   private final boolean repeated;
 
-  /** The table of a result with this many runs. */
   public DisturbRows(int runs) {
     this.repeated = runs > 1;
   }
@@ -94,7 +93,7 @@ public final class DisturbRows {
         impacts.isEmpty() ? NONE : DisturbCells.recovery(impacts));
   }
 
-  /** A dash would claim that there was no outage, which a pause leaves open. */
+  /** A dash would imply no outage, which is unknown if the load was paused. */
   private static String gap(DisturbedEvent event) {
     List<RequestImpact> impacts = event.first().impacts();
     return attributed(event, Figure.GAP_MS)

@@ -20,13 +20,13 @@ import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
-/** What the load generator cost, and what of the response time is its own. */
+/** Columns for the load generator's resource usage and its share of the response time. */
 public final class GeneratorColumns {
   private static final double PERCENT = 100;
   private static final String LITTLES_LAW =
       "deviation of throughput \u00d7 mean latency from the client count";
 
-  /** What makes up the response time: the time from sending to the answer, and that before. */
+  /** The components of response time: service time and send delay. */
   public static final List<RowColumn> TIMES =
       List.of(
           of("service p99", "ms", 3, COMPARED, ms(SERVICE_P99), "time from send to response"),
@@ -39,7 +39,7 @@ public final class GeneratorColumns {
               "time from scheduled to actual send"),
           of("delay max", "ms", 3, ALL, ms(START_DELAY_MAX), "longest send delay"));
 
-  /** Only an open load has requests that wait. */
+  /** Applies only to open loads, whose requests can wait for the in-flight limit. */
   public static final RowColumn WAITED =
       of(
           "waited",
@@ -49,7 +49,7 @@ public final class GeneratorColumns {
           GeneratorColumns::waitedPct,
           "requests delayed by the in-flight limit");
 
-  /** What it did all the time. */
+  /** The generator's CPU usage, pauses and request count check. */
   public static final List<RowColumn> COST =
       List.of(
           of(
@@ -97,7 +97,6 @@ public final class GeneratorColumns {
 
   private GeneratorColumns() {}
 
-  /** All of them. */
   public static List<RowColumn> all() {
     RowColumn littlesLaw =
         of("Little's law", "%", 1, PAGE, row -> row.result().littlesLawPct(), LITTLES_LAW);
@@ -156,7 +155,7 @@ public final class GeneratorColumns {
         .flatMap(of);
   }
 
-  /** Over all runs. */
+  /** The members' request count as a percentage of the generator's, across all runs. */
   private static double countedPct(Row row) {
     List<ServerCount> counts = observed(row, seen -> seen.countedByServer().stream()).toList();
     long ours = counts.stream().mapToLong(ServerCount::client).sum();

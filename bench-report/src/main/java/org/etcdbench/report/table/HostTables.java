@@ -30,7 +30,7 @@ public final class HostTables {
 
   private HostTables() {}
 
-  /** What the preflight found, the placement, and each host's use; empty for other results. */
+  /** The preflight, placement and host usage tables; empty unless members ran over SSH. */
   public static List<PlainTable> of(BenchResult result) {
     return result.environment().hostSetup().stream()
         .flatMap(
@@ -39,7 +39,7 @@ public final class HostTables {
         .toList();
   }
 
-  /** What the preflight found. */
+  /** The tables of the hosts' preflight results. */
   public static List<PlainTable> of(HostSetup setup) {
     return setup.hosts().size() > 1
         ? List.of(hosts(setup), roundTrips(setup))

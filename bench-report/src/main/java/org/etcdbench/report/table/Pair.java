@@ -9,11 +9,9 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Change;
 
 /**
- * Two rows that are compared.
+ * A row and the baseline that it is compared with.
  *
- * @param base the one
- * @param other the other
- * @param differences how they differ, by each metric that is compared
+ * @param differences one for each compared metric
  */
 public record Pair(Row base, Row other, List<Difference> differences) {
   private static final List<Metric> PRINTED =
@@ -23,7 +21,7 @@ public record Pair(Row base, Row other, List<Difference> differences) {
     differences = List.copyOf(differences);
   }
 
-  /** Rows that each are compared with one base, and judged together. */
+  /** Compares each row with one baseline, adjusting for multiple comparisons. */
   public static List<Pair> against(Row base, List<Row> others) {
     List<List<Difference>> judged =
         Differences.together(
@@ -41,25 +39,25 @@ public record Pair(Row base, Row other, List<Difference> differences) {
     return pairs;
   }
 
-  /** Those that texts show, in their order. */
+  /** The differences in throughput and in mean, p50 and p99 latency. */
   public List<Difference> printed() {
     return differences.stream().filter(one -> PRINTED.contains(one.metric())).toList();
   }
 
-  /** Such as {@code 7 vs 3}. */
+  /** The label, such as {@code 7 vs 3}. */
   public String name() {
     return other.value() + " vs " + base.value();
   }
 
-  /** Whether both may be used. */
+  /** Whether both rows are valid. */
   public boolean valid() {
     return base.valid() && other.valid();
   }
 
   /**
-   * How they differ by this metric.
+   * The difference in one metric.
    *
-   * @throws IllegalArgumentException if it is not compared
+   * @throws IllegalArgumentException if the metric is not compared
    */
   public Difference by(Metric metric) {
     return differences.stream()
@@ -68,17 +66,17 @@ public record Pair(Row base, Row other, List<Difference> differences) {
         .orElseThrow(() -> new IllegalArgumentException(metric.name() + " is not compared"));
   }
 
-  /** The same as it is told. */
+  /** The difference in one metric, classified for display. */
   public Change change(Metric metric) {
     return Change.of(by(metric));
   }
 
-  /** How their throughputs differ. */
+  /** The change in throughput. */
   public Change throughput() {
     return change(Metrics.QPS);
   }
 
-  /** How their p99 of the response time differ. */
+  /** The change in p99 response time. */
   public Change tail() {
     return change(Metrics.LATENCY_P99);
   }

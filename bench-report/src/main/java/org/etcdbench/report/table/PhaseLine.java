@@ -12,10 +12,9 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 
 /**
- * What the runs of a scenario measured in one phase of its load.
+ * The measurements of one load phase, combined across runs.
  *
- * @param label rate and length
- * @param measured over all runs
+ * @param label the phase's rate and duration
  */
 public record PhaseLine(String label, Measured measured) {
 
@@ -28,22 +27,22 @@ public record PhaseLine(String label, Measured measured) {
         .toList();
   }
 
-  /** A metric of it; NaN where too few requests tell it. */
+  /** The value of a metric; NaN if there are too few requests. */
   public double value(Metric metric) {
     return metric.ifSupported(measured);
   }
 
-  /** One that is a time, in milliseconds. */
+  /** The value of a time metric, in milliseconds. */
   public double ms(Metric metric) {
     return value(metric) / Units.NS_PER_MS;
   }
 
-  /** The most requests that were due and not sent at a time; empty if nothing was measured. */
+  /** The peak number of overdue requests not yet sent; empty if nothing was measured. */
   public String backlog() {
     return measured.schedule().map(schedule -> Long.toString(schedule.mostBacklog())).orElse("");
   }
 
-  /** What speaks against the figures, and in which order of magnitude. */
+  /** Describes how many requests were not sent, waited or failed. */
   public String remarks() {
     List<String> remarks = new ArrayList<>();
     measured.schedule().ifPresent(schedule -> addSchedule(remarks, schedule));

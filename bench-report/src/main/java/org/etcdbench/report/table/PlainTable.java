@@ -3,7 +3,7 @@ package org.etcdbench.report.table;
 import java.util.List;
 
 /**
- * A table of texts that every format for people shows alike.
+ * A table of strings that looks the same in every human-readable format.
  *
  * @param note explains the columns; may be empty
  * @param textColumns how many of the first columns hold text; the others hold figures

@@ -12,29 +12,26 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
 
 /**
- * A scenario with what was measured of it, which takes long to add up.
+ * A scenario with its aggregated measurements, which are expensive to compute.
  *
- * @param value of the compared key
- * @param result its runs; there may be none
- * @param measured all of them
+ * @param value the value of the compared key
+ * @param result the scenario's runs, possibly none
+ * @param measured all runs combined
  */
 public record Row(String value, ScenarioResult result, Measured measured) {
-  /** Adds up what was measured of a row. */
   public static Row of(Comparison.Row row) {
     return new Row(row.value(), row.result(), Measured.of(row.result()));
   }
 
-  /** What was to be measured. */
   public Scenario scenario() {
     return result.scenario();
   }
 
-  /** Whether requests were due at a rate, whatever became of others. */
+  /** Whether the load is open, that is, sent at a scheduled rate. */
   public boolean open() {
     return scenario().load() instanceof OpenLoad;
   }
 
-  /** Whether there is anything to show. */
   public boolean hasData() {
     return result.measuredAnything();
   }
@@ -49,17 +46,17 @@ public record Row(String value, ScenarioResult result, Measured measured) {
     return hasData() && !result.verdict().valid();
   }
 
-  /** {@code VALID}, the reasons why not, or that there is nothing to judge. */
+  /** Returns {@code VALID}, the codes that invalidate the row, or {@code no data}. */
   public String verdict() {
     return hasData() || !result.verdict().valid() ? result.verdict().label() : "no data";
   }
 
-  /** A metric over all runs; NaN where too few requests tell it. */
+  /** The value of a metric across all runs; NaN if there are too few requests. */
   public double value(Metric metric) {
     return metric.ifSupported(measured);
   }
 
-  /** One that is a time, in milliseconds. */
+  /** The value of a time metric, in milliseconds. */
   public double ms(Metric metric) {
     return value(metric) / Units.NS_PER_MS;
   }
@@ -70,8 +67,8 @@ public record Row(String value, ScenarioResult result, Measured measured) {
   }
 
   /**
-   * Half the width of the 95% interval of the throughput over runs, in percent of it; NaN where too
-   * few runs would make it as wide as to say nothing.
+   * The 95% margin of error of the throughput, in percent; NaN if there are too few runs for a
+   * useful interval.
    */
   public double qpsErrorPct() {
     return result.runCount() < RatioEstimate.LEAST_UNPAIRED
@@ -79,7 +76,7 @@ public record Row(String value, ScenarioResult result, Measured measured) {
         : Metrics.QPS.errorPct95(result);
   }
 
-  /** What members or machine showed meanwhile, as the median over runs; NaN where unknown. */
+  /** The median of a member or host indicator across runs; NaN if unknown. */
   double indicator(Indicator indicator) {
     return result.foundCause().stream()
         .flatMapToDouble(cause -> cause.indicator(indicator).stream())

@@ -4,14 +4,14 @@ import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.internal.Units;
 
 /**
- * Figures of rows under each other.
+ * A numeric column of a table of rows.
  *
- * @param name short enough for a terminal
- * @param unit of the figures; empty where they have none
- * @param meaning what they are, without the unit
- * @param digits behind the point
- * @param place where the column is shown
- * @param value of a row; NaN where it has none
+ * @param name a heading short enough for a terminal
+ * @param unit empty if the values have no unit
+ * @param meaning the explanation for the legend, without the unit
+ * @param digits the number of decimal places
+ * @param place the formats that show the column
+ * @param value extracts a row's value; NaN if there is none
  */
 public record RowColumn(
     String name,
@@ -21,13 +21,13 @@ public record RowColumn(
     Place place,
     ToDoubleFunction<Row> value) {
 
-  /** Who shows a column. */
+  /** The formats that show a column. */
   public enum Place {
-    /** The page alone, which has room. */
+    /** Only the HTML page, which has more room. */
     PAGE,
-    /** Everybody. */
+    /** All formats. */
     ALL,
-    /** Everybody, and texts also as a ratio to the base. */
+    /** All formats, together with the ratio to the baseline. */
     COMPARED
   }
 
@@ -36,12 +36,12 @@ public record RowColumn(
     return Units.fixed(value.applyAsDouble(row), digits);
   }
 
-  /** Whether texts show it too. */
+  /** Whether text formats show the column. */
   public boolean inTexts() {
     return place != Place.PAGE;
   }
 
-  /** The column in words, for those who have no room for the unit above it. */
+  /** The legend entry, with the column's name, meaning and unit. */
   public String legend() {
     return name + ": " + meaning + (unit.isEmpty() ? "" : ", in " + unit);
   }

@@ -6,11 +6,11 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 
 /**
- * A test: rows that differ in the compared key alone.
+ * The rows of one test, which differ only in the compared key.
  *
- * @param label what they have in common, as programs read it
- * @param rows base first
- * @param pairs each other row with the base
+ * @param label the machine-readable name of the test
+ * @param rows the rows, baseline first
+ * @param pairs each other row paired with the baseline
  */
 public record RowGroup(String label, List<Row> rows, List<Pair> pairs) {
   public RowGroup {
@@ -18,7 +18,7 @@ public record RowGroup(String label, List<Row> rows, List<Pair> pairs) {
     pairs = List.copyOf(pairs);
   }
 
-  /** The groups of a comparison, all of whose differences are judged together. */
+  /** The groups of a comparison, with differences adjusted for multiple comparisons. */
   public static List<RowGroup> of(Comparison comparison) {
     Differences differences = Differences.of(comparison);
     return comparison.groups().stream().map(group -> of(group, differences)).toList();

@@ -100,7 +100,7 @@ class DifferenceTest {
         .isEqualTo(shown);
   }
 
-  /** One of 20 looks like a difference by chance; of many that all do, few are. */
+  /** One ratio in 20 is significant by chance, but many significant ratios are not chance. */
   @Test
   void amongManyRatiosAFewThatLookLikeDifferencesMayBeChance() {
     RatioEstimate p03 =
@@ -152,7 +152,7 @@ class DifferenceTest {
             .toList());
   }
 
-  /** One run of so many iterations of 500 requests. */
+  /** A single run whose iterations have 500 requests each. */
   private ScenarioResult single(int iterations, double meanMs) {
     return row(
         List.of(

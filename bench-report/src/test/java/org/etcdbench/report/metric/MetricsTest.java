@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MetricsTest {
   private static final Scenario PUT = ResultSamples.put(3);
 
-  /** N(1 − p) ≥ 10. */
+  /** A quantile p of N requests needs N(1 − p) ≥ 10. */
   @ParameterizedTest
   @CsvSource({
     "latency.p50, 20",
@@ -107,7 +107,7 @@ class MetricsTest {
         .isCloseTo(Metrics.QPS.overRuns(row).halfWidth95(), within(1e-9));
   }
 
-  /** The mean time per request of these runs is known to ± 43 %, so their rate is, about. */
+  /** The mean time per request has a margin of 43%, so the rate has about the same margin. */
   @Test
   void anIntervalOfRunsOfOneNumberOfRequestsLiesAroundTheirRateTogether() {
     ScenarioResult row = runs(new double[] {100, 200, 100, 200, 150}, new double[] {6, 3, 6, 3, 4});
@@ -126,7 +126,7 @@ class MetricsTest {
     assertThat(Metrics.LATENCY_P50.halfWidth95(row)).isNaN();
   }
 
-  /** Runs at these rates whose windows have these lengths. */
+  /** A scenario with one run for each rate and window length. */
   private static ScenarioResult runs(double[] perSec, double[] seconds) {
     ResultSamples samples = new ResultSamples();
     OpenSamples open = new OpenSamples();
