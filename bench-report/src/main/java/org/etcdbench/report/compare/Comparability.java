@@ -27,7 +27,7 @@ public final class Comparability {
       Set.of(ScenarioKey.RATE, ScenarioKey.ARRIVAL, ScenarioKey.CONNS, ScenarioKey.CLIENTS);
 
   /** Results further apart than this get a note, because the machine may have changed. */
-  private static final Duration APART = Duration.ofDays(1);
+  private static final Duration MAX_START_GAP = Duration.ofDays(1);
 
   private final List<BenchResult> results;
   private final Comparison comparison;
@@ -86,7 +86,7 @@ public final class Comparability {
             results.get(nearest.oneSource()).id(),
             nearest.other(),
             results.get(nearest.otherSource()).id()));
-    nearest.inTheWay().forEach(key -> lines.add("  " + key.text()));
+    nearest.mismatches().forEach(key -> lines.add("  " + key.text()));
     return lines;
   }
 
@@ -95,21 +95,21 @@ public final class Comparability {
   }
 
   private Fingerprint fingerprint(Comparison.Row row) {
-    return Fingerprint.of(results.get(row.source()), row.result()).without(besides());
+    return Fingerprint.of(results.get(row.source()), row.result()).without(ignoredItems());
   }
 
   /** The fingerprint items that necessarily vary with the compared key. */
-  private Set<String> besides() {
-    Set<String> besides = new HashSet<>();
+  private Set<String> ignoredItems() {
+    Set<String> ignoredItems = new HashSet<>();
     ComparedKey key = comparison.key();
-    key.ofEnvironment().ifPresent(of -> besides.add(of.label()));
+    key.ofEnvironment().ifPresent(of -> ignoredItems.add(of.label()));
     if (key.ofScenario().filter(of -> of == ScenarioKey.DRIVER).isPresent()) {
-      besides.add("driver_detail");
+      ignoredItems.add("driver_detail");
     }
     if (key.ofScenario().filter(LOADS::contains).isPresent()) {
-      besides.addAll(Set.of("max_in_flight", "phases"));
+      ignoredItems.addAll(Set.of("max_in_flight", "phases"));
     }
-    return besides;
+    return ignoredItems;
   }
 
   /** Differences that allow a comparison but may affect it, one sentence each. */
@@ -143,7 +143,7 @@ public final class Comparability {
                 note(notes, key.label(), key.of(one.environment()), key.of(other.environment())));
     note(notes, "profile", one.profile().name(), other.profile().name());
     Duration between = Duration.between(one.startedAt(), other.startedAt()).abs();
-    if (between.compareTo(APART) > 0) {
+    if (between.compareTo(MAX_START_GAP) > 0) {
       note(
           notes,
           "started",

@@ -23,7 +23,7 @@ import org.etcdbench.report.metric.Metric;
 public record Comparison(ComparedKey key, List<String> values, List<Group> groups) {
 
   /** Candidates for the default comparison key, in order of preference. */
-  private static final List<ScenarioKey> MOST_TELLING =
+  private static final List<ScenarioKey> PREFERRED_KEYS =
       List.of(
           ScenarioKey.MEMBERS,
           ScenarioKey.DRIVER,
@@ -79,7 +79,7 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
     if (result.disturbed().map(DisturbResult::storage).isPresent()) {
       return ScenarioKey.DB_SIZE;
     }
-    return MOST_TELLING.stream()
+    return PREFERRED_KEYS.stream()
         .filter(key -> result.scenarios().stream().allMatch(row -> row.key(key).isPresent()))
         .filter(key -> by(key, result).groups().stream().anyMatch(group -> group.rows().size() > 1))
         .findFirst()
@@ -97,7 +97,7 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
    * @throws IllegalArgumentException if two rows have the same scenario and key value
    */
   public static Comparison by(ComparedKey key, List<BenchResult> results) {
-    return new SideBySide(key, results).comparison();
+    return new ComparisonBuilder(key, results).comparison();
   }
 
   /**
@@ -146,12 +146,12 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
 
   private Comparison only(Predicate<Group> which) {
     List<Group> left = groups.stream().filter(which).toList();
-    Set<String> stillThere =
+    Set<String> remaining =
         left.stream()
             .flatMap(group -> group.rows().stream())
             .map(Row::value)
             .collect(Collectors.toSet());
-    return new Comparison(key, values.stream().filter(stillThere::contains).toList(), left);
+    return new Comparison(key, values.stream().filter(remaining::contains).toList(), left);
   }
 
   /** The baseline value; empty if there are no scenarios. */

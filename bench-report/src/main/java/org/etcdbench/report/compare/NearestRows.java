@@ -15,12 +15,12 @@ import org.etcdbench.core.scenario.ScenarioKey;
  * @param other the second row's label
  * @param oneSource the zero-based index of the first row's result
  * @param otherSource the zero-based index of the second row's result
- * @param inTheWay the keys in which the rows differ, apart from the compared key
+ * @param mismatches the keys in which the rows differ, apart from the compared key
  */
 record NearestRows(
-    String one, String other, int oneSource, int otherSource, List<Mismatch> inTheWay) {
+    String one, String other, int oneSource, int otherSource, List<Mismatch> mismatches) {
   NearestRows {
-    inTheWay = List.copyOf(inTheWay);
+    mismatches = List.copyOf(mismatches);
   }
 
   private record Named(String label, Comparison.Row row) {}
@@ -40,21 +40,21 @@ record NearestRows(
                 rows.stream()
                     .filter(other -> other.row().source() > one.row().source())
                     .map(other -> of(one, other, keys)))
-        .min(Comparator.comparingInt(pair -> pair.inTheWay().size()));
+        .min(Comparator.comparingInt(pair -> pair.mismatches().size()));
   }
 
   private static NearestRows of(Named one, Named other, ComparedKeys keys) {
-    List<Mismatch> inTheWay = new ArrayList<>();
+    List<Mismatch> mismatches = new ArrayList<>();
     for (ScenarioKey key : keys.others()) {
       Optional<String> a = one.row().result().key(key);
       Optional<String> b = other.row().result().key(key);
       if (!a.equals(b)) {
-        inTheWay.add(
+        mismatches.add(
             new Mismatch(
                 key.label(), a.orElse(EnvironmentKey.UNKNOWN), b.orElse(EnvironmentKey.UNKNOWN)));
       }
     }
     return new NearestRows(
-        one.label(), other.label(), one.row().source(), other.row().source(), inTheWay);
+        one.label(), other.label(), one.row().source(), other.row().source(), mismatches);
   }
 }

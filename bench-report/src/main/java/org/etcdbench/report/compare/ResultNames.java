@@ -7,7 +7,7 @@ import org.etcdbench.core.result.BenchResult;
 
 /** Gives several results short, unique names. */
 public final class ResultNames {
-  private static final String BEHIND_STAMP = "-";
+  private static final String STAMP_SEPARATOR = "-";
 
   private ResultNames() {}
 
@@ -32,7 +32,7 @@ public final class ResultNames {
   }
 
   private static String stamp(BenchResult result) {
-    int end = result.id().indexOf(BEHIND_STAMP);
+    int end = result.id().indexOf(STAMP_SEPARATOR);
     return end <= 0 ? result.id() : result.id().substring(0, end);
   }
 

@@ -63,7 +63,7 @@ public final class RowWords {
     boolean connsFollowSize =
         leftOut.contains(ScenarioKey.MEMBERS)
             && rows.stream().allMatch(ComparedKeys::connectsOncePerMember);
-    if (!connsFollowSize && (namesLoad ? connsTellApart(loads) : conns(loads) > 1)) {
+    if (!connsFollowSize && (namesLoad ? differOnlyInConns(loads) : conns(loads) > 1)) {
       named.add(ScenarioKey.CONNS);
     }
     named.add(ScenarioKey.VARIANT);
@@ -98,7 +98,7 @@ public final class RowWords {
   }
 
   /** Whether any two loads differ only in their connection count. */
-  private static boolean connsTellApart(List<Load> loads) {
+  private static boolean differOnlyInConns(List<Load> loads) {
     Set<String> words = new TreeSet<>();
     return !loads.stream().allMatch(load -> words.add(load(load)));
   }

@@ -93,7 +93,7 @@ public final class SizeSentences {
     }
     new CauseWords(other.result()).text().ifPresent(parts::add);
     Growth.of(base.result(), other.result()).ifPresent(parts::add);
-    Stream.of(base, other).flatMap(row -> doubt(row).stream()).forEach(parts::add);
+    Stream.of(base, other).flatMap(row -> invalidNote(row).stream()).forEach(parts::add);
     return new SizeSentence(
         base.value(), other.value(), words.of(other.result()), String.join("; ", parts));
   }
@@ -172,7 +172,7 @@ public final class SizeSentences {
             + ")";
   }
 
-  private static Optional<String> doubt(Comparison.Row row) {
+  private static Optional<String> invalidNote(Comparison.Row row) {
     ScenarioResult result = row.result();
     return result.verdict().valid()
         ? Optional.empty()

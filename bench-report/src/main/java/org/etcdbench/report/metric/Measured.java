@@ -33,10 +33,10 @@ public final class Measured {
   private static final double UNQUEUED_PERCENTILE = 1;
 
   /** A weak cache by run or scenario, because decoding their histograms is slow. */
-  private static final Map<Object, Measured> KNOWN = new MapMaker().weakKeys().makeMap();
+  private static final Map<Object, Measured> CACHE = new MapMaker().weakKeys().makeMap();
 
   private final List<IterationResult> iterations;
-  private final @Nullable ImportedFigures given;
+  private final @Nullable ImportedFigures importedFigures;
   private final Verdict verdict;
 
   // computed lazily, because decoding is slow and often not needed
@@ -51,12 +51,12 @@ public final class Measured {
   private Measured(List<IterationResult> iterations, Verdict verdict) {
     this.verdict = verdict;
     this.iterations = List.copyOf(iterations);
-    this.given = null;
+    this.importedFigures = null;
   }
 
-  private Measured(ImportedFigures given) {
+  private Measured(ImportedFigures importedFigures) {
     this.iterations = List.of();
-    this.given = given;
+    this.importedFigures = importedFigures;
     this.verdict = UNJUDGED;
   }
 
@@ -66,12 +66,12 @@ public final class Measured {
 
   /** Combines the measured iterations of a run. */
   public static Measured of(RunResult run) {
-    return KNOWN.computeIfAbsent(run, unknown -> new Measured(run.measured()));
+    return CACHE.computeIfAbsent(run, unknown -> new Measured(run.measured()));
   }
 
   /** Combines all runs of a scenario, or wraps its imported figures. */
   public static Measured of(ScenarioResult row) {
-    return KNOWN.computeIfAbsent(
+    return CACHE.computeIfAbsent(
         row,
         unknown ->
             row.importedRow()
@@ -119,8 +119,8 @@ public final class Measured {
 
   /** Successful requests per second within the measurement windows. */
   public double okPerSec() {
-    if (given != null) {
-      return Objects.requireNonNullElse(given.okPerSec(), Double.NaN);
+    if (importedFigures != null) {
+      return Objects.requireNonNullElse(importedFigures.okPerSec(), Double.NaN);
     }
     long windowNs = windowNs();
     return windowNs == 0 ? Double.NaN : sum(IterationResult::okInWindow) / (windowNs / NS_PER_S);
@@ -132,7 +132,7 @@ public final class Measured {
    * count: a follower needs two peer round trips, and a leader one.
    */
   public double servedPerSec() {
-    if (given != null || windowNs() == 0) {
+    if (importedFigures != null || windowNs() == 0) {
       return okPerSec();
     }
     return okPerSec()
@@ -156,28 +156,32 @@ public final class Measured {
 
   /** Completed requests, including failures; NaN if missing from imported data. */
   public double requests() {
-    return given == null
+    return importedFigures == null
         ? sum(IterationResult::requests)
-        : Optional.ofNullable(given.requests()).map(Long::doubleValue).orElse(Double.NaN);
+        : Optional.ofNullable(importedFigures.requests()).map(Long::doubleValue).orElse(Double.NaN);
   }
 
   /** Successful requests; NaN if missing from imported data. */
   public double okCount() {
-    return given == null ? sum(iteration -> iteration.ok().count()) : given.okCount();
+    return importedFigures == null
+        ? sum(iteration -> iteration.ok().count())
+        : importedFigures.okCount();
   }
 
   /** Failed requests; NaN if missing from imported data. */
   public double errors() {
-    return given == null
+    return importedFigures == null
         ? sum(IterationResult::errors)
-        : Optional.ofNullable(given.errors()).map(Long::doubleValue).orElse(Double.NaN);
+        : Optional.ofNullable(importedFigures.errors()).map(Long::doubleValue).orElse(Double.NaN);
   }
 
   /** Response time: from the intended send time to completion. */
   public TimeDistribution response() {
     if (response == null) {
       response =
-          given == null ? ok(outcome -> Stream.of(outcome.response())) : TimeDistribution.of(given);
+          importedFigures == null
+              ? ok(outcome -> Stream.of(outcome.response()))
+              : TimeDistribution.of(importedFigures);
     }
     return response;
   }

@@ -71,21 +71,21 @@ public final class GeneratorColumns {
               "%",
               2,
               PAGE,
-              most(GeneratorPauses::gcPct),
+              max(GeneratorPauses::gcPct),
               "time spent in garbage collection, in the worst run"),
           of(
               "paused",
               "%",
               2,
               PAGE,
-              most(GeneratorPauses::hiccupPct),
+              max(GeneratorPauses::hiccupPct),
               "time the generator was paused, in the worst run"),
           of(
               "longest pause",
               "ms",
               1,
               PAGE,
-              most(GeneratorColumns::longestMs),
+              max(GeneratorColumns::longestMs),
               "maximum across all runs"),
           of(
               "server count",
@@ -139,7 +139,7 @@ public final class GeneratorColumns {
     return pauses.longestNs() / Units.NS_PER_MS;
   }
 
-  private static ToDoubleFunction<Row> most(ToDoubleFunction<GeneratorPauses> of) {
+  private static ToDoubleFunction<Row> max(ToDoubleFunction<GeneratorPauses> of) {
     return row ->
         observed(row, seen -> seen.generatorPauses().stream())
             .mapToDouble(of)
@@ -158,8 +158,8 @@ public final class GeneratorColumns {
   /** The members' request count as a percentage of the generator's, across all runs. */
   private static double countedPct(Row row) {
     List<ServerCount> counts = observed(row, seen -> seen.countedByServer().stream()).toList();
-    long ours = counts.stream().mapToLong(ServerCount::client).sum();
-    long theirs = counts.stream().mapToLong(ServerCount::server).sum();
-    return ours == 0 ? Double.NaN : PERCENT * theirs / ours;
+    long client = counts.stream().mapToLong(ServerCount::client).sum();
+    long server = counts.stream().mapToLong(ServerCount::server).sum();
+    return client == 0 ? Double.NaN : PERCENT * server / client;
   }
 }

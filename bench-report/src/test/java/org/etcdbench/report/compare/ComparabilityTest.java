@@ -71,7 +71,7 @@ class ComparabilityTest {
   }
 
   @Test
-  void namesTheRowsOfWhatNotAllOfThemDifferIn() {
+  void namesTheRowsThatAMismatchAffects() {
     Scenario patient = open(new Rate.Constant(100), 100);
     BenchResult one = result(HERE, put(DriverKind.LEAN), patient);
     BenchResult other = result(HERE, put(DriverKind.LEAN), open(new Rate.Constant(100), 1000));

@@ -171,7 +171,7 @@ class ComparisonTest {
   }
 
   @Test
-  void findsTheKeyThatTellsMost() {
+  void choosesTheDefaultKey() {
     Scenario jetcd = open(DriverKind.JETCD, 200);
 
     assertThat(Comparison.mostTelling(ResultSamples.twoSizes())).isEqualTo(ScenarioKey.MEMBERS);
@@ -191,7 +191,7 @@ class ComparisonTest {
   }
 
   @Test
-  void refusesRowsThatNothingTellsApart() {
+  void rejectsDuplicateRows() {
     BenchResult twice = result(RANGE_3, RANGE_3);
 
     assertThatThrownBy(() -> Comparison.by(ScenarioKey.MEMBERS, twice))

@@ -196,7 +196,7 @@ class SizeSentencesTest {
   }
 
   @Test
-  void hasNothingToSayOfAnythingElseThanSizes() {
+  void describesOnlySizeComparisons() {
     assertThat(SizeSentences.of(Comparison.by(ScenarioKey.TARGET, ResultSamples.twoSizes())))
         .isEmpty();
     assertThat(texts(new ResultSamples().row(ResultSamples.put(3), 4, 1).build())).isEmpty();

@@ -10,13 +10,13 @@ import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
 
 /** Builds a comparison by grouping the rows that differ in only one key. */
-final class SideBySide {
+final class ComparisonBuilder {
   private final ComparedKey key;
   private final List<BenchResult> results;
   private final ComparedKeys keys;
   private final List<Row> rows;
 
-  SideBySide(ComparedKey key, List<BenchResult> results) {
+  ComparisonBuilder(ComparedKey key, List<BenchResult> results) {
     this.key = key;
     this.results = List.copyOf(results);
     this.keys =
@@ -62,7 +62,7 @@ final class SideBySide {
     List<Group> groups = new ArrayList<>();
     for (List<Row> alike : alike()) {
       Group group = new Group(labels.of(alike.get(0).result()), order.sort(alike, Row::value));
-      refuseDoubles(group);
+      rejectDuplicates(group);
       groups.add(group);
     }
     return new Comparison(key, order.values(), groups);
@@ -76,7 +76,7 @@ final class SideBySide {
         .values();
   }
 
-  private void refuseDoubles(Group group) {
+  private void rejectDuplicates(Group group) {
     for (int i = 1; i < group.rows().size(); i++) {
       Row one = group.rows().get(i - 1);
       Row next = group.rows().get(i);
