@@ -2,15 +2,12 @@ package org.etcdbench.report.digits;
 
 import org.etcdbench.core.internal.Units;
 
-/**
- * Rates, times and changes as people say them, the same wherever they stand. What is not finite is
- * an empty text.
- */
+/** Formats rates, times and changes. A value that is not finite gives an empty string. */
 public final class Amounts {
 
   private Amounts() {}
 
-  /** With digit grouping: {@code 12,218}. A fraction below 10 has one decimal: {@code 1.5}. */
+  /** Formats with digit grouping ({@code 12,218}), and one decimal for a fraction below 10. */
   public static String number(double value) {
     return Units.number(value);
   }

@@ -13,12 +13,12 @@ public final class ComparedFigures {
 
   private ComparedFigures() {}
 
-  /** Requests per second, the base first; an empty text for a value that is not finite. */
+  /** Formats requests per second, baseline first. A non-finite value gives an empty string. */
   public static List<String> rates(double... perSec) {
     return of(perSec, Units::number);
   }
 
-  /** Milliseconds without their unit, the base first; an empty text for an unknown value. */
+  /** Formats milliseconds without a unit, baseline first. NaN gives an empty string. */
   public static List<String> ms(double... ms) {
     return of(ms, Units::ms);
   }

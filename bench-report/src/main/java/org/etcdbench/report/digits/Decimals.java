@@ -3,22 +3,18 @@ package org.etcdbench.report.digits;
 import java.util.stream.DoubleStream;
 import org.etcdbench.core.internal.Units;
 
-/** Plain decimal numbers, the same in every locale. What is not finite is an empty text. */
+/** Formats decimals independently of the locale. A non-finite value gives an empty string. */
 public final class Decimals {
-  /** Nanoseconds of a microsecond. */
   public static final double NS_PER_US = 1e3;
 
-  /** Nanoseconds of a millisecond. */
   public static final double NS_PER_MS = 1e6;
 
   private Decimals() {}
 
-  /** With a fixed number of decimals. */
   public static String format(double value, int digits) {
     return Units.fixed(value, digits);
   }
 
-  /** With a fixed number of decimals and a percent sign. */
   public static String percent(double value, int digits) {
     return Units.percent(value, digits);
   }
@@ -33,7 +29,7 @@ public final class Decimals {
     return Units.count(number, noun);
   }
 
-  /** The digits for a column of milliseconds: its least value decides, so that none loses any. */
+  /** The decimal places for a column of milliseconds, chosen to suit its smallest value. */
   public static int forMs(double... column) {
     double least = least(column);
     if (least > 0 && least < 0.01) {
@@ -45,7 +41,7 @@ public final class Decimals {
     return least < 100 ? 2 : 1;
   }
 
-  /** The digits for a column of requests per second: likewise. */
+  /** The decimal places for a column of rates, chosen to suit its smallest value. */
   public static int forRate(double... column) {
     return least(column) < 10_000 ? 1 : 0;
   }

@@ -6,15 +6,15 @@ import java.math.RoundingMode;
 import java.util.stream.DoubleStream;
 
 /**
- * A ratio and its interval in digits, with as many decimals as it takes to tell them from 1 and
- * from 0. What is not finite is an empty text.
+ * Formats a ratio and its interval with enough decimals to distinguish them from 1 and 0. A value
+ * that is not finite gives an empty string.
  */
 public final class RatioText {
   private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.HALF_UP);
   private static final int USUAL = 2;
   private static final int FINER = 3;
 
-  /** Below it two decimals would be one digit, or none. */
+  /** Below this value, two decimal places show at most one significant digit. */
   private static final double SMALL = 0.0995;
 
   private static final double LARGE = 9.995;
@@ -25,12 +25,12 @@ public final class RatioText {
   private final double high;
   private final int decimals;
 
-  /** A ratio of which nobody knows how sure it is. */
+  /** Creates a ratio without a confidence interval. */
   public RatioText(double ratio) {
     this(ratio, Double.NaN, Double.NaN);
   }
 
-  /** A ratio and the ends of its interval; NaN for both if there is none. */
+  /** Creates a ratio with its confidence interval; both bounds are NaN if it has none. */
   public RatioText(double ratio, double low, double high) {
     this.ratio = ratio;
     this.low = low;
@@ -38,26 +38,26 @@ public final class RatioText {
     this.decimals = looksLikeOne() ? FINER : USUAL;
   }
 
-  /** Whether something that is known to differ from 1 would be printed as 1. */
+  /** Whether the interval excludes 1, but the ratio or a bound would round to 1. */
   private boolean looksLikeOne() {
     return (low > 1 || high < 1)
         && DoubleStream.of(ratio, low, high)
             .anyMatch(value -> digits(value, USUAL).equals(digits(1, USUAL)));
   }
 
-  /** Such as {@code 0.53x}. */
+  /** The ratio, such as {@code 0.53x}. */
   public String ratio() {
     return Double.isFinite(ratio) ? digits(ratio, decimals) + "x" : "";
   }
 
-  /** Such as {@code 0.50-0.56}, with this between its ends; empty if there is no interval. */
+  /** The bounds joined by {@code between}, such as {@code 0.50-0.56}; empty if unknown. */
   public String interval(String between) {
     return Double.isFinite(low) && Double.isFinite(high)
         ? digits(low, decimals) + between + digits(high, decimals)
         : "";
   }
 
-  /** A round ratio, as below an axis: without trailing zeros. */
+  /** The ratio as an axis label, without trailing zeros. */
   public String tick() {
     return new BigDecimal(digits(ratio, decimals)).stripTrailingZeros().toPlainString() + "x";
   }

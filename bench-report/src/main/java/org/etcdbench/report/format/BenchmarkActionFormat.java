@@ -13,17 +13,17 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.text.BenchmarkActionFile;
 
 /**
- * Figures for github-action-benchmark, which wants those that should rise and those that should
- * fall in files of their own. Each has the name of its scenario with all keys, so that it is the
- * same in every result. Rows that must not be used are left out: the action would compare later
- * ones with them. So are errors: the action compares ratios, and the first error would be an alarm.
+ * Output for github-action-benchmark, which needs separate files for metrics where higher is better
+ * and where lower is better. Names include every scenario key, so they are stable across results.
+ *
+ * <p>Invalid rows are omitted, because the action would use them as a baseline. Error counts are
+ * omitted, because the action compares ratios and would alert on the first error.
  */
 final class BenchmarkActionFormat implements ReportFormat {
-  /** No errors: the action compares by ratios, so that one error after none is an alarm. */
   private static final List<Metric> METRICS =
       List.of(Metrics.QPS, Metrics.LATENCY_MEAN, Metrics.LATENCY_P50, Metrics.LATENCY_P99);
 
-  /** A quantile of all runs together has no such interval. */
+  /** The metrics with a confidence interval. Percentiles pooled over runs have none. */
   private static final List<Metric> RATES_AND_MEANS = List.of(Metrics.QPS, Metrics.LATENCY_MEAN);
 
   private static final int RATE_DIGITS = 1;
@@ -38,12 +38,12 @@ final class BenchmarkActionFormat implements ReportFormat {
     this.better = better;
   }
 
-  /** What should rise: for the action's tool {@code customBiggerIsBetter}. */
+  /** The format for the action's {@code customBiggerIsBetter} tool. */
   static ReportFormat bigger() {
     return new BenchmarkActionFormat("benchmark-action-bigger", Metric.Better.HIGHER);
   }
 
-  /** What should fall: for the action's tool {@code customSmallerIsBetter}. */
+  /** The format for the action's {@code customSmallerIsBetter} tool. */
   static ReportFormat smaller() {
     return new BenchmarkActionFormat("benchmark-action-smaller", Metric.Better.LOWER);
   }
@@ -96,7 +96,7 @@ final class BenchmarkActionFormat implements ReportFormat {
     return metric.unit() == Metric.Unit.NS ? MS_DIGITS : RATE_DIGITS;
   }
 
-  /** In the unit that is written. */
+  /** Converts a value to the output unit and rounds it. */
   private static double rounded(Metric metric, double value) {
     double inUnit = metric.unit() == Metric.Unit.NS ? value / Units.NS_PER_MS : value;
     double scale = Math.pow(TEN, digits(metric));

@@ -13,17 +13,12 @@ import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.text.JUnitXml;
 
-/** What searches for the capacity have found, as a test suite: a case for each test and size. */
+/** Writes capacity results as JUnit XML, with one case per test and cluster size. */
 public final class CapacityJUnit {
   private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
 
   private CapacityJUnit() {}
 
-  /**
-   * Writes it.
-   *
-   * @throws IOException if {@code out} does
-   */
   public static void write(BenchResult result, Appendable out) throws IOException {
     String profile = result.profile().name();
     String className = "etcd-bench.capacity." + NOT_IN_CLASSES.matcher(profile).replaceAll("_");

@@ -14,18 +14,13 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.text.JsonText;
 
-/** What searches for the capacity have found, for scripts. What there is not, is null. */
+/** Writes capacity results as JSON. Missing values are null. */
 public final class CapacityJson {
-  /** Grows when a reader of the version before would misunderstand it. */
+  /** Incremented on incompatible format changes. */
   private static final int VERSION = 1;
 
   private CapacityJson() {}
 
-  /**
-   * Writes it.
-   *
-   * @throws IOException if {@code out} does
-   */
   public static void write(BenchResult result, Appendable out) throws IOException {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", VERSION);

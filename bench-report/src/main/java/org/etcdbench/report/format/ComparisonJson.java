@@ -7,15 +7,10 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 
-/** Any comparison for scripts, with the rows of {@code comparison.json}. */
+/** Writes a comparison as JSON, with the same row fields as {@code comparison.json}. */
 public final class ComparisonJson {
   private ComparisonJson() {}
 
-  /**
-   * Writes it.
-   *
-   * @throws IOException if {@code out} does
-   */
   public static void write(Comparison comparison, List<BenchResult> results, Appendable out)
       throws IOException {
     ObjectNode object = JsonNodeFactory.instance.objectNode();

@@ -15,11 +15,13 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.text.SpreadsheetText;
 
 /**
- * {@code results.csv}: a line per scenario; the first columns are those of the tables that people
- * keep by hand. {@code requests} are the measured ones of all runs, in whichever way they ended,
- * divided by the runs. {@code qps_error_pct} is half the width of the 95 % t-interval of {@code
- * qps}, by its runs, in percent of it. Latency is response time. What there is not, such as the
- * clients of an open load, what is unknown, or rests on too few requests, is an empty cell.
+ * Writes {@code results.csv}, with one line per scenario. The first columns match the tables that
+ * users commonly maintain by hand.
+ *
+ * <p>{@code requests} is the mean number of measured requests per run, including failures. {@code
+ * qps_error_pct} is the half-width of the 95% t-interval over runs, as a percentage of {@code qps}.
+ * Latency is response time. A cell is empty if the value does not apply, is unknown, or is based on
+ * too few requests.
  */
 final class CsvFormat implements ReportFormat {
   private static final List<Column> COLUMNS =
@@ -70,7 +72,7 @@ final class CsvFormat implements ReportFormat {
 
   private static final ObjectWriter WRITER =
       CsvMapper.builder()
-          // quotes where a reader needs them only, not around whatever is long
+          // by default, Jackson also quotes every long value
           .enable(CsvGenerator.Feature.STRICT_CHECK_FOR_QUOTING)
           .build()
           .writer(CsvSchema.emptySchema().withLineSeparator("\n"));
@@ -116,7 +118,7 @@ final class CsvFormat implements ReportFormat {
     return new Column(name, line -> figure.text(line.figures()));
   }
 
-  /** An imported row may have been throttled without saying so. */
+  /** Empty for an imported row that is not marked as throttled, because that is unknown. */
   private static String throttled(Line line) {
     boolean throttled = line.row().throttled();
     return throttled || line.row().importedRow().isEmpty() ? Boolean.toString(throttled) : "";
@@ -124,7 +126,7 @@ final class CsvFormat implements ReportFormat {
 
   private static String maxInFlight(Line line) {
     boolean imported = line.row().importedRow().isPresent();
-    // an import that does not know the limit has the highest one
+    // an imported row uses the maximum to mean that the limit is unknown
     return line.row().scenario().load() instanceof OpenLoad open
             && !(imported && open.maxInFlight() == OpenLoad.MAX_IN_FLIGHT)
         ? Integer.toString(open.maxInFlight())

@@ -22,27 +22,18 @@ import org.etcdbench.report.summary.DisturbedEvent.Range;
 import org.etcdbench.report.text.JsonText;
 import org.jspecify.annotations.Nullable;
 
-/** What a disturbance of a cluster came to, for scripts. What there is not, is null. */
+/** Writes disturb results as JSON. Missing values are null. */
 public final class DisturbJson {
-  /** Grows when a reader of the version before would misunderstand it. */
+  /** Incremented on incompatible format changes. */
   static final int VERSION = 1;
 
   private DisturbJson() {}
 
-  /**
-   * Writes it.
-   *
-   * @throws IOException if {@code out} does
-   */
   public static void write(BenchResult result, Appendable out) throws IOException {
     JsonText.write(object(result), out);
   }
 
-  /**
-   * Writes a comparison: each result, and the differences that its runs support.
-   *
-   * @throws IOException if {@code out} does
-   */
+  /** Writes each compared result and the differences that the runs support. */
   public static void write(DisturbComparison comparison, Appendable out) throws IOException {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", VERSION);

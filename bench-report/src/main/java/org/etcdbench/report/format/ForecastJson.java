@@ -8,17 +8,12 @@ import java.util.Optional;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.text.JsonText;
 
-/** A prediction for scripts. The name of every figure says whether it is measured or predicted. */
+/** Writes a forecast as JSON. Field names distinguish measured from predicted figures. */
 public final class ForecastJson {
   private static final int FORMAT_VERSION = 1;
 
   private ForecastJson() {}
 
-  /**
-   * Writes it.
-   *
-   * @throws IOException if {@code out} does
-   */
   public static void write(Forecast forecast, Appendable out) throws IOException {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     root.put("format_version", FORMAT_VERSION)

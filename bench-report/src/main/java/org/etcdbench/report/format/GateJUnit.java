@@ -18,26 +18,20 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.text.JUnitXml;
 
 /**
- * The decision on a result as a test suite: a case for each figure, which fails if it is a
- * regression and is skipped if it is inconclusive, after one that tells whether anything could be
- * decided at all.
+ * Writes a gate decision as JUnit XML. The first case reports whether the results are comparable.
+ * Each metric then has a case, which fails on a regression and is skipped if inconclusive.
  */
 public final class GateJUnit {
   private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
   private static final String DECIDED = "the result can be compared with the baseline";
 
-  /** Names of the cells after test and metric. Tools read them, so they outlast headings. */
+  /** Property names for the cells after test and metric. Tools rely on these names. */
   private static final List<String> PROPERTIES =
       List.of("baseline", "now", "ratio", "95% CI", "pairs", "p", "verdict");
 
   private GateJUnit() {}
 
-  /**
-   * Writes it.
-   *
-   * @param startedAt when the result was begun
-   * @throws IOException if {@code out} does
-   */
+  /** Writes the decision on a result that started at {@code startedAt}. */
   public static void write(GateReport report, Instant startedAt, Appendable out)
       throws IOException {
     String className = className(report.profile());
@@ -72,12 +66,7 @@ public final class GateJUnit {
     suite(report.profile(), startedAt, properties, cases).write(out);
   }
 
-  /**
-   * Writes why there is none: a single case, which is an error.
-   *
-   * @param startedAt when the result was begun
-   * @throws IOException if {@code out} does
-   */
+  /** Writes a refusal as a single test case with an error. */
   public static void write(GateRefusal refusal, Instant startedAt, Appendable out)
       throws IOException {
     JUnitXml.Outcome error =
@@ -146,7 +135,7 @@ public final class GateJUnit {
     };
   }
 
-  /** Here no note stands below that says what the number in brackets means. */
+  /** Explains the run count in the verdict, because JUnit output has no footnotes. */
   private static String advice(RunsAdvice needed) {
     if (needed.tooMany()) {
       return "; more than " + RunsAdvice.MOST + " runs per side would be needed";

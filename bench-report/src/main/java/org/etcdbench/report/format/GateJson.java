@@ -18,18 +18,13 @@ import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.text.JsonText;
 
-/** The decision on a result for scripts. Numbers are not rounded; what there is not, is null. */
+/** Writes a gate decision as JSON. Numbers are not rounded, and missing values are null. */
 public final class GateJson {
-  /** Grows when a reader of the version before would misunderstand it. */
+  /** Incremented on incompatible format changes. */
   private static final int VERSION = 1;
 
   private GateJson() {}
 
-  /**
-   * Writes it.
-   *
-   * @throws IOException if {@code out} does
-   */
   public static void write(GateReport report, Appendable out) throws IOException {
     JsonText.write(object(report), out);
   }

@@ -18,9 +18,9 @@ import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.text.JUnitXml;
 
 /**
- * A test suite for Jenkins, GitLab and others that show JUnit's XML: whether the result is
- * complete, and a case for each scenario, which fails if its numbers must not be used. That is no
- * judgement of how fast anything was. A case has the same name in every result.
+ * Writes JUnit XML for CI servers such as Jenkins and GitLab. One case checks that the result is
+ * complete, and each scenario has a case that fails if it is invalid. Performance is not judged.
+ * Case names are stable across results.
  */
 final class JUnitFormat implements ReportFormat {
   private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
@@ -38,7 +38,7 @@ final class JUnitFormat implements ReportFormat {
   @Override
   public void write(BenchResult result, Appendable out) throws IOException {
     if (!result.searches().isEmpty()) {
-      // its rows are trials, some of which are meant to overload the cluster
+      // the rows of a capacity search are trials, and some overload the cluster on purpose
       CapacityJUnit.write(result, out);
       return;
     }
@@ -70,7 +70,7 @@ final class JUnitFormat implements ReportFormat {
     return properties;
   }
 
-  /** Without it, a run that was stopped after its first scenarios would pass. */
+  /** Prevents a run that stopped after its first scenarios from passing. */
   private static JUnitXml.Case completeness(BenchResult result, String className) {
     Optional<String> lack = ComparisonText.whatIsLacking(result);
     JUnitXml.Outcome outcome =
@@ -80,7 +80,7 @@ final class JUnitFormat implements ReportFormat {
     return new JUnitXml.Case(className, "the result is complete", Duration.ZERO, outcome, Map.of());
   }
 
-  /** Figures of a few runs are valid, and yet nothing to decide by. */
+  /** A case that is skipped if there are too few runs to base a decision on. */
   private static JUnitXml.Case sufficiency(BenchResult result, String className) {
     Standing standing = Summary.of(result).standing();
     JUnitXml.Outcome outcome =

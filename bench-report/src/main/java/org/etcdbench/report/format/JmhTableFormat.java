@@ -11,7 +11,7 @@ import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 
-/** JMH's table. It has no column for validity, so comment lines below it give that. */
+/** JMH's text table. It has no validity column, so validity follows in comment lines. */
 final class JmhTableFormat implements ReportFormat {
   @Override
   public String name() {

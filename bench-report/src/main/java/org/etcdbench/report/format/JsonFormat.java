@@ -27,12 +27,12 @@ import org.etcdbench.report.table.RowGroup;
 import org.etcdbench.report.text.JsonText;
 
 /**
- * {@code comparison.json}: the comparison by the most telling key, for scripts. Names are those of
- * {@code results.csv} where it has the figure; what there is not is null. Figures are not rounded.
+ * Writes {@code comparison.json}, which compares rows by the default key. Field names match the
+ * columns of {@code results.csv}. Figures are not rounded, and missing values are null.
  */
 final class JsonFormat implements ReportFormat {
 
-  /** Grows when a reader of the version before would misunderstand a file. */
+  /** Incremented on incompatible format changes. */
   static final int VERSION = 1;
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -66,7 +66,7 @@ final class JsonFormat implements ReportFormat {
     write(object, comparison, out);
   }
 
-  /** Writes a comparison behind what this says of its results. */
+  /** Adds the comparison to {@code object}, then writes the object. */
   static void write(ObjectNode object, Comparison comparison, Appendable out) throws IOException {
     object.put("compared_by", comparison.key().label());
     object.put("base", comparison.base().orElse(null));
@@ -85,7 +85,7 @@ final class JsonFormat implements ReportFormat {
         node.put(RowFigures.THROTTLED, row.result().throttled());
         putVerdict(node, row.result());
         putCause(node, row.result());
-        // the base itself is not compared with anything
+        // the first row is the baseline, so it has no ratio
         if (i == 0) {
           node.putNull("ratio");
         } else {

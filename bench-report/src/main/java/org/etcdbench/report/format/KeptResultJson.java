@@ -7,19 +7,14 @@ import java.util.Locale;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.text.JsonText;
 
-/** What a run came to and where its result is, for scripts; the figures are in its directory. */
+/** Writes the status and directory of a saved result as JSON, without its figures. */
 public final class KeptResultJson {
-  /** Grows when a reader of the version before would misunderstand it. */
+  /** Incremented on incompatible format changes. */
   private static final int VERSION = 1;
 
   private KeptResultJson() {}
 
-  /**
-   * Writes it.
-   *
-   * @param directory of the result
-   * @throws IOException if {@code out} does
-   */
+  /** Writes the status of a result that is saved in {@code directory}. */
   public static void write(BenchResult result, String directory, Appendable out)
       throws IOException {
     JsonText.write(object(result, directory), out);

@@ -24,11 +24,6 @@ import org.etcdbench.report.text.JsonText;
 public final class LogJson {
   private LogJson() {}
 
-  /**
-   * Writes it.
-   *
-   * @throws IOException if {@code out} does
-   */
   public static void write(LogAnalysis logs, Appendable out) throws IOException {
     LogAnswer answer = LogAnswer.of(logs);
     ObjectNode root = JsonNodeFactory.instance.objectNode();

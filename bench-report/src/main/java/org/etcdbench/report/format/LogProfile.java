@@ -17,7 +17,7 @@ public final class LogProfile {
   private static final int MAX_SHAPES = 3;
   private static final int KEY_BYTES = 48;
 
-  /** What a response adds to each key and value: revisions, a version and field tags. */
+  /** Response overhead per key-value pair: revisions, a version and field tags. */
   private static final int PAIR_BYTES = 20;
 
   /** Below the 128 MiB that a profile allows for one response. */

@@ -18,9 +18,11 @@ import org.etcdbench.report.trend.TrendPoint;
 import org.etcdbench.report.trend.TrendSeries;
 
 /**
- * A trend for Apache Otava: a CSV file with a line for each result and a column for each series,
- * and a configuration that tells Otava which way each is better. Otava wants a number in every
- * cell, so results that lack one are left out; of several places of measurement it has the newest.
+ * Exports a trend for Apache Otava: a CSV file with one line per result and one column per series,
+ * and a configuration with each metric's direction.
+ *
+ * <p>Otava requires a number in every cell, so results with a missing value are omitted. Only the
+ * most recently used test bed is exported.
  */
 public final class OtavaFiles {
   private static final List<String> ATTRIBUTES = List.of("id", "etcd_version", "tool_version");
@@ -31,7 +33,6 @@ public final class OtavaFiles {
   private final List<MemberCpus> quotas;
   private int leftOut;
 
-  /** Of this trend. */
   public OtavaFiles(Trend trend) {
     List<TrendSeries> current = trend.series().stream().filter(TrendSeries::current).toList();
     Optional<TestBed> newest = newestBed(current);
@@ -51,7 +52,7 @@ public final class OtavaFiles {
     }
   }
 
-  /** Several profiles may have been run last; the one whose points go furthest is the newest. */
+  /** The test bed of the series with the most recent point. */
   private static Optional<TestBed> newestBed(List<TrendSeries> current) {
     return current.stream()
         .filter(series -> !series.points().isEmpty())
@@ -89,21 +90,16 @@ public final class OtavaFiles {
     }
   }
 
-  /** Results that are in the file. */
+  /** The number of results in the CSV file. */
   public int results() {
     return lines.size();
   }
 
-  /** Results that are not, as they lack a value. */
+  /** The number of results omitted because a value is missing. */
   public int leftOut() {
     return leftOut;
   }
 
-  /**
-   * Writes the CSV file.
-   *
-   * @throws IOException if {@code out} does
-   */
   public void writeCsv(Appendable out) throws IOException {
     List<String> header = new ArrayList<>(List.of("time"));
     header.addAll(ATTRIBUTES);
@@ -112,12 +108,7 @@ public final class OtavaFiles {
     CsvFormat.writeLines(lines, out);
   }
 
-  /**
-   * Writes the configuration.
-   *
-   * @param csv where Otava finds the CSV file
-   * @throws IOException if {@code out} does
-   */
+  /** Writes the Otava configuration for the CSV file at the path {@code csv}. */
   public void writeConfiguration(String csv, Appendable out) throws IOException {
     out.append("tests:\n  etcd-bench:\n    type: csv\n    file: '");
     out.append(csv.replace("'", "''")).append("'\n    time_column: time\n    attributes: [");

@@ -9,8 +9,8 @@ import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendSettings;
 
 /**
- * One line for Apache Otava, below its header: what {@code trend --otava} writes of many results.
- * Nothing of a result that is not whole, as its line would be taken for a change.
+ * Writes one result in the CSV format of {@code trend --otava}. An incomplete result gets no data
+ * line, because Otava would mistake it for a change.
  */
 final class OtavaFormat implements ReportFormat {
 

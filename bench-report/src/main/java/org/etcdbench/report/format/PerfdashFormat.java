@@ -18,11 +18,13 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.text.JsonText;
 
 /**
- * What etcd's own {@code benchmark --report-perfdash} writes and Kubernetes' perfdash charts:
- * percentiles of response time in milliseconds, to four decimals, labelled by operation in
- * capitals. Ours have every other scenario key as a further label, empty where a scenario has none:
- * perfdash cannot choose an item that lacks a label of another. Only rows that may be used are
- * written, and only percentiles that are supported.
+ * Writes the format of etcd's {@code benchmark --report-perfdash}, for Kubernetes' perfdash:
+ * response time percentiles in milliseconds to four decimals, labelled with the operation in upper
+ * case.
+ *
+ * <p>Every other scenario key is also a label, even if empty, because perfdash cannot select an
+ * item that lacks a label of another item. Invalid rows and percentiles from too few requests are
+ * omitted.
  */
 final class PerfdashFormat implements ReportFormat {
   private static final double DIGITS = 1e4;
@@ -42,7 +44,7 @@ final class PerfdashFormat implements ReportFormat {
     return "perfdash";
   }
 
-  /** Begins as etcd's files do, since perfdash finds files by the beginning of their names. */
+  /** Uses the same prefix as etcd's files, because perfdash finds files by prefix. */
   @Override
   public String fileName() {
     return "EtcdAPI_benchmark_etcd-bench.json";
@@ -62,7 +64,7 @@ final class PerfdashFormat implements ReportFormat {
         item.put("unit", "ms");
       }
     }
-    // a label of an item would change the name of its series
+    // a file-level label, because an item label would rename the series
     List<String> throttled =
         result.scenarios().stream()
             .filter(ScenarioResult::throttled)
@@ -90,7 +92,7 @@ final class PerfdashFormat implements ReportFormat {
     ObjectNode labels = JsonNodeFactory.instance.objectNode();
     labels.put("Operation", row.scenario().operation().label().toUpperCase(Locale.ROOT));
     for (ScenarioKey key : ScenarioKey.values()) {
-      // stored series have no label for it
+      // omit newer keys that are unset, so that existing series keep their labels
       boolean later = key.later() && row.key(key).isEmpty();
       if (key != ScenarioKey.OPERATION && !later) {
         labels.put(key.label(), row.key(key).orElse(""));

@@ -6,37 +6,32 @@ import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
 
-/** One way to write a result. Implementations have no state, so are safe for several threads. */
+/** An output format for results. Implementations are stateless and thread-safe. */
 public interface ReportFormat {
 
   /** The name used on the command line. */
   String name();
 
-  /** The file's name in a directory of results. */
+  /** The file name in a result directory. */
   String fileName();
 
-  /**
-   * Writes a whole result: complete or partial, with or without scenarios.
-   *
-   * @throws IOException if {@code out} does
-   */
+  /** Writes a result, which may be partial or have no scenarios. */
   void write(BenchResult result, Appendable out) throws IOException;
 
-  /** The same under a title of the reader's own, of formats that have one. */
+  /** Returns this format with a custom title. Formats without a title ignore it. */
   default ReportFormat titled(String title) {
     return this;
   }
 
-  /** Whether it shows what was observed over time, so that this is worth reading. */
+  /** Whether this format shows time series. If not, callers need not load them. */
   default boolean showsSeries() {
     return false;
   }
 
   /**
-   * Writes a whole result with what was observed over time, for the formats that show it.
+   * Writes a result with its time series, if this format shows them.
    *
-   * @param series in the order of time within a run; may be empty
-   * @throws IOException if {@code out} does
+   * @param series chronological within each run; may be empty
    */
   default void write(BenchResult result, List<SeriesEntry> series, Appendable out)
       throws IOException {
@@ -44,10 +39,9 @@ public interface ReportFormat {
   }
 
   /**
-   * Writes the same into a directory, for the formats that name its other files.
+   * Writes a result that may refer to other files in its directory.
    *
-   * @param beside the names of the files that are there, or will be; empty if nobody knows
-   * @throws IOException if {@code out} does
+   * @param beside the names of the existing and planned files; empty if unknown
    */
   default void write(
       BenchResult result, List<SeriesEntry> series, Set<String> beside, Appendable out)

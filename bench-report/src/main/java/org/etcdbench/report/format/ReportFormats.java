@@ -3,7 +3,7 @@ package org.etcdbench.report.format;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All formats. */
+/** Looks up report formats by name. */
 public final class ReportFormats {
   private static final List<ReportFormat> BENCHMARK_ACTION =
       List.of(BenchmarkActionFormat.bigger(), BenchmarkActionFormat.smaller());
@@ -25,21 +25,20 @@ public final class ReportFormats {
               BENCHMARK_ACTION.stream())
           .toList();
 
-  /** Stands for the two files that this tool wants. */
+  /** An alias for both github-action-benchmark formats. */
   private static final String BOTH = "benchmark-action";
 
   private ReportFormats() {}
 
-  /** The names of all formats, the one for people first. */
+  /** The names of all formats, starting with the summary. */
   public static List<String> names() {
     return Stream.concat(ALL.stream().map(ReportFormat::name), Stream.of(BOTH)).toList();
   }
 
   /**
-   * The format of this name.
+   * Returns the format with this name.
    *
-   * @throws IllegalArgumentException naming all formats, if there is none, and if the name stands
-   *     for several, which have no one stream to be written to
+   * @throws IllegalArgumentException if the name is unknown or is an alias for several formats
    */
   public static ReportFormat byName(String name) {
     List<ReportFormat> formats = allByName(name);
@@ -53,9 +52,9 @@ public final class ReportFormats {
   }
 
   /**
-   * The formats that this name stands for, each a file of its own: mostly one.
+   * Returns the format with this name, or all formats of an alias.
    *
-   * @throws IllegalArgumentException naming all formats, if there is none
+   * @throws IllegalArgumentException if the name is unknown
    */
   public static List<ReportFormat> allByName(String name) {
     if (name.equals(BOTH)) {

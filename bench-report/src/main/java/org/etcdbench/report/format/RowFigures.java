@@ -12,11 +12,8 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
 /**
- * The figures of a scenario in CSV, JSON and JUnit output; NaN where there are none. {@link
- * CsvFormat} documents their meanings.
- *
- * @param row the scenario
- * @param measured all that was measured of it
+ * The figures of a scenario in CSV, JSON and JUnit output; NaN if unknown. {@link CsvFormat}
+ * documents their meanings.
  */
 record RowFigures(ScenarioResult row, Measured measured) {
   /** The name of the flag for latencies that include the pauses of a CPU quota. */
@@ -64,7 +61,7 @@ record RowFigures(ScenarioResult row, Measured measured) {
     return ALL.stream().filter(figure -> figure.name().equals(name)).findFirst().orElseThrow();
   }
 
-  /** Hands over each figure by name: counts as whole numbers, others as they are, NaN included. */
+  /** Passes known counts to {@code counts}, and all other figures and NaN to {@code others}. */
   void forEach(BiConsumer<String, Long> counts, BiConsumer<String, Double> others) {
     for (Figure figure : ALL) {
       double value = figure.value().applyAsDouble(this);
@@ -76,7 +73,7 @@ record RowFigures(ScenarioResult row, Measured measured) {
     }
   }
 
-  /** Those that there are, rounded. */
+  /** The known figures by name, rounded. */
   Map<String, String> texts() {
     Map<String, String> texts = new LinkedHashMap<>();
     for (Figure figure : ALL) {

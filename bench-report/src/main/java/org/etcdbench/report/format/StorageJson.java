@@ -17,11 +17,11 @@ import org.etcdbench.report.summary.StorageSize;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.text.JsonText;
 
-/** The figures of a storage result, and a comparison of several, for scripts. */
+/** Writes storage results and their comparisons as JSON. */
 public final class StorageJson {
   private StorageJson() {}
 
-  /** Adds the field {@code storage}, if the result sized a cluster by its data. */
+  /** Adds the {@code storage} field, if this is a storage result. */
   static void put(ObjectNode object, BenchResult result) {
     StorageAnswer.of(result)
         .ifPresent(
@@ -58,11 +58,7 @@ public final class StorageJson {
     return node;
   }
 
-  /**
-   * Writes a comparison with each of its results.
-   *
-   * @throws IOException if {@code out} does
-   */
+  /** Writes a comparison, including each compared result. */
   public static void write(StorageComparison comparison, Appendable out) throws IOException {
     ObjectNode object =
         JsonNodeFactory.instance.objectNode().put("format_version", DisturbJson.VERSION);

@@ -20,17 +20,12 @@ import org.etcdbench.report.trend.TrendPoint;
 import org.etcdbench.report.trend.TrendSeries;
 import org.etcdbench.report.trend.TrendSpike;
 
-/** A trend as JSON, with all points: {@code docs/guides/trend.md} says what each field means. */
+/** Writes a trend as JSON. The fields are listed in {@code docs/guides/trend.md}. */
 public final class TrendJson {
   private static final ObjectWriter JSON = JsonMapper.builder().build().writer(printer());
 
   private TrendJson() {}
 
-  /**
-   * Writes it.
-   *
-   * @throws IOException if {@code out} does
-   */
   public static void write(Trend trend, Appendable out) throws IOException {
     out.append(JSON.writeValueAsString(document(trend))).append('\n');
   }

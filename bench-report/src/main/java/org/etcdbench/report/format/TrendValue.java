@@ -7,9 +7,9 @@ import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metric.Unit;
 
-/** Values of a metric as people read them: times in milliseconds. */
+/** Formats metric values for display, with times in milliseconds. */
 final class TrendValue {
-  /** Below this a p-value says no more than that it is tiny. */
+  /** Smaller p-values are printed as an upper bound. */
   private static final double LEAST_P_VALUE = 1e-15;
 
   private TrendValue() {}
@@ -23,12 +23,12 @@ final class TrendValue {
     };
   }
 
-  /** The value in the unit above. */
+  /** Converts a value to the display unit. */
   static double scaled(Metric metric, double value) {
     return metric.unit() == Unit.NS ? value / Units.NS_PER_MS : value;
   }
 
-  /** All with the same decimals, joined by an arrow if there are several, and the unit. */
+  /** Formats values with equal precision, joined by arrows and followed by the unit. */
   static String of(Metric metric, double... values) {
     double[] scaled = Arrays.stream(values).map(value -> scaled(metric, value)).toArray();
     int digits = metric.unit() == Unit.NS ? Decimals.forMs(scaled) : Decimals.forRate(scaled);

@@ -9,19 +9,19 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.text.JsonText;
 
-/** What clusters that took turns came to, for scripts: each result, and each decision on one. */
+/** Writes the results and gate decisions of an interleaved comparison as JSON. */
 public final class TurnsJson {
-  /** Grows when a reader of the version before would misunderstand it. */
+  /** Incremented on incompatible format changes. */
   private static final int VERSION = 1;
 
   private TurnsJson() {}
 
   /**
-   * Writes it.
+   * Writes the results and decisions.
    *
-   * @param directories of the results, in their order
-   * @param decisions on the others against the first; none where one is incomplete or invalid
-   * @throws IOException if {@code out} does
+   * @param directories the directory of each result, in the same order
+   * @param decisions each later result compared with the first; empty if a result is incomplete or
+   *     invalid
    */
   public static void write(
       List<BenchResult> results,

@@ -8,15 +8,11 @@ import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
 
 /**
- * A figure before it is judged.
+ * One metric of one test, compared with the baseline but not yet judged.
  *
- * @param row of which it is a figure
- * @param difference between the baseline and the result
- * @param estimate of that difference
- * @param scores of which it is made, a single one a side where these are parts of a single run
- * @param cv deviation of runs ÷ their mean, that of both sides together; NaN of single runs
- * @param tolerance share by which it may be worse: 0.05 is 1.05 times as bad, so 1.05 times the
- *     latency, or the throughput ÷ 1.05
+ * @param scores the per-run scores behind the estimate; one per side for single runs
+ * @param cv the coefficient of variation between runs, pooled over both sides; NaN for single runs
+ * @param tolerance the allowed degradation: 0.05 allows latency × 1.05 or throughput ÷ 1.05
  */
 public record Candidate(
     GatedRow row,
@@ -34,9 +30,8 @@ public record Candidate(
   }
 
   /**
-   * How likely any difference may be by chance alone, in either direction, among all that are
-   * judged together. Results are judged night after night: one false alarm in a hundred nights is
-   * enough.
+   * The two-sided, family-wise significance level. It is stricter for comparisons with earlier
+   * results, which run nightly and should raise at most one false alarm in 100 nights.
    */
   public double alpha() {
     return estimate.design() == RatioEstimate.Design.RESULTS
@@ -44,12 +39,12 @@ public record Candidate(
         : GateRules.ALPHA;
   }
 
-  /** How many times as bad it is as it was: above 1 is worse, whatever the metric. */
+  /** The ratio to the baseline, oriented so that above 1 is worse for every metric. */
   double badness() {
     return inverted() ? 1 / estimate.ratio() : estimate.ratio();
   }
 
-  /** The end of the interval on the bad side; infinite where there is no interval. */
+  /** The worse bound of the oriented ratio's interval; infinite without an interval. */
   double worstBadness() {
     return estimate
         .interval95()
@@ -57,7 +52,7 @@ public record Candidate(
         .orElse(Double.POSITIVE_INFINITY);
   }
 
-  /** Whether the interval shows that it is the same within the tolerance on both sides. */
+  /** Whether the whole interval is within the tolerance in both directions. */
   boolean same() {
     return estimate
         .interval95()
@@ -65,30 +60,30 @@ public record Candidate(
         .orElse(false);
   }
 
-  /** Whether it rests on parts of a single run a side, which say nothing of how runs differ. */
+  /** Whether each side has a single run, so that run-to-run variation is unknown. */
   boolean singleRuns() {
     return estimate.design() == RatioEstimate.Design.WITHIN_RUN;
   }
 
-  /** Runs of the baseline. */
+  /** The number of runs in the baseline. */
   public int baseRuns() {
     return singleRuns() ? 1 : estimate.baseSize();
   }
 
-  /** Runs of the result. */
+  /** The number of runs in the result. */
   public int runs() {
     return singleRuns() ? 1 : estimate.size();
   }
 
   /**
-   * The share of pairs of a run of the baseline and one of the result in which the latter's is
-   * larger, 0..1; empty if there are no such pairs.
+   * The fraction of run pairs in which the result's value exceeds the baseline's; empty for single
+   * runs.
    */
   public Optional<Double> effect() {
     return singleRuns() ? Optional.empty() : Optional.of(estimate.superiority());
   }
 
-  /** The least p that so many runs can have: as unequal as can be. */
+  /** The smallest p-value that these run counts allow, reached when the sides do not overlap. */
   double leastP() {
     double choices = 1;
     for (int i = 1; i <= runs(); i++) {

@@ -1,20 +1,19 @@
 package org.etcdbench.report.gate;
 
 /**
- * What is said of a figure: it is worse only if that is no chance, among all that are judged
- * together, and the estimate lies beyond the tolerance; it passes only if its interval does not
- * reach beyond it.
+ * The verdict on one metric. A regression must be statistically significant, with an estimate
+ * beyond the tolerance. A pass requires an interval that excludes any degradation beyond the
+ * tolerance.
  *
- * @param verdict on it
- * @param reason of the verdict, a few words
+ * @param reason a short phrase that explains the verdict
  */
 record Decision(GateVerdict verdict, String reason) {
 
   /**
-   * That on a figure.
+   * Judges one metric.
    *
-   * @param p how likely any difference as large is by chance, among all that are judged together
-   * @param unknown what to say where there is no interval
+   * @param p the p-value, adjusted for multiple comparisons
+   * @param unknown the reason to report if there is no interval
    */
   static Decision on(Candidate candidate, double p, String unknown) {
     double limit = 1 + candidate.tolerance();

@@ -9,18 +9,17 @@ import org.etcdbench.report.stats.StepDown;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Figures of runs that took turns, judged together, so that the more of them there are, the surer
- * each must be. See {@code docs/reference/method.md}.
+ * Judges the metrics of interleaved runs jointly, correcting for multiple comparisons. See {@code
+ * docs/reference/method.md}.
  */
 public final class Family {
   private final List<Candidate> candidates;
 
-  /** Of these figures. */
   public Family(List<Candidate> candidates) {
     this.candidates = List.copyOf(candidates);
   }
 
-  /** Judges each of them, in their order. */
+  /** Returns a verdict for each candidate, in order. */
   public List<GatedFigure> judge() {
     double[] adjusted = StepDown.adjusted(candidates.stream().map(Candidate::scores).toList());
     List<GatedFigure> figures = new ArrayList<>();
@@ -41,7 +40,7 @@ public final class Family {
             candidate, p, decision.verdict(), decision.reason(), null, visible(candidate));
   }
 
-  /** Null where no change at all could be told from chance, or it is not known how runs differ. */
+  /** The minimum detectable change; null if there are too few runs or their variance is unknown. */
   private @Nullable Double visible(Candidate candidate) {
     boolean none = candidate.leastP() * groups() > GateRules.ALPHA;
     return none || Double.isNaN(candidate.cv())
@@ -69,10 +68,7 @@ public final class Family {
         visible(candidate));
   }
 
-  /**
-   * Why there is a figure whose difference could not be told from chance however large it were, and
-   * what to do; empty if there is none.
-   */
+  /** Advice for when a metric has too few runs to ever reach significance; otherwise empty. */
   public Optional<String> hopeless() {
     return candidates.stream()
         .max(Comparator.comparingDouble(Candidate::leastP))
@@ -80,7 +76,7 @@ public final class Family {
         .map(this::hopeless);
   }
 
-  /** Of figures that share their runs, a large enough difference is found however many they are. */
+  /** The number of groups of metrics that share runs, which bounds the p-value correction. */
   private int groups() {
     return StepDown.groups(candidates.stream().map(Candidate::scores).toList());
   }
@@ -100,7 +96,7 @@ public final class Family {
         + lacking(base, runs, needed);
   }
 
-  /** Which side it is that has too few; nothing if both have as many. */
+  /** Names the sides with too few runs; empty if both have the same number. */
   private static String lacking(int base, int runs, int needed) {
     if (base == runs) {
       return "";

@@ -18,9 +18,9 @@ import org.etcdbench.report.stats.RunScores;
 import org.etcdbench.report.stats.Sample;
 
 /**
- * Rows held against others by their runs: first whether that can be done, then the decision. It
- * takes the runs for independent draws, which they are where the two sides took turns in one start
- * of the program. Results of two starts are for {@link ResultGate}.
+ * Checks that two results are comparable, then compares them run by run. Runs are treated as
+ * independent samples, which holds if both sides were interleaved in one invocation. Use {@link
+ * ResultGate} for results from separate invocations.
  */
 public final class Gate {
   private final BenchResult baseline;
@@ -29,9 +29,9 @@ public final class Gate {
   private final Comparison comparison;
 
   /**
-   * Of these rows.
+   * Creates a gate for the matching rows.
    *
-   * @param rows all if there are none
+   * @param rows the rows to check; empty for all
    * @throws IllegalArgumentException if a pattern matches no row
    */
   public Gate(BenchResult baseline, BenchResult result, GateRules rules, List<RowPattern> rows) {
@@ -69,12 +69,12 @@ public final class Gate {
                 .judge());
   }
 
-  /** Whether the two may be held against each other, and what else differs. */
+  /** Whether the two results are comparable, and how their environments differ. */
   public Comparability comparability() {
     return new Comparability(List.of(baseline, result), comparison);
   }
 
-  /** Why the result must not be judged, a sentence each: it would otherwise pass unseen. */
+  /** The reasons why the result cannot be judged and must not pass; empty if it is valid. */
   public List<String> invalid() {
     Set<String> reasons = new LinkedHashSet<>();
     if (result.status() != BenchResult.Status.COMPLETE) {
@@ -93,7 +93,7 @@ public final class Gate {
     return List.copyOf(reasons);
   }
 
-  /** Why nothing can be held against the baseline, a sentence each. */
+  /** The reasons why the baseline is unusable; empty if it is usable. */
   public List<String> invalidBaseline() {
     Set<String> reasons = new LinkedHashSet<>();
     if (baseline.status() != BenchResult.Status.COMPLETE) {
@@ -113,22 +113,19 @@ public final class Gate {
     return List.copyOf(reasons);
   }
 
-  /** What the result is held against. */
   BenchResult baseline() {
     return baseline;
   }
 
-  /** The rows that are set against each other. */
   Comparison comparison() {
     return comparison;
   }
 
-  /** The groups' labels. */
   static List<String> labels(List<Comparison.Group> groups) {
     return groups.stream().map(Comparison.Group::label).toList();
   }
 
-  /** The rows of a group that are from the baseline, 0, or from the result, 1. */
+  /** The rows of a group from one source: 0 for the baseline, 1 for the result. */
   static List<Comparison.Row> of(Comparison.Group group, int source) {
     return group.rows().stream().filter(row -> row.source() == source).toList();
   }
@@ -161,10 +158,7 @@ public final class Gate {
     return lacks;
   }
 
-  /**
-   * The decision; only where neither {@link #invalid} nor {@link #invalidBaseline} has a reason not
-   * to.
-   */
+  /** Judges the result. {@link #invalid} and {@link #invalidBaseline} must both be empty. */
   public GateReport judge() {
     List<Candidate> candidates = new ArrayList<>();
     List<GatedErrors> errors = new ArrayList<>();
@@ -203,7 +197,7 @@ public final class Gate {
         rules.tolerances().of(metric));
   }
 
-  /** Rows of the same repetitions share their runs, whatever is looked at. */
+  /** Keys the scores by run number, so that metrics from the same runs form one group. */
   private static RunScores scores(Metric metric, ScenarioResult base, ScenarioResult other) {
     return new RunScores(
         List.of(numbers(base), numbers(other)),
@@ -215,7 +209,7 @@ public final class Gate {
     return row.measuredRuns().stream().map(RunResult::run).toList();
   }
 
-  /** Both sides' deviation of runs ÷ mean, as the root of the mean of squares. */
+  /** The root mean square of both sides' coefficients of variation. */
   private static double cv(Metric metric, ScenarioResult base, ScenarioResult other) {
     double a = cv(metric.overRuns(base));
     double b = cv(metric.overRuns(other));

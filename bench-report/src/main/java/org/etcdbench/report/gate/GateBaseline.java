@@ -6,13 +6,13 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSummary;
 
 /**
- * What a result is held against.
+ * The earlier results that a result is compared with.
  *
- * @param results at least one; the oldest first
- * @param others of the same circumstances, if the results are too few to tell how much results
- *     differ from each other; may be empty
- * @param history of the same folder, in which changes are looked for after which the baseline
- *     begins anew; empty if it was chosen by hand and stays as it is
+ * @param results at least one, oldest first
+ * @param others further results from the same environment, used to estimate variation if {@code
+ *     results} has too few; may be empty
+ * @param history the results to search for change points, after which the baseline restarts; empty
+ *     if the user chose a fixed baseline
  */
 public record GateBaseline(
     List<BenchResult> results, List<BenchResult> others, List<ResultSummary> history) {
@@ -27,12 +27,11 @@ public record GateBaseline(
     }
   }
 
-  /** These results alone. */
+  /** Creates a fixed baseline from these results. */
   public static GateBaseline of(BenchResult... results) {
     return new GateBaseline(List.of(results), List.of(), List.of());
   }
 
-  /** The newest of the results. */
   public BenchResult newest() {
     return results.get(results.size() - 1);
   }

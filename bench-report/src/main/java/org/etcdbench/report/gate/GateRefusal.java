@@ -4,13 +4,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Why nothing is decided on a result.
+ * Explains why the gate could not judge a result.
  *
- * @param result its id
- * @param profile the name of its profile
- * @param kind what it is that stands in the way
- * @param what the same in a few words
- * @param reasons a sentence each, at least one
+ * @param result the result ID
+ * @param profile the profile name
+ * @param what a short description of the problem
+ * @param reasons at least one sentence
  */
 public record GateRefusal(
     String result, String profile, Kind kind, String what, List<String> reasons) {
@@ -26,11 +25,11 @@ public record GateRefusal(
     }
   }
 
-  /** What can stand in the way of a decision. */
+  /** The kind of problem that prevents a decision. */
   public enum Kind {
-    /** There is no baseline, or none that the result may be held against. */
+    /** There is no comparable baseline. */
     NOT_COMPARABLE,
-    /** The result itself must not be used. */
+    /** The result is invalid. */
     INVALID
   }
 }

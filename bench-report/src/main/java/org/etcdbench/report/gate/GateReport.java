@@ -6,18 +6,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decision on a result.
+ * The gate's decision on a result.
  *
- * @param baseline id of the result that it is held against, the newest of several
- * @param result its id
- * @param profile the name of its profile
- * @param rules that it is held to
- * @param figures row by row, metric by metric
- * @param errors row by row
- * @param hint why a difference, however large, could not be told from chance, and what to do; null
- *     where any could
- * @param notGated labels of rows that only the result has
- * @param baselines ids of all results that it is held against, the oldest first
+ * @param baseline the ID of the newest baseline result
+ * @param result the ID of the judged result
+ * @param profile the profile name
+ * @param figures the verdicts, ordered by row and then by metric
+ * @param errors the error rate of each row
+ * @param hint advice if there is too little data to detect any difference; otherwise null
+ * @param notGated the labels of rows that the baseline lacks
+ * @param baselines the IDs of all baseline results, oldest first
  */
 public record GateReport(
     String baseline,
@@ -41,7 +39,7 @@ public record GateReport(
     baselines = List.copyOf(baselines);
   }
 
-  /** One on a result that is held against a single other. */
+  /** Creates a report with a single baseline result. */
   public GateReport(
       String baseline,
       String result,
@@ -55,8 +53,8 @@ public record GateReport(
   }
 
   /**
-   * A regression if there is any, or a row with more errors than may be; else inconclusive if
-   * anything is, or if a metric is withheld; else a pass.
+   * The overall verdict. It is a regression if any metric regressed or an error rate exceeds its
+   * limit. Otherwise it is inconclusive if any check is inconclusive or a metric is withheld.
    */
   public GateVerdict verdict() {
     for (GateVerdict verdict : List.of(GateVerdict.REGRESSION, GateVerdict.INCONCLUSIVE)) {
@@ -69,7 +67,7 @@ public record GateReport(
         : GateVerdict.INCONCLUSIVE;
   }
 
-  /** Of how many rows the errors have this verdict. */
+  /** The number of rows whose error rate has this verdict. */
   public long rows(GateVerdict verdict) {
     return errors.stream().filter(of -> of.verdict() == verdict).count();
   }
@@ -80,17 +78,14 @@ public record GateReport(
   }
 
   /**
-   * Whether it is inconclusive because there were too few runs for so many figures, however large a
-   * difference were: then it is no pass, whatever else is asked for.
+   * Whether the verdict is inconclusive because there is too little data to detect any difference.
+   * No option turns such a verdict into a pass.
    */
   public boolean blind() {
     return hint != null && verdict() == GateVerdict.INCONCLUSIVE;
   }
 
-  /**
-   * Why a difference, however large, could not be told from chance, and what to do; empty where any
-   * could.
-   */
+  /** Advice if there is too little data to detect any difference; otherwise empty. */
   public Optional<String> advice() {
     return Optional.ofNullable(hint);
   }

@@ -6,26 +6,23 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
 /**
- * What is gated, and how strictly.
+ * The metrics and limits that the gate checks.
  *
- * @param metrics of each row, at least one; each has a good and a bad direction
- * @param tolerances how much worse each may be; none of a metric that is not gated
- * @param maxErrorRate share of requests that may fail, 0..1: 0.001 is 0.1 %
+ * @param metrics at least one; each must define whether higher or lower is better
+ * @param tolerances the allowed degradation; may name only checked metrics
+ * @param maxErrorRate the fraction of requests that may fail: 0.001 is 0.1%
  */
 public record GateRules(List<Metric> metrics, Tolerances tolerances, double maxErrorRate) {
-  /** What is gated unless something else is asked for. */
   public static final List<Metric> DEFAULT_METRICS = List.of(Metrics.QPS, Metrics.LATENCY_P99);
 
-  /** What may fail unless something else is asked for. */
   public static final double DEFAULT_MAX_ERROR_RATE = 0.001;
 
-  /** The risk that anything at all is called a regression that is none. */
+  /** The family-wise significance level for interleaved runs. */
   static final double ALPHA = 0.05;
 
-  /** The same of a result among others; half of it is on the bad side. */
+  /** The two-sided, family-wise significance level for comparisons with earlier results. */
   static final double ALPHA_OF_RESULTS = 0.02;
 
-  /** Checks them. */
   public GateRules {
     metrics = List.copyOf(metrics);
     Objects.requireNonNull(tolerances, "tolerances is null");

@@ -1,14 +1,14 @@
 package org.etcdbench.report.gate;
 
-/** What is said of a figure, or of all of them. */
+/** The verdict on one metric or on a whole result. */
 public enum GateVerdict {
-  /** It is not worse by more than is tolerated, as far as runs can tell. */
+  /** The interval excludes any degradation beyond the tolerance. */
   PASS("pass"),
-  /** It is better by more than is tolerated, and that is no chance. */
+  /** Significantly better, by more than the tolerance. */
   IMPROVEMENT("improvement"),
-  /** It may be worse by more than is tolerated, and it may not. */
+  /** A degradation beyond the tolerance is neither shown nor ruled out. */
   INCONCLUSIVE("inconclusive"),
-  /** It is worse by more than is tolerated, and that is no chance. */
+  /** Significantly worse, by more than the tolerance. */
   REGRESSION("REGRESSION");
 
   private final String label;
@@ -17,7 +17,7 @@ public enum GateVerdict {
     this.label = label;
   }
 
-  /** As tables print it. */
+  /** The name shown in tables. */
   public String label() {
     return label;
   }

@@ -6,13 +6,10 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.metric.Measured;
 
 /**
- * The failed requests of a row, held against a limit: not against those of the baseline, which are
- * there for the reader.
+ * A row's error rate, checked against a fixed limit. All rates are fractions from 0 to 1.
  *
- * @param row whose requests they are
- * @param baseRate share of the baseline's requests that failed, 0..1; NaN if it is not known
- * @param rate share of the result's, likewise
- * @param limit share that may
+ * @param baseRate the baseline's error rate, for information only; NaN if unknown
+ * @param rate the result's error rate; NaN if unknown
  */
 public record GatedErrors(GatedRow row, double baseRate, double rate, double limit) {
 
@@ -24,12 +21,12 @@ public record GatedErrors(GatedRow row, double baseRate, double rate, double lim
     return new GatedErrors(row, rate(Measured.of(base)), rate(Measured.of(other)), limit);
   }
 
-  /** None of however many is a share that is known. */
+  /** Zero errors give a rate of 0 even if the request count is unknown. */
   private static double rate(Measured row) {
     return row.errors() == 0 && row.requests() != 0 ? 0 : row.errors() / row.requests();
   }
 
-  /** Whether more failed than may; what is not known is no pass. */
+  /** A regression if the rate exceeds the limit, and inconclusive if the rate is unknown. */
   public GateVerdict verdict() {
     if (Double.isNaN(rate)) {
       return GateVerdict.INCONCLUSIVE;

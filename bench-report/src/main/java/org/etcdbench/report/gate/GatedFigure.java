@@ -5,16 +5,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A figure that was judged.
+ * One metric of one test, with its verdict.
  *
- * @param candidate what was judged
- * @param adjustedP how likely any difference as large is by chance alone, among all figures that
- *     were judged together ({@link org.etcdbench.report.stats.StepDown})
- * @param verdict on it
- * @param reason of the verdict, a few words
- * @param advice how many runs would tell more; null where the verdict needs no more
- * @param visibleChange the least change that would be told from chance in four cases of five: 0.07
- *     is 1.07 times as much; null where that is not known
+ * @param adjustedP the p-value, adjusted for multiple comparisons ({@link
+ *     org.etcdbench.report.stats.StepDown})
+ * @param reason a short phrase that explains the verdict
+ * @param advice the runs needed for a conclusive verdict; null if no more are needed
+ * @param visibleChange the smallest change detectable with 80% power, where 0.07 is a factor of
+ *     1.07; null if unknown
  */
 public record GatedFigure(
     Candidate candidate,
@@ -30,7 +28,7 @@ public record GatedFigure(
     Objects.requireNonNull(reason, "reason is null");
   }
 
-  /** One of which it is not known how large a change would have to be. */
+  /** Creates a figure whose minimum detectable change is unknown. */
   public GatedFigure(
       Candidate candidate,
       double adjustedP,
@@ -40,12 +38,12 @@ public record GatedFigure(
     this(candidate, adjustedP, verdict, reason, advice, null);
   }
 
-  /** The least change that would be told from chance in four cases of five; empty if unknown. */
+  /** The smallest change detectable with 80% power; empty if unknown. */
   public Optional<Double> visible() {
     return Optional.ofNullable(visibleChange);
   }
 
-  /** How many runs would tell more; empty where the verdict needs no more. */
+  /** The runs needed for a conclusive verdict; empty if no more are needed. */
   public Optional<RunsAdvice> runsNeeded() {
     return Optional.ofNullable(advice);
   }

@@ -11,15 +11,14 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 
 /**
- * The names of a row.
+ * A test that the gate checks.
  *
- * @param label as short as tells it from the other rows of the two results
- * @param lasting names every key, so that it is the same whatever else was measured: for those who
- *     keep a history by name
- * @param throttled whether its latency includes pauses imposed by a CPU quota
- * @param skipped metrics that were not checked, because a run had too few requests for them
- * @param withheld metrics that were not checked, because delays of the load generator distorted
- *     them
+ * @param label the shortest name that is unique within the two results
+ * @param lasting a name with every scenario key, stable across results, for tools that track
+ *     history by name
+ * @param throttled whether the latency includes pauses imposed by a CPU quota
+ * @param skipped metrics not checked because a run had too few requests
+ * @param withheld metrics not checked because load generator delays distorted them
  */
 public record GatedRow(
     String label, String lasting, boolean throttled, List<Metric> skipped, List<Metric> withheld) {
@@ -35,7 +34,7 @@ public record GatedRow(
     this(label, lasting, throttled, skipped, List.of());
   }
 
-  /** Of a row that was not throttled and has every metric. */
+  /** Creates a row that was not throttled and has every metric. */
   public GatedRow(String label, String lasting) {
     this(label, lasting, false, List.of());
   }
@@ -63,7 +62,7 @@ public record GatedRow(
         && Measured.runs(row).stream().anyMatch(run -> Double.isNaN(metric.ifSupported(run)));
   }
 
-  /** Those of the metrics that are checked. */
+  /** The given metrics that are neither skipped nor withheld. */
   Stream<Metric> checked(List<Metric> metrics) {
     return metrics.stream()
         .filter(metric -> !skipped.contains(metric) && !withheld.contains(metric));

@@ -19,16 +19,15 @@ import org.etcdbench.report.trend.TrendMetric;
 import org.etcdbench.report.trend.TrendSeries;
 import org.etcdbench.report.trend.TrendSettings;
 
-/** Since when figures have stood where they stand: since their latest confirmed change. */
+/** Finds the time of each metric's latest confirmed change. */
 final class NewLevels {
   private record Of(List<Optional<String>> keys, String metric) {}
 
   private final Map<Of, Instant> since = new LinkedHashMap<>();
 
   /**
-   * Of the results in a folder that were measured where this one was.
-   *
-   * @param metrics that are gated; one that no trend can be made of has no changes
+   * Analyzes the earlier results from the same test bed as {@code result}. Metrics that do not
+   * support trends are treated as unchanged.
    */
   NewLevels(List<ResultSummary> history, BenchResult result, List<Metric> metrics) {
     TestBed bed = TestBed.of(ResultSummary.of(result));
@@ -60,7 +59,7 @@ final class NewLevels {
                 series.points().get(of.index()).startedAt()));
   }
 
-  /** Since when; the beginning of time if nothing changed. */
+  /** The time of the latest confirmed change, or {@link Instant#MIN} if there is none. */
   Instant since(Scenario row, Metric metric) {
     return since.getOrDefault(new Of(keys(row), metric.name()), Instant.MIN);
   }

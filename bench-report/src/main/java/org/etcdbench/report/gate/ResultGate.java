@@ -23,11 +23,11 @@ import org.etcdbench.report.stats.RunScores;
 import org.etcdbench.report.stats.StartSpread;
 
 /**
- * A result held against earlier ones, of which each is one draw: first whether that can be done,
- * then the decision. It is worse only if it lies beyond what results differ by anyway; the scatter
- * of the runs within one says nothing of that, for they share the start of the program, the hour
- * and the neighbours. Results that took turns share all that, and are compared by their runs, as
- * {@link Gate} does it.
+ * Compares a result with earlier results, treating each result as one sample.
+ *
+ * <p>A regression must exceed the usual variation between results. Variation between runs
+ * underestimates that, because the runs of a result share a process, a time of day and background
+ * load. Interleaved results share these too, so {@link Gate} compares them by their runs.
  */
 public final class ResultGate {
   private final GateBaseline baseline;
@@ -38,10 +38,10 @@ public final class ResultGate {
   private final NewLevels levels;
 
   /**
-   * Of these rows.
+   * Creates a gate for the matching rows.
    *
-   * @param spreads how much results differ, as far as that need not be measured
-   * @param rows all if there are none
+   * @param spreads the variation between results, where the user specified it
+   * @param rows the rows to check; empty for all
    * @throws IllegalArgumentException if a pattern matches no row
    */
   public ResultGate(
@@ -58,10 +58,7 @@ public final class ResultGate {
     this.levels = new NewLevels(baseline.history(), result, rules.metrics());
   }
 
-  /**
-   * That the result is good and yet lacks tests of the baseline, for it was made by another
-   * profile; empty if not.
-   */
+  /** A message if a valid result lacks baseline tests because its profile differs; else empty. */
   public List<String> ofAnotherProfile() {
     String before = baseline.newest().profile().name();
     boolean another = !before.equals(result.profile().name());
@@ -78,14 +75,12 @@ public final class ResultGate {
         : List.of();
   }
 
-  /** Why the result must not be judged, a sentence each: it would otherwise pass unseen. */
+  /** The reasons why the result cannot be judged and must not pass; empty if it is valid. */
   public List<String> invalid() {
     return newest().invalid();
   }
 
-  /**
-   * Why nothing can be held against the baseline, a sentence each: none of its results can be used.
-   */
+  /** The reasons why no baseline result is usable; empty if at least one is. */
   public List<String> invalidBaseline() {
     return usable().isEmpty() ? newest().invalidBaseline() : List.of();
   }
@@ -98,8 +93,8 @@ public final class ResultGate {
   }
 
   /**
-   * Why the results may not be set against each other, a sentence for each thing. Clusters that
-   * took turns differ on purpose.
+   * The differences that make the results incomparable. Empty for interleaved results, which differ
+   * on purpose.
    */
   public List<String> mismatches() {
     return tookTurns() ? List.of() : differences();
@@ -115,7 +110,7 @@ public final class ResultGate {
     return List.copyOf(all);
   }
 
-  /** What else differs between the newest of the baseline and the result, a sentence each. */
+  /** Differences from the newest baseline result that do not prevent a comparison. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(tookTurns() ? differences() : List.of());
     notes.addAll(newest().comparability().notes());
@@ -126,13 +121,13 @@ public final class ResultGate {
     return pairs.get(pairs.size() - 1);
   }
 
-  /** A figure, and the earlier results that it is held against. */
+  /** One metric of one test, with the results that form its baseline. */
   private record Figure(GatedRow row, ScenarioResult now, Metric metric, List<BenchResult> before) {
     List<List<Double>> scores() {
       return ResultGate.scores(before, now, metric);
     }
 
-    /** Its typical value before. */
+    /** The geometric mean over the baseline results. */
     double base() {
       return Math.exp(
           before.stream()
@@ -143,10 +138,7 @@ public final class ResultGate {
     }
   }
 
-  /**
-   * The decision; only where neither {@link #invalid} nor {@link #invalidBaseline} has a reason not
-   * to.
-   */
+  /** Judges the result. {@link #invalid} and {@link #invalidBaseline} must both be empty. */
   public GateReport judge() {
     if (tookTurns()) {
       return newest().judge();
@@ -179,7 +171,7 @@ public final class ResultGate {
         baselines);
   }
 
-  /** Only what came after the latest change of the figure says where it stands. */
+  /** Limits the baseline to the results since the metric's latest confirmed change. */
   private Figure figure(GatedRow row, ScenarioResult now, Metric metric) {
     Instant since = levels.since(now.scenario(), metric);
     List<BenchResult> usable = with(now, metric, usable());
@@ -249,7 +241,7 @@ public final class ResultGate {
             scores(of, figure.now(), figure.metric()).stream().map(Prediction::level).toList());
   }
 
-  /** Those of the baseline, and the others beside them. */
+  /** The usable baseline results, plus the others from the same environment. */
   private List<BenchResult> withOthers() {
     Map<String, BenchResult> all = new LinkedHashMap<>();
     usable().forEach(of -> all.put(of.id(), of));
@@ -257,7 +249,7 @@ public final class ResultGate {
     return List.copyOf(all.values());
   }
 
-  /** Those of the results in which all runs of this row have the metric. */
+  /** The results in which every run of this row has the metric. */
   private static List<BenchResult> with(
       ScenarioResult row, Metric metric, List<BenchResult> results) {
     return results.stream()
@@ -284,7 +276,7 @@ public final class ResultGate {
     return of.scenarios().stream().filter(other -> other.keys().equals(row.keys())).findFirst();
   }
 
-  /** What is to be done where a difference, however large, cannot be told from another start's. */
+  /** Advice if there are too few results to estimate the variation between restarts. */
   private static Optional<String> hint(List<Prediction> predictions) {
     return predictions.stream()
         .map(Prediction::spread)

@@ -1,15 +1,15 @@
 package org.etcdbench.report.gate;
 
 /**
- * How many runs it takes to tell a change as large as the tolerance from chance in four cases of
- * five. That its estimate then lies beyond the tolerance, as a regression's must, is not said.
+ * The runs needed to detect a change as large as the tolerance with 80% power. A regression also
+ * needs an estimate beyond the tolerance, which this count does not guarantee.
  *
- * @param perSide runs a side, at least 1
- * @param leastOnly whether how much runs differ is not known, so that this is only the fewest with
- *     which any change at all can be told
+ * @param perSide runs per side, at least 1
+ * @param leastOnly whether the variance is unknown, so that the count is only the minimum for any
+ *     significant result
  */
 public record RunsAdvice(int perSide, boolean leastOnly) {
-  /** Nobody measures more: longer or quieter runs differ less. */
+  /** The largest practical run count. Beyond it, longer or quieter runs help more. */
   public static final int MOST = 100;
 
   public RunsAdvice {
@@ -18,7 +18,7 @@ public record RunsAdvice(int perSide, boolean leastOnly) {
     }
   }
 
-  /** Whether these are more than anybody should measure. */
+  /** Whether the run count is impractically large. */
   public boolean tooMany() {
     return perSide > MOST;
   }

@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import org.etcdbench.report.metric.Metrics;
 
 /**
- * Shares as people write them: one for all metrics, and others for some.
+ * A default percentage and per-metric overrides, stored as fractions.
  *
- * @param usual that for all; empty if there is none
- * @param byMetric others, by the names of metrics
+ * @param usual the default; empty if not given
+ * @param byMetric overrides by metric name
  */
 record Shares(OptionalDouble usual, Map<String, Double> byMetric) {
   private static final double PERCENT = 100;
@@ -24,11 +24,10 @@ record Shares(OptionalDouble usual, Map<String, Double> byMetric) {
   }
 
   /**
-   * Reads them.
+   * Parses values such as {@code 5%} and {@code latency.p99=10%}.
    *
-   * @param texts each a share such as {@code 5%}, or one for a metric: {@code latency.p99=10%}
-   * @param noun what they are called
-   * @throws IllegalArgumentException if one is neither, or comes twice
+   * @param noun the plural name of the values, for error messages
+   * @throws IllegalArgumentException if a value is malformed or duplicated
    */
   static Shares parse(List<String> texts, String noun) {
     OptionalDouble usual = OptionalDouble.empty();

@@ -9,14 +9,14 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.StartSpread;
 
 /**
- * How much figures differ from result to result, as far as somebody says so; of others it is
- * measured.
+ * The variation between results, as specified by the user. Unspecified values are estimated from
+ * earlier results.
  *
- * @param usual standard deviation ÷ mean of any figure: 0.06 is 6 %; empty if it is to be measured
- * @param byMetric of some, by the names of metrics
+ * @param usual the default coefficient of variation, where 0.06 is 6%; empty to estimate it
+ * @param byMetric overrides by metric name
  */
 public record StartSpreads(OptionalDouble usual, Map<String, Double> byMetric) {
-  /** All are measured. */
+  /** Estimates the variation of every metric from earlier results. */
   public static final StartSpreads MEASURED = new StartSpreads(OptionalDouble.empty(), Map.of());
 
   public StartSpreads {
@@ -27,17 +27,16 @@ public record StartSpreads(OptionalDouble usual, Map<String, Double> byMetric) {
   }
 
   /**
-   * Reads them.
+   * Parses values such as {@code 6%} and {@code latency.p99=15%}.
    *
-   * @param texts each a share such as {@code 6%}, or one for a metric: {@code latency.p99=15%}
-   * @throws IllegalArgumentException if one is neither, is 0, or comes twice
+   * @throws IllegalArgumentException if a value is malformed, zero or duplicated
    */
   public static StartSpreads parse(List<String> texts) {
     Shares shares = Shares.parse(texts, "spreads");
     return new StartSpreads(shares.usual(), shares.byMetric());
   }
 
-  /** What is said of a metric; empty if it is to be measured. */
+  /** The specified variation of a metric; empty if it must be estimated. */
   Optional<StartSpread> of(Metric metric) {
     Double own = byMetric.get(metric.name());
     return own != null

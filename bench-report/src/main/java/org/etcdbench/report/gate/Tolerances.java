@@ -5,14 +5,12 @@ import java.util.Map;
 import org.etcdbench.report.metric.Metric;
 
 /**
- * How much worse a figure may be.
+ * The degradation that the gate allows for each metric.
  *
- * @param usual share by which any may be: 0.05 is 5 %, so 1.05 times the latency, or the throughput
- *     ÷ 1.05; above 0, at most 10
- * @param byMetric other shares, by the names of metrics
+ * @param usual the default, above 0 and at most 10: 0.05 allows latency × 1.05 or throughput ÷ 1.05
+ * @param byMetric overrides by metric name
  */
 public record Tolerances(double usual, Map<String, Double> byMetric) {
-  /** What is tolerated unless something else is asked for. */
   public static final double DEFAULT = 0.05;
 
   private static final double MOST = 10;
@@ -32,10 +30,9 @@ public record Tolerances(double usual, Map<String, Double> byMetric) {
   }
 
   /**
-   * Reads them.
+   * Parses values such as {@code 5%} and {@code latency.p99=10%}.
    *
-   * @param texts each a share such as {@code 5%}, or one for a metric: {@code latency.p99=10%}
-   * @throws IllegalArgumentException if one is neither, is out of bounds, or comes twice
+   * @throws IllegalArgumentException if a value is malformed, out of range or duplicated
    */
   public static Tolerances parse(List<String> texts) {
     Shares shares = Shares.parse(texts, "tolerances");
@@ -43,10 +40,9 @@ public record Tolerances(double usual, Map<String, Double> byMetric) {
   }
 
   /**
-   * The same, if all that have a share of their own are gated: else it would have no effect, and
-   * nobody would know.
+   * Returns this instance after checking that no override would be silently ignored.
    *
-   * @throws IllegalArgumentException naming one that is not
+   * @throws IllegalArgumentException if an override names a metric that is not in {@code metrics}
    */
   public Tolerances requireGated(List<Metric> metrics) {
     List<String> gated = metrics.stream().map(Metric::name).toList();
@@ -64,12 +60,12 @@ public record Tolerances(double usual, Map<String, Double> byMetric) {
     return this;
   }
 
-  /** The share by which this metric may be worse. */
+  /** The fraction by which this metric may degrade. */
   public double of(Metric metric) {
     return byMetric.getOrDefault(metric.name(), usual);
   }
 
-  /** The ratio at which the tolerance of this metric ends: below 1 where more is better. */
+  /** The worst tolerated ratio to the baseline; below 1 if higher is better. */
   public double ratioLimit(Metric metric) {
     double factor = 1 + of(metric);
     return metric.better() == Metric.Better.HIGHER ? 1 / factor : factor;

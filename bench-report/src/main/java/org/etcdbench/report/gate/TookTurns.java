@@ -11,13 +11,13 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 
 /**
- * Whether the runs of two results took turns: then they share the start of the program, the hour
- * and the neighbours, and differ in nothing but what they were run for.
+ * Detects whether the runs of two results were interleaved. Such results share a process, a time of
+ * day and background load, so they differ only in the configuration under test.
  */
 final class TookTurns {
   private TookTurns() {}
 
-  /** Whether each repetition of either result was begun before the next one of both. */
+  /** Whether both results started each repetition before either started the next. */
   static boolean of(BenchResult one, BenchResult other) {
     boolean together =
         one.startedAt().isBefore(other.endedAt()) && other.startedAt().isBefore(one.endedAt());
@@ -35,7 +35,7 @@ final class TookTurns {
 
   private record Span(Instant first, Instant last) {}
 
-  /** When the runs of each repetition began, in both results. */
+  /** The first and last start time of each repetition, across the results. */
   private static List<Span> spans(BenchResult... results) {
     Map<Integer, List<Instant>> begun = new TreeMap<>();
     for (BenchResult result : results) {

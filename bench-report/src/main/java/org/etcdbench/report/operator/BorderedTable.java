@@ -5,12 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * A table as etcdctl draws it: headers in the middle, cells flush right, borders of ASCII.
- *
- * @param headers one for each column
- * @param rows each with a cell for each column
- */
+/** An etcdctl-style table, with centred headers, right-aligned cells and ASCII borders. */
 record BorderedTable(List<String> headers, List<List<String>> rows) {
 
   void write(Appendable out) throws IOException {

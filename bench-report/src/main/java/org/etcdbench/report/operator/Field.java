@@ -5,12 +5,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that is shown of each row.
+ * A column of a listing.
  *
- * @param header above its column in a table; empty if it is in JSON only
- * @param name its name in JSON
- * @param text its cell; empty if it is not known
- * @param value its value in JSON; null if it is not known
+ * @param header the table heading; empty if the field appears only in JSON
+ * @param name the JSON field name
+ * @param text returns the cell text; empty if unknown
+ * @param value returns the JSON value; null if unknown
  */
 record Field<R>(
     String header, String name, Function<R, String> text, Function<R, @Nullable Object> value) {
@@ -29,7 +29,7 @@ record Field<R>(
     return value == null ? "" : oneLine(text.apply(value));
   }
 
-  /** What members say may have several, and would break a table's. */
+  /** Removes line breaks, which member responses may contain and which would break a table. */
   static String oneLine(String text) {
     return BREAKS.matcher(text).replaceAll(" ");
   }

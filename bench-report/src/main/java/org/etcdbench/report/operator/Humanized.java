@@ -13,10 +13,7 @@ final class Humanized {
 
   private Humanized() {}
 
-  /**
-   * A size as the library go-humanize prints it: powers of 1000, rounded to a tenth, and tenths
-   * shown below ten units only.
-   */
+  /** Formats a size as go-humanize does: powers of 1000, with one decimal below 10 units. */
   static String bytes(long bytes) {
     if (bytes < TEN.intValue()) {
       return bytes + " B";

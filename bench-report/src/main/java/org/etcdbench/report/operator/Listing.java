@@ -14,10 +14,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers of one kind, a row for each, ready to be shown in any format. In JSON it is an object
- * with an array of rows; whatever is not known is null there, and an empty cell elsewhere.
+ * The output of an operator command, as rows that can be written in any format. In JSON it is an
+ * object with an array of rows. Unknown values are null in JSON and empty elsewhere.
  *
- * @param <R> what a row is made from
+ * @param <R> the row type
  */
 public final class Listing<R> {
   private static final ObjectWriter JSON = JsonMapper.builder().build().writer(printer());
@@ -44,22 +44,22 @@ public final class Listing<R> {
     this.remark = remark;
   }
 
-  /** Rows whose simple lines are their cells, separated by commas. */
+  /** Creates a listing whose simple format joins each row's cells with commas. */
   static <R> Listing<R> of(String rowsName, List<Field<R>> fields, List<R> rows) {
     return new Listing<>(
         rowsName, fields, rows, row -> String.join(", ", cells(fields, row)), Map.of(), "");
   }
 
-  /** The same with other simple lines. */
+  /** Returns a copy that uses {@code other} to print rows in the simple format. */
   Listing<R> withLines(Function<R, String> other) {
     return new Listing<>(rowsName, fields, rows, other, facts, remark);
   }
 
   /**
-   * The same with what is true of all rows.
+   * Returns a copy with information about the whole listing.
    *
-   * @param more its fields in JSON
-   * @param inWords a line below the rows; empty for none
+   * @param more top-level JSON fields
+   * @param inWords a line to print below the rows; empty for none
    */
   Listing<R> withFacts(Map<String, @Nullable Object> more, String inWords) {
     return new Listing<>(rowsName, fields, rows, line, new LinkedHashMap<>(more), inWords);
@@ -77,7 +77,6 @@ public final class Listing<R> {
     return printer;
   }
 
-  /** Shows it. */
   public void write(OperatorFormat format, Appendable out) throws IOException {
     switch (format) {
       case TABLE -> writeTable(out);
@@ -86,7 +85,7 @@ public final class Listing<R> {
     }
   }
 
-  /** Where there is no row, the remark says so in better words than an empty table. */
+  /** If there are no rows, the remark replaces the empty table. */
   private void writeTable(Appendable out) throws IOException {
     if (!rows.isEmpty() || remark.isEmpty()) {
       table().write(out);

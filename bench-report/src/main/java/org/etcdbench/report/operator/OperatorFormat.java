@@ -4,24 +4,24 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** How answers are shown. */
+/** The output formats of the operator commands. */
 public enum OperatorFormat {
-  /** For people: etcdctl's table. */
+  /** An etcdctl-style table. */
   TABLE,
-  /** For programs: a document that keeps its fields. */
+  /** JSON with stable field names. */
   JSON,
-  /** For shells: etcdctl's lines. */
+  /** Plain lines, as in etcdctl's simple format. */
   SIMPLE;
 
-  /** Its name on the command line. */
+  /** The name used on the command line. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   /**
-   * The format of this name.
+   * Returns the format with this name.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if the name is unknown
    */
   public static OperatorFormat parse(String label) {
     return Arrays.stream(values())

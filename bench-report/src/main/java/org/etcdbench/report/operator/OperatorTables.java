@@ -17,13 +17,13 @@ import org.etcdbench.core.result.member.MemberHash;
 import org.etcdbench.core.result.member.MemberHealth;
 import org.jspecify.annotations.Nullable;
 
-/** What each of the operator's commands shows: columns as etcdctl has them, and the JSON fields. */
+/** Defines the etcdctl-compatible columns and the JSON fields of each operator command. */
 public final class OperatorTables {
   private static final String MEMBERS = "members";
 
   private OperatorTables() {}
 
-  /** {@code endpoint status} of etcdctl, and the size in use behind the size. */
+  /** The columns of {@code etcdctl endpoint status}, plus the database size in use. */
   public static Listing<MemberStatus> status(List<MemberStatus> statuses) {
     return Listing.of(
         MEMBERS,
@@ -51,7 +51,7 @@ public final class OperatorTables {
     return status -> status.answered() ? value.apply(status) : null;
   }
 
-  /** {@code endpoint health} of etcdctl. */
+  /** The columns of {@code etcdctl endpoint health}. */
   public static Listing<MemberHealth> health(List<MemberHealth> members) {
     return Listing.of(
             MEMBERS,
@@ -72,7 +72,7 @@ public final class OperatorTables {
         : health.endpoint() + " is unhealthy: failed to commit proposal: " + health.error();
   }
 
-  /** {@code member list} of etcdctl. */
+  /** The columns of {@code etcdctl member list}. */
   public static Listing<MemberEntry> members(List<MemberEntry> members) {
     return Listing.of(
         MEMBERS,
@@ -89,9 +89,8 @@ public final class OperatorTables {
   /**
    * The member list of a cluster that was just started.
    *
-   * @param name how it is called
-   * @param endpoints its members' client URLs
-   * @param access the options that let a command in, by name; none if everybody is let in
+   * @param endpoints the members' client URLs
+   * @param access the TLS and authentication options needed to connect; empty if none
    */
   public static Listing<MemberEntry> up(
       String name, List<String> endpoints, Map<String, String> access, List<MemberEntry> members) {
@@ -102,7 +101,7 @@ public final class OperatorTables {
     return members(members).withFacts(facts, "");
   }
 
-  /** {@code endpoint hashkv} of etcdctl, what the hash is of, and what the hashes say. */
+  /** The columns of {@code etcdctl endpoint hashkv}, plus revisions and whether hashes match. */
   public static Listing<MemberHash> hashes(DataHashes hashes) {
     Map<String, @Nullable Object> facts = new LinkedHashMap<>();
     facts.put("revision", hashes.revision());
@@ -135,7 +134,7 @@ public final class OperatorTables {
     };
   }
 
-  /** The alarms that are raised, or, if they were disarmed, were. */
+  /** The active alarms, or those that were just disarmed. */
   public static Listing<ActiveAlarm> alarms(List<ActiveAlarm> alarms, boolean disarmed) {
     String state = disarmed ? "disarmed" : "active";
     return Listing.of(
@@ -148,7 +147,7 @@ public final class OperatorTables {
         .withFacts(Map.of(), alarms.isEmpty() ? "no active alarms" : "");
   }
 
-  /** What a defragmentation did. */
+  /** The outcome of defragmenting each member. */
   public static Listing<DefragStep> defrag(DefragReport report) {
     Map<String, @Nullable Object> facts = new LinkedHashMap<>();
     facts.put("complete", report.complete());
@@ -193,7 +192,7 @@ public final class OperatorTables {
     return new Field<>(header, name, row -> String.join(separator, texts.apply(row)), texts::apply);
   }
 
-  /** What the preflight found out about hosts. */
+  /** The host properties that the preflight collected. */
   public static Listing<HostInfo> hosts(HostSetup setup) {
     Map<String, @Nullable Object> facts = new LinkedHashMap<>();
     facts.put("differences", setup.differences());

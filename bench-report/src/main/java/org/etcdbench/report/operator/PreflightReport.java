@@ -11,11 +11,7 @@ import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What came of the checks before a measurement.
- *
- * @param checks in the order in which they are shown
- */
+/** The results of the preflight checks, in display order. */
 public record PreflightReport(List<Check> checks) {
   private static final List<Field<Check>> FIELDS =
       List.of(
@@ -34,12 +30,11 @@ public record PreflightReport(List<Check> checks) {
     checks = List.copyOf(checks);
   }
 
-  /** Whether nothing speaks against a measurement; warnings do not. */
+  /** Whether no check failed. Warnings do not count as failures. */
   public boolean fit() {
     return checks.stream().noneMatch(check -> check.verdict() == Verdict.FAIL);
   }
 
-  /** Shows it. */
   public void write(OperatorFormat format, Appendable out) throws IOException {
     if (format == OperatorFormat.TABLE) {
       writeJoinEstimate(out);
@@ -50,7 +45,7 @@ public record PreflightReport(List<Check> checks) {
     listing().write(format, out);
   }
 
-  /** Shows the answer, and the checks that were not passed. */
+  /** Writes the overall verdict and the checks that did not pass. */
   public void writeSummary(Appendable out) throws IOException {
     writeJoinEstimate(out);
     out.append(inWords()).append('\n');
@@ -61,7 +56,7 @@ public record PreflightReport(List<Check> checks) {
     }
   }
 
-  /** The check is made only on request, so it is the answer that the user is waiting for. */
+  /** The join estimate comes first, because it is made only when the user asks for it. */
   private void writeJoinEstimate(Appendable out) throws IOException {
     for (Check check : checks) {
       if (check.topic() == Check.Topic.JOIN) {

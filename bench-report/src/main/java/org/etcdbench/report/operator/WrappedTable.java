@@ -7,14 +7,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A table whose cells are sentences: flush left, without borders, and cells that are wider than
- * their column go on in the lines below.
+ * A borderless, left-aligned table that wraps long cells.
  *
- * @param headers one for each column
- * @param widest how wide each column may become, at least as its header
- * @param filler the column that may take what the others leave
- * @param total how wide all may become, with the gaps between
- * @param rows each with a cell for each column
+ * @param widest the maximum width of each column; a longer header overrides it
+ * @param filler the index of the column that takes the remaining width
+ * @param total the maximum table width, including gaps
  */
 record WrappedTable(
     List<String> headers, List<Integer> widest, int filler, int total, List<List<String>> rows) {
@@ -63,7 +60,7 @@ record WrappedTable(
     out.append(line.toString().stripTrailing()).append('\n');
   }
 
-  /** At blanks; a word that is wider than the column is cut. */
+  /** Wraps text at spaces, and splits words that are wider than the column. */
   static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();

@@ -9,8 +9,8 @@ final class ClosedQueue {
   /**
    * The mean response time.
    *
-   * @param delayMs what requests spend side by side, without queueing
-   * @param demandsMs what each needs of resources that serve one request at a time
+   * @param delayMs the time per request that involves no queueing
+   * @param demandsMs the service time at each resource that serves one request at a time
    */
   static double responseMs(int clients, double delayMs, double... demandsMs) {
     double[] queued = new double[demandsMs.length];

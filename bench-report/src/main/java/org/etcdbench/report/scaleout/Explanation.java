@@ -24,16 +24,14 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.table.PlainTable;
 
 /**
- * Which members set the write latency at each cluster size, and why it changed between sizes.
+ * Explains which members determine write latency at each cluster size, and why it changed.
  *
- * @param sizes ascending; empty if no test of writes has the metrics of all members
- * @param doubts about slowdowns that member count cannot explain, where there are no metrics; or
- *     how the members differ between results of the same size
+ * @param sizes ascending; empty if no write test has metrics from all members
+ * @param doubts notes on slowdowns that the member count cannot explain when metrics are missing,
+ *     or on how members differ between results of the same size
  */
 public record Explanation(List<Size> sizes, List<String> doubts) {
-  /**
-   * A leader's work grows with its followers; a slowdown beyond this multiple of that is doubtful.
-   */
+  /** A slowdown is suspicious if it exceeds the growth in follower count by this factor. */
   private static final double DOUBTFUL_FACTOR = 1.25;
 
   /**
@@ -42,12 +40,11 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
    * @param split the change from the smallest size; empty for that size itself
    */
   public record Size(MeasuredWrites test, Optional<LatencySplit> split) {
-    /** The cluster size. */
     public int members() {
       return test.members();
     }
 
-    /** Why writes wait for slow members, and what they would take without; empty if they do not. */
+    /** Explains how slow members delay writes, and the latency without them; empty if none do. */
     public Optional<String> cause() {
       List<QuorumRun> delayed = test.delayedRuns();
       QuorumRun run = test.typicalRun();
@@ -76,7 +73,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
                       + ".");
     }
 
-    /** What slow members would cost after a failure or an election; empty if nothing more. */
+    /** The delay that slow members would add after a failure or election; empty if none. */
     public Optional<String> risk() {
       QuorumText text = test.typicalRun().text(test.slow());
       return text.delaysWrites()
@@ -90,7 +87,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
                           + risk);
     }
 
-    /** The split as a sentence. */
+    /** A sentence that breaks the latency change down by cause. */
     public Optional<String> change() {
       String load = RowWords.of(List.of(test.row()), Set.of()).loadAlone(test.row());
       return split.map(
@@ -112,7 +109,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
     doubts = List.copyOf(doubts);
   }
 
-  /** Of a comparison of sizes or results. It is empty for other comparisons. */
+  /** Explains a comparison of sizes or results. Other comparisons get an empty explanation. */
   public static Explanation of(Comparison comparison) {
     if (comparison.key() instanceof ComparedKey.OfResult) {
       return new Explanation(
@@ -158,7 +155,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
             : groups.stream().flatMap(rows -> doubt(rows).stream()).limit(1).toList());
   }
 
-  /** Names the leaders only if slow members delayed writes, because equal members lead alike. */
+  /** Names the leaders only if slow members delayed writes; otherwise the leader is irrelevant. */
   private static List<String> betweenResults(Comparison.Group group) {
     List<String> sentences = new ArrayList<>();
     List<String> leaders = new ArrayList<>();
@@ -192,7 +189,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
         .toList();
   }
 
-  /** On one machine, all members also compete for its CPUs and disk, which no table reveals. */
+  /** Flags an unexplained slowdown, unless the members competed for one machine's resources. */
   private static Optional<String> doubt(List<ScenarioResult> rows) {
     ScenarioResult smaller = rows.get(0);
     ScenarioResult larger = rows.get(rows.size() - 1);
@@ -220,7 +217,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
             + " or are further away (etcd_network_peer_round_trip_time_seconds), and whether the leader changed.");
   }
 
-  /** By mean latency, or else by the throughput of a closed load; NaN if neither is known. */
+  /** The slowdown factor in mean latency, or else in closed-load throughput; NaN if unknown. */
   private static double slowdown(ScenarioResult smaller, ScenarioResult larger) {
     double byLatency =
         Metrics.LATENCY_MEAN.of(Measured.of(larger))
@@ -230,7 +227,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
         : Metrics.QPS.of(Measured.of(smaller)) / Metrics.QPS.of(Measured.of(larger));
   }
 
-  /** What belongs beside the headline: the largest size that slow members delay, or a doubt. */
+  /** Sentences for the summary: the largest size that slow members delay, or else the doubts. */
   public List<String> answer() {
     for (int i = sizes.size() - 1; i >= 0; i--) {
       Size size = sizes.get(i);
@@ -242,14 +239,14 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
     return doubts;
   }
 
-  /** The hidden risk of the largest size; those of the others are in their tables. */
+  /** The risk from slow members at the largest size. The tables cover the other sizes. */
   public Optional<String> risk() {
     return sizes.stream()
         .reduce((smaller, larger) -> larger)
         .flatMap(size -> size.risk().map(risk -> at(size, risk)));
   }
 
-  /** All that is known about a size, as sentences. */
+  /** The full explanation of one cluster size. */
   public static List<String> sentences(Size size) {
     List<String> sentences = new ArrayList<>();
     if (size.test().slow().isEmpty() && size.members() > 1) {

@@ -8,9 +8,8 @@ import org.etcdbench.core.result.ScenarioResult;
  * Predicted write figures for larger clusters. Only {@link Test#measuredMs} and {@link
  * Test#measuredPerSec} were measured.
  *
- * @param resultId of the result that it is based on
- * @param members the measured size
- * @param etcdVersion of the measured members
+ * @param resultId the result that the prediction is based on
+ * @param members the measured cluster size
  * @param tests at least one
  * @param remarks causes, risks and assumptions, as sentences
  */
@@ -27,10 +26,9 @@ public record Forecast(
   /**
    * One test of writes to the leader.
    *
-   * @param row as it was measured
-   * @param load such as {@code 100 clients}, with whatever else tells it from the other tests
+   * @param load a unique label, such as {@code 100 clients}
    * @param modelMs the mean latency that the model gives for the measured size
-   * @param sizes in ascending order
+   * @param sizes the predictions, in ascending order of size
    */
   public record Test(
       ScenarioResult row,

@@ -30,15 +30,15 @@ public final class Forecaster {
   /** The model must reproduce the measured latency this closely, and no interval is narrower. */
   static final double MODEL_ERROR = 0.2;
 
-  /** The members' own work for a single write, which the model leaves to the measurement. */
+  /** The allowance for members' processing time per write, which the model omits. */
   private static final double UNMODELED_MS = 1;
 
-  /** Any link between servers carries this much. */
+  /** Traffic below this many Mbit/s fits any server link, so it is not reported. */
   private static final double NOTABLE_MEGABITS = 50;
 
   private static final double BYTES_PER_MEGABIT = 1e6 / Byte.SIZE;
 
-  /** By how much the leader's work for a follower differed from what the model assumes. */
+  /** The observed relative error in the model's leader CPU cost per follower. */
   private static final double FOLLOWER_COST_ERROR = 0.6;
 
   private static final int FEWEST_RUNS_FOR_INTERVAL = 3;
@@ -342,7 +342,7 @@ public final class Forecaster {
         .map(text -> size.members() + " members: " + text);
   }
 
-  /** Where the link's speed is unknown, the reader must compare it. */
+  /** Reports the bandwidth that the leader would need, for the user to check against its link. */
   private Optional<String> linkRemark(List<Forecast.Test> predicted, int largest) {
     return IntStream.range(0, tests.size())
         .filter(

@@ -24,7 +24,7 @@ public record LatencySplit(
     double disksMs,
     OptionalDouble networkMs,
     double unexplainedMs) {
-  /** Of a smaller and a larger cluster under the same load. */
+  /** Compares a smaller and a larger cluster under the same load. */
   static LatencySplit of(MeasuredWrites smaller, MeasuredWrites larger) {
     int added = larger.members() - smaller.members();
     boolean network =

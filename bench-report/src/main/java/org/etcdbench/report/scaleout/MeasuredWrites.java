@@ -27,9 +27,7 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
    */
   static final double LEADER_SHARE_PER_FOLLOWER = 0.25;
 
-  /**
-   * A follower that uses more for each write is busy with other work, such as reads and watches.
-   */
+  /** Caps the CPU time per write. Any excess is due to other work, such as reads and watches. */
   private static final double MOST_FOLLOWER_CPU_MS = 1;
 
   public MeasuredWrites {
@@ -60,7 +58,7 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
     return row.scenario().operation() == Operation.PUT && !row.scenario().partOfAnother();
   }
 
-  /** Writes to the leader first, and of those the lightest load, which has the least queueing. */
+  /** Orders writes to the leader first, then by ascending load, since light loads queue least. */
   static Comparator<ScenarioResult> mostTellingFirst() {
     return Comparator.<ScenarioResult, Boolean>comparing(
             row -> !row.scenario().target().equals(Target.LEADER))
@@ -68,7 +66,7 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
         .thenComparingDouble(ScenarioResult::okPerSec);
   }
 
-  /** The test of a cluster size that shows its members best; empty if none does. */
+  /** The unthrottled write test that best reflects member timings; empty if there is none. */
   static Optional<MeasuredWrites> mostTelling(Stream<ScenarioResult> rows) {
     return rows.filter(MeasuredWrites::isPlainWrite)
         .sorted(mostTellingFirst())
@@ -85,7 +83,7 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
     return runs.stream().anyMatch(QuorumRun::throttled);
   }
 
-  /** A mean over the runs, weighted by their requests like the mean latency of a table. */
+  /** The mean over runs, weighted by request count like the mean latency in reports. */
   double mean(ToDoubleFunction<QuorumRun> value) {
     return runs.stream().mapToDouble(run -> run.run().ok().count() * value.applyAsDouble(run)).sum()
         / runs.stream().mapToLong(run -> run.run().ok().count()).sum();
@@ -114,8 +112,8 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
   }
 
   /**
-   * What one more member adds to a single write in CPU time: the leader's work for it, and its own
-   * if it shares the machine. Two CPUs are assumed to work on it where their number is unknown.
+   * The CPU delay that one more member adds to a write: the leader's extra work, plus the member's
+   * own if it shares the machine. Assumes two CPUs if the count is unknown.
    */
   static double cpuDelayPerMemberMs(QuorumRun run) {
     boolean shared = sharesMachine(run);

@@ -23,9 +23,9 @@ public record NewMembers(List<Candidate> candidates, OptionalDouble cpus) {
   public static final NewMembers EQUAL = new NewMembers(List.of(), OptionalDouble.empty());
 
   /**
-   * One new member. What is empty is like the median current member.
+   * One new member. Empty timings default to those of the median current member.
    *
-   * @param name empty to number it
+   * @param name empty to generate a numbered name
    */
   public record Candidate(
       Optional<String> name, OptionalDouble syncMs, OptionalDouble roundTripMs) {}
@@ -34,7 +34,7 @@ public record NewMembers(List<Candidate> candidates, OptionalDouble cpus) {
     candidates = List.copyOf(candidates);
   }
 
-  /** From lists of times. The last value of each also applies to any further member. */
+  /** Creates members from lists of times. Each list's last value applies to further members. */
   public static NewMembers of(List<Double> syncMs, List<Double> roundTripMs, OptionalDouble cpus) {
     return new NewMembers(
         IntStream.range(0, Math.max(syncMs.size(), roundTripMs.size()))
@@ -43,7 +43,7 @@ public record NewMembers(List<Candidate> candidates, OptionalDouble cpus) {
         cpus);
   }
 
-  /** These measured members, with the round trips of this instance where it has any. */
+  /** Returns the measured members, with any round-trip times of this instance as overrides. */
   public NewMembers on(List<Candidate> measured) {
     List<Double> given =
         candidates.stream().flatMap(one -> one.roundTripMs().stream().boxed()).toList();
@@ -84,7 +84,7 @@ public record NewMembers(List<Candidate> candidates, OptionalDouble cpus) {
     return current.plus(joining);
   }
 
-  /** What is assumed of them, as a sentence. */
+  /** A sentence that states the assumed timings of the new members. */
   String assumption(Quorum current, int largest) {
     List<MemberTiming> joining =
         join(current, largest).followers().subList(current.followers().size(), largest - 1);

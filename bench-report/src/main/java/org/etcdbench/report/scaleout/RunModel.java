@@ -31,7 +31,7 @@ record RunModel(
   /** Framing takes 6% of an Ethernet link. */
   private static final double USABLE_LINK_SHARE = 0.94;
 
-  /** The rest of a raft entry and its message. */
+  /** The size of a raft entry and its message, excluding the key and value. */
   private static final int ENTRY_OVERHEAD_BYTES = 60;
 
   private static final double PERCENT = 100;
@@ -83,7 +83,7 @@ record RunModel(
         .map(Map.Entry::getKey);
   }
 
-  /** What a write can queue for. */
+  /** A resource that writes can queue for. */
   enum Resource {
     LEADER_CPU,
     LEADER_LINK,
@@ -99,7 +99,7 @@ record RunModel(
             * MeasuredWrites.followerCpuMs(run);
   }
 
-  /** Of all CPUs of a machine that the members share; 0 if they do not. */
+  /** The time per write on the CPUs of a shared machine; 0 if the members do not share one. */
   private double machineMs(int members) {
     Optional<MachineUse> machine =
         run.run()
@@ -130,7 +130,7 @@ record RunModel(
     return (members - 1.0) * (data.keySizeBytes() + data.meanValueBytes() + ENTRY_OVERHEAD_BYTES);
   }
 
-  /** What a full link carried, or else what its interface reports. */
+  /** The measured throughput of a saturated link, or else the usable interface speed. */
   OptionalDouble linkBytesPerSec() {
     boolean full =
         row.foundCause().filter(cause -> cause.kind() == Cause.Kind.LEADER_LINK).isPresent();
@@ -147,7 +147,7 @@ record RunModel(
         .findFirst();
   }
 
-  /** The CPUs that the result shows the leader to have; empty if it does not. */
+  /** The number of CPUs available to the leader; empty if the result does not record it. */
   static OptionalDouble cpusOf(BenchResult result, QuorumRun run) {
     Stream<Double> ofHost =
         result

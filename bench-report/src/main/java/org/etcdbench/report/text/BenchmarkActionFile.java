@@ -9,12 +9,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What github-action-benchmark reads as {@code customBiggerIsBetter} or {@code
- * customSmallerIsBetter}: an array of figures, all of which are better in the same direction. The
- * action compares figures of one name with those of an earlier commit, and refuses a file without
- * any.
+ * An input file for github-action-benchmark's {@code customBiggerIsBetter} or {@code
+ * customSmallerIsBetter} tool. All entries must improve in the same direction. The action compares
+ * entries by name with an earlier commit, and rejects an empty file.
  *
- * @param entries in the order in which the action shows them
+ * @param entries in display order
  */
 public record BenchmarkActionFile(List<Entry> entries) {
 
@@ -25,11 +24,10 @@ public record BenchmarkActionFile(List<Entry> entries) {
   /**
    * One figure.
    *
-   * @param name must stay the same from commit to commit
-   * @param unit of the value
-   * @param value finite
-   * @param range how uncertain it is, as {@code ± 2.5} in the value's unit; null if that is unknown
-   * @param extra what else the action's chart shows of it; null for nothing
+   * @param name must be stable across commits
+   * @param value must be finite
+   * @param range the uncertainty in the value's unit, such as {@code ± 2.5}; null if unknown
+   * @param extra additional text for the chart; null for none
    */
   public record Entry(
       String name, String unit, double value, @Nullable String range, @Nullable String extra) {
@@ -42,11 +40,6 @@ public record BenchmarkActionFile(List<Entry> entries) {
     }
   }
 
-  /**
-   * Writes the array.
-   *
-   * @throws IOException if {@code out} does
-   */
   public void write(Appendable out) throws IOException {
     ArrayNode array = JsonNodeFactory.instance.arrayNode();
     for (Entry entry : entries) {

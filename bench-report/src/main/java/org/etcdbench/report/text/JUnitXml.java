@@ -20,15 +20,11 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * A test suite as JUnit's XML, which Jenkins, GitLab and others show. It keeps to what the schemas
- * of Maven's Surefire and of Jenkins' xUnit plugin have in common; these know no properties of a
- * test case, so that its figures stand in its {@code system-out}, {@code name=value} a line.
+ * A test suite in JUnit XML, limited to what the schemas of Maven Surefire and the Jenkins xUnit
+ * plugin both allow. They have no test case properties, so figures go in {@code system-out} as
+ * {@code name=value} lines.
  *
- * @param name of the suite
- * @param startedAt when it began
- * @param time how long it took
- * @param properties of the suite, in the order in which they are written
- * @param cases the test cases
+ * @param properties the suite's properties, in output order
  */
 public record JUnitXml(
     String name,
@@ -37,7 +33,7 @@ public record JUnitXml(
     Map<String, String> properties,
     List<Case> cases) {
 
-  /** In UTC, without a zone: that is how the format has it. */
+  /** The format requires timestamps without a zone, so they are in UTC. */
   private static final DateTimeFormatter TIMESTAMP =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -52,13 +48,10 @@ public record JUnitXml(
   }
 
   /**
-   * A test case. Readers keep its history by class and name.
+   * A test case. CI servers track its history by class name and name.
    *
-   * @param className its class; what stands before the last {@code .} is the package
-   * @param name what was tested
-   * @param time how long it took
-   * @param outcome how it ended
-   * @param figures by name, in the order in which they are written
+   * @param className the text before the last {@code .} is shown as the package
+   * @param figures values by name, in output order
    */
   public record Case(
       String className, String name, Duration time, Outcome outcome, Map<String, String> figures) {
@@ -73,15 +66,15 @@ public record JUnitXml(
 
   /** How a test case ended. */
   public sealed interface Outcome {
-    /** As it should. */
+    /** The test passed. */
     record Passed() implements Outcome {}
 
     /**
-     * Otherwise.
+     * The test failed.
      *
-     * @param type kind of failure, such as a finding's code
-     * @param message in one line
-     * @param text all that is known
+     * @param type the kind of failure, such as a finding code
+     * @param message a one-line summary
+     * @param text the details
      */
     record Failed(String type, String message, String text) implements Outcome {
       public Failed {
@@ -92,11 +85,11 @@ public record JUnitXml(
     }
 
     /**
-     * It could not be carried out, which is for somebody to mend.
+     * An error prevented the test from running.
      *
-     * @param type kind of error
-     * @param message in one line
-     * @param text all that is known
+     * @param type the kind of error
+     * @param message a one-line summary
+     * @param text the details
      */
     record Erred(String type, String message, String text) implements Outcome {
       public Erred {
@@ -107,9 +100,9 @@ public record JUnitXml(
     }
 
     /**
-     * Not carried out, or nothing can be said.
+     * The test was not run or was inconclusive.
      *
-     * @param message why, in one line
+     * @param message the reason, in one line
      */
     record Skipped(String message) implements Outcome {
       public Skipped {
@@ -118,15 +111,10 @@ public record JUnitXml(
     }
   }
 
-  /**
-   * Writes the document.
-   *
-   * @throws IOException if {@code out} does
-   */
   public void write(Appendable out) throws IOException {
     StringWriter text = new StringWriter();
     try {
-      // the JDK's own, whatever else there is on the class path
+      // use the JDK's implementation, regardless of the class path
       XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
       xml.writeStartDocument("UTF-8", "1.0");
       write(xml);
@@ -225,12 +213,12 @@ public record JUnitXml(
     xml.writeEndElement();
   }
 
-  /** A parser would make blanks of line breaks in attributes, too. */
+  /** Replaces line breaks and tabs with spaces, as XML parsers do in attributes. */
   private static String oneLine(String text) {
     return allowed(text).replace('\n', ' ').replace('\t', ' ');
   }
 
-  /** Without the control characters and halves of characters that XML 1.0 cannot hold. */
+  /** Removes control characters and unpaired surrogates, which XML 1.0 forbids. */
   private static String allowed(String text) {
     return text.codePoints()
         .filter(JUnitXml::isAllowed)

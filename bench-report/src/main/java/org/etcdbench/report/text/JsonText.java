@@ -13,27 +13,23 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 
-/** Prints JSON for people too: two blanks a level, one value a line. */
+/** Pretty-prints JSON, with two-space indentation and one value per line. */
 public final class JsonText {
   private static final ObjectWriter WRITER =
       JsonMapper.builder()
-          // the shortest digits on every JDK; those before 19 print some doubles with more
+          // JDKs before 19 print some doubles with extra digits; this writer never does
           .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
           .build()
           .writer(printer());
 
   private JsonText() {}
 
-  /**
-   * Writes a value and a line's end.
-   *
-   * @throws IOException if {@code out} does
-   */
+  /** Writes a value followed by a newline. */
   public static void write(JsonNode value, Appendable out) throws IOException {
     out.append(WRITER.writeValueAsString(value)).append('\n');
   }
 
-  /** The text of maps, lists and plain values, with keys in the order of the alphabet. */
+  /** Serializes maps, lists and scalars, with keys in alphabetical order. */
   public static String of(Map<String, ?> value) {
     try {
       return WRITER.with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).writeValueAsString(value)
@@ -43,7 +39,7 @@ public final class JsonText {
     }
   }
 
-  /** Any text as a string of JSON, which is one of YAML too. */
+  /** Quotes text as a JSON string, which is also valid YAML. */
   public static String quoted(String text) {
     return TextNode.valueOf(text).toString();
   }

@@ -2,14 +2,14 @@ package org.etcdbench.report.text;
 
 import java.util.regex.Pattern;
 
-/** Text as GitHub's and GitLab's Markdown has it, so that it is shown as it is. */
+/** Escapes text for GitHub and GitLab Markdown. */
 public final class Markdown {
   private static final Pattern BLANKS = Pattern.compile("\\s+");
 
-  /** What begins or ends emphasis, code, links, cells or strikethrough, and the escape itself. */
+  /** The backslash and the delimiters of emphasis, code, links, cells and strikethrough. */
   private static final Pattern MARKUP = Pattern.compile("[\\\\`*\\[\\]|~]");
 
-  /** An underscore within a word means itself. */
+  /** Matches underscores at word boundaries. Those inside a word need no escaping. */
   private static final Pattern UNDERSCORE =
       Pattern.compile("(?<![\\p{L}\\p{N}])_|_(?![\\p{L}\\p{N}])");
 
@@ -19,8 +19,8 @@ public final class Markdown {
   private Markdown() {}
 
   /**
-   * A text within a line: line breaks become blanks, nothing in it is markup or HTML. At the
-   * beginning of a line, callers must not let it look like a heading or a list.
+   * Escapes markup and HTML in inline text, and replaces line breaks with spaces. Heading and list
+   * markers at the start of a line are not escaped.
    */
   public static String escape(String text) {
     String line = BLANKS.matcher(text).replaceAll(" ").strip();
@@ -29,7 +29,7 @@ public final class Markdown {
     return UNDERSCORE.matcher(marked).replaceAll("\\\\_");
   }
 
-  /** Lines that are shown as they are, in letters of one width; they end with a line's end. */
+  /** Wraps lines in a fenced code block. The input must end with a newline. */
   public static String preformatted(String lines) {
     int longest =
         BACKTICKS.matcher(lines).results().mapToInt(run -> run.group().length()).max().orElse(0);
@@ -38,10 +38,10 @@ public final class Markdown {
   }
 
   /**
-   * Something that a reader opens if he wants to; ends with a line's end.
+   * Returns a collapsible section that ends with a newline.
    *
    * @param summary plain text
-   * @param content Markdown that ends with a line's end
+   * @param content Markdown that ends with a newline
    */
   public static String details(String summary, String content) {
     return "<details>\n<summary>" + escape(summary) + "</summary>\n\n" + content + "\n</details>\n";

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** A table in GitHub's Markdown. Cells are plain text. Built by one thread. */
+/** Builds a GitHub Markdown table from plain-text cells. Not thread-safe. */
 public final class MarkdownTable {
   private final List<Column> columns;
   private final List<Row> rows = new ArrayList<>();
 
-  /** A table with these columns, of which there is at least one. */
+  /** Creates a table with at least one column. */
   public MarkdownTable(List<Column> columns) {
     if (columns.isEmpty()) {
       throw new IllegalArgumentException("columns must not be empty");
@@ -19,34 +19,27 @@ public final class MarkdownTable {
     this.columns = List.copyOf(columns);
   }
 
-  /**
-   * A column.
-   *
-   * @param header plain text
-   * @param align where its cells stand
-   */
+  /** A column with a plain-text header. */
   public record Column(String header, Align align) {
     public Column {
       Objects.requireNonNull(header, "header is null");
       Objects.requireNonNull(align, "align is null");
     }
 
-    /** A column of texts. */
+    /** A left-aligned column. */
     public static Column text(String header) {
       return new Column(header, Align.LEFT);
     }
 
-    /** A column of figures. */
+    /** A right-aligned column. */
     public static Column figures(String header) {
       return new Column(header, Align.RIGHT);
     }
   }
 
-  /** Where the cells of a column stand. */
+  /** The alignment of a column. */
   public enum Align {
-    /** For texts. */
     LEFT(":--"),
-    /** For figures. */
     RIGHT("--:");
 
     private final String rule;
@@ -56,13 +49,10 @@ public final class MarkdownTable {
     }
   }
 
-  /** How the cells of a row look. */
+  /** The font style of a row: plain, italic or bold. */
   public enum Style {
-    /** Plainly. */
     PLAIN(""),
-    /** In italics. */
     EMPHASIZED("*"),
-    /** In bold letters. */
     STRONG("**");
 
     private final String mark;
@@ -88,11 +78,6 @@ public final class MarkdownTable {
     rows.add(new Row(style, List.copyOf(cells)));
   }
 
-  /**
-   * Writes the table.
-   *
-   * @throws IOException if {@code out} does
-   */
   public void write(Appendable out) throws IOException {
     writeLine(columns.stream().map(column -> Markdown.escape(column.header())).toList(), out);
     writeLine(columns.stream().map(column -> column.align().rule).toList(), out);

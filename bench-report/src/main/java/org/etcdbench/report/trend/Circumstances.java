@@ -14,9 +14,9 @@ import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
- * What may change under a series from point to point and so be the cause of a change.
+ * The settings and versions that may differ between points of a series and explain a change.
  *
- * @param facts what each is called, and what it was
+ * @param facts values by display name
  */
 record Circumstances(Map<String, String> facts) {
   private static final String DRIVER = "driver";
@@ -56,7 +56,7 @@ record Circumstances(Map<String, String> facts) {
     };
   }
 
-  /** What is different now, as {@code etcd 3.5.16 -> 3.5.30}. */
+  /** Describes each difference, such as {@code etcd 3.5.16 -> 3.5.30}. */
   List<String> changesTo(Circumstances now) {
     List<String> changes = new ArrayList<>();
     facts.forEach(

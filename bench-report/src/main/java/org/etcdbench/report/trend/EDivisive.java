@@ -10,9 +10,10 @@ import java.util.TreeMap;
 import org.etcdbench.report.trend.PairDistances.Candidate;
 
 /**
- * E-divisive as Hunter and Apache Otava have it (Fleming et al. 2023, doi 10.1145/3578244.3583719):
- * windows are split where the energy statistic is greatest as long as a test finds the parts to
- * differ, then the weakest points are taken away again until all that is left is strong.
+ * E-divisive change point detection, as in Hunter and Apache Otava (Fleming et al. 2023, doi
+ * 10.1145/3578244.3583719). Each window is split at the maximum of the energy statistic while the
+ * parts differ significantly. The weakest change points are then removed until all remaining ones
+ * meet the limits.
  */
 final class EDivisive {
   private final double[] series;
@@ -20,11 +21,11 @@ final class EDivisive {
   private final Significance test;
   private final Retest retest;
 
-  /** Which points are tested again when one between them is taken away. */
+  /** Which neighbours are retested after a change point is removed. */
   enum Retest {
-    /** All whose segments have become longer. */
+    /** Both neighbours, since each now borders a longer segment. */
     BOTH_NEIGHBOURS,
-    /** As Otava 1ceb1537 does it, so that its test vectors can be held against this code. */
+    /** Only the later neighbour, as in Otava 1ceb1537, to reproduce its test vectors. */
     LATER_NEIGHBOUR
   }
 
@@ -35,7 +36,7 @@ final class EDivisive {
     this.retest = retest;
   }
 
-  /** The change points of a series, in their order. */
+  /** Returns the change points of a series, in order. */
   static List<ChangePoint> find(double[] series, Limits limits, Significance test) {
     return find(series, limits, test, Retest.BOTH_NEIGHBOURS);
   }
@@ -63,7 +64,7 @@ final class EDivisive {
     return points;
   }
 
-  /** Indices with their Q̂. */
+  /** Returns the energy statistic Q̂ of each split in the window, by index. */
   private NavigableMap<Integer, Double> splitWindow(int start, int end) {
     PairDistances distances = new PairDistances(series, start, end);
     NavigableMap<Integer, Double> found = new TreeMap<>();
@@ -83,7 +84,7 @@ final class EDivisive {
     return found;
   }
 
-  /** The best candidate of all segments, the first of equals. */
+  /** The best split across all segments. Ties go to the earliest. */
   private static Optional<Candidate> best(
       PairDistances distances, NavigableMap<Integer, Double> found, int start, int end) {
     List<Integer> bounds = new ArrayList<>(found.keySet());
@@ -99,9 +100,7 @@ final class EDivisive {
     return best;
   }
 
-  /**
-   * Takes away the point of the greatest p-value, then of the least magnitude, while one is weak.
-   */
+  /** Removes change points that miss the limits: largest p-value first, then smallest change. */
   private List<ChangePoint> merge(List<ChangePoint> points) {
     while (!points.isEmpty()) {
       int weakest = first(points, Comparator.comparingDouble(p -> -p.shift().pValue()));

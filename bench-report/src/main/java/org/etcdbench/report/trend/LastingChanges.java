@@ -6,14 +6,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The change points of a series of logarithms after which a level lasted. A segment of fewer than
- * three points between others was none: it is not a change and back, and its points join what is
- * around them. Points that are like none around them are kept from the test, which one of them
- * would blind ({@link LonePoints}).
+ * Finds lasting changes in a series of logarithms. An inner segment of fewer than three points is
+ * merged into its neighbours. Outliers ({@link LonePoints}) are excluded first, because they
+ * inflate the variance and hide changes.
  */
 final class LastingChanges {
 
-  /** Points on each side of a change that it takes to confirm it. */
+  /** The number of points needed on each side to confirm a change. */
   static final int LEAST_POINTS = 3;
 
   private static final Significance TEST = new StudentT();
@@ -26,7 +25,7 @@ final class LastingChanges {
     this.limits = limits;
   }
 
-  /** The change points, in their order; those near either end may wait to be confirmed. */
+  /** Returns the change points in order. Those near either end may be unconfirmed. */
   static List<ChangePoint> find(double[] series, Limits limits) {
     int[] places = LonePoints.others(series);
     return findInAll(LonePoints.at(series, places), limits).stream()
@@ -45,7 +44,7 @@ final class LastingChanges {
     return lasting.strong(points);
   }
 
-  /** The place in the list of the first point whose segment is inner and too short. */
+  /** The list index of the first change point that starts a too-short inner segment. */
   private static Optional<Integer> tooShort(List<ChangePoint> points) {
     for (int i = 0; i + 1 < points.size(); i++) {
       if (points.get(i + 1).index() - points.get(i).index() < LEAST_POINTS) {
@@ -55,9 +54,7 @@ final class LastingChanges {
     return Optional.empty();
   }
 
-  /**
-   * Instead of both ends of a short segment the one that separates the longer ones, if any does.
-   */
+  /** Removes a short segment, keeping its more significant end if that meets the limits. */
   private List<ChangePoint> without(List<ChangePoint> points, int i) {
     int from = i == 0 ? 0 : points.get(i - 1).index();
     int to = i + 2 == points.size() ? series.length : points.get(i + 2).index();
@@ -71,7 +68,7 @@ final class LastingChanges {
     return left;
   }
 
-  /** Those that are still strong after others have gone, with what separates them now. */
+  /** Retests and removes change points until all remaining ones meet the limits. */
   private List<ChangePoint> strong(List<ChangePoint> points) {
     List<ChangePoint> left = retested(points);
     return left.size() == points.size() ? left : strong(left);

@@ -1,18 +1,17 @@
 package org.etcdbench.report.trend;
 
 /**
- * What a change must be to count.
+ * The thresholds for reporting a change.
  *
- * @param windowLength points that are looked at together, at least 2
- * @param maxPValue the p-value that it must be below, above 0 and at most 1
- * @param minMagnitude the magnitude that it must exceed, at least 0
+ * @param windowLength the number of points analyzed together, at least 2
+ * @param maxPValue the exclusive upper limit of the p-value, in (0, 1]
+ * @param minMagnitude the exclusive lower limit of the magnitude, at least 0
  */
 record Limits(int windowLength, double maxPValue, double minMagnitude) {
 
-  /** Otava's window. */
+  /** Otava's default window length. */
   static final int WINDOW_LENGTH = 50;
 
-  /** Checks the ranges. */
   Limits {
     if (windowLength < 2) {
       throw new IllegalArgumentException("windowLength must be >= 2, got: " + windowLength);
@@ -25,7 +24,7 @@ record Limits(int windowLength, double maxPValue, double minMagnitude) {
     }
   }
 
-  /** What a change must be below to be looked at again: weak points may explain strong ones. */
+  /** A looser threshold for the first pass, because weak splits can reveal strong ones. */
   double firstPassPValue() {
     if (maxPValue < 0.05) {
       return 10 * maxPValue;
@@ -33,7 +32,7 @@ record Limits(int windowLength, double maxPValue, double minMagnitude) {
     return maxPValue < 0.5 ? 2 * maxPValue : maxPValue;
   }
 
-  /** Whether a change counts. */
+  /** Whether a change is significant and large enough to report. */
   boolean accept(Shift shift) {
     return shift.pValue() < maxPValue && shift.magnitude() > minMagnitude;
   }

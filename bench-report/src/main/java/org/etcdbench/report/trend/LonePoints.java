@@ -4,19 +4,20 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The points of a series of logarithms that are like none around them, found before anything is
- * known of changes: fewer than two of the two points before and the two after are near. So three
- * alike of five in a row are a level, and one or two are not. How near is usual is taken from the
- * median distance of neighbours, which neither such a point nor a change can move. A test that took
- * them in would be blind for as long as they are in its segment.
+ * Finds outliers in a series of logarithms before change detection, where they would inflate the
+ * variance and hide changes.
+ *
+ * <p>A point is an outlier if fewer than two of its four nearest neighbours have a similar value.
+ * Three similar points out of five therefore form a level. Similarity is based on the median
+ * difference between adjacent points, which is robust to outliers and changes.
  */
 final class LonePoints {
   private static final int AROUND = 2;
 
-  /** Points around that are near, of a point that is not alone. */
+  /** The number of similar neighbours that a point needs in order not to be an outlier. */
   private static final int COMPANY = 2;
 
-  /** Of a series in which more than one point in so many is like none, all are its noise. */
+  /** If more than one point in this many is an outlier, the outliers count as normal noise. */
   private static final int ONE_IN = 5;
 
   private final double[] series;
@@ -28,11 +29,11 @@ final class LonePoints {
         IntStream.range(1, series.length)
             .mapToDouble(i -> Math.abs(series[i] - series[i - 1]))
             .toArray();
-    // the difference of two points varies by the root of 2 more than a point
+    // a difference of two points has sqrt(2) times the deviation of one point
     this.limit = Spikes.limit(Spikes.median(steps) / Math.sqrt(2));
   }
 
-  /** Of each point, whether it is one. */
+  /** Returns whether each point is an outlier. */
   static boolean[] in(double[] series) {
     boolean[] alone = new boolean[series.length];
     if (series.length < Spikes.LEAST_POINTS) {
@@ -47,13 +48,13 @@ final class LonePoints {
     return count * ONE_IN > series.length ? new boolean[series.length] : alone;
   }
 
-  /** The places of all other points. */
+  /** The indices of the points that are not outliers. */
   static int[] others(double[] series) {
     boolean[] alone = in(series);
     return IntStream.range(0, series.length).filter(i -> !alone[i]).toArray();
   }
 
-  /** The latest may be the first of a level, and the first two its last. */
+  /** Allows for missing neighbours, because a level may extend past either end of the series. */
   private boolean alone(int point) {
     int last = series.length - 1;
     int near = 0;
@@ -65,7 +66,7 @@ final class LonePoints {
     return near + toCome + gone < COMPANY;
   }
 
-  /** The values at these places. */
+  /** The values at the given indices. */
   static double[] at(double[] series, int[] places) {
     return Arrays.stream(places).mapToDouble(place -> series[place]).toArray();
   }

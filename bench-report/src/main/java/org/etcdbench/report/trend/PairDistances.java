@@ -2,17 +2,14 @@ package org.etcdbench.report.trend;
 
 import java.util.Optional;
 
-/**
- * The distances between all pairs of a window's points, summed up so that the energy statistic of
- * any split costs a constant time.
- */
+/** Cumulative pairwise distances in a window, for computing energy statistics in O(1). */
 final class PairDistances {
   private final int start;
 
   /** {@code within[a][b]} is Σ|xᵢ − xⱼ| over the pairs of points a..b−1 of the window. */
   private final double[][] within;
 
-  /** Of the points {@code series[start, end)}. */
+  /** Precomputes the distances within {@code series[start, end)}. */
   PairDistances(double[] series, int start, int end) {
     int length = end - start;
     this.start = start;
@@ -27,17 +24,16 @@ final class PairDistances {
   }
 
   /**
-   * A place at which a series may have changed.
+   * A possible change point.
    *
-   * @param index of the first point after it
-   * @param qHat the energy statistic of the best split there
+   * @param index the index of the first point after the split
+   * @param qHat the largest energy statistic at this index
    */
   record Candidate(int index, double qHat) {}
 
   /**
-   * The split of {@code series[from, to)} at τ that, with some end κ of its later part, differs
-   * most: the greatest Q̂ of Matteson and James (2014) with α = 1, the earliest of equals. Empty if
-   * there are fewer than two points.
+   * Finds the split τ of {@code series[from, to)} that maximizes Q̂ over all end points κ (Matteson
+   * and James 2014, with α = 1). Ties go to the earliest. Empty for fewer than two points.
    */
   Optional<Candidate> best(int from, int to) {
     if (to - from < 2) {
@@ -57,7 +53,7 @@ final class PairDistances {
     return Optional.of(new Candidate(bestTau, bestQHat));
   }
 
-  /** Of X = [s, τ) and Y = [τ, κ), in places of the window. */
+  /** The energy statistic of X = [s, τ) and Y = [τ, κ), with window-relative indices. */
   private double qHat(int s, int tau, int kappa) {
     double n = tau - s;
     double m = kappa - tau;

@@ -20,19 +20,19 @@ import org.etcdbench.report.metric.Metric;
 /**
  * The capacity of one test in one result.
  *
- * @param scenario the test, at the rate that holds
- * @param targets that were to be held, in words
+ * @param scenario the test at its sustained rate
+ * @param targets the targets as text
  * @param searches at least one
  */
 record SearchedCapacity(Scenario scenario, String targets, List<CapacityResult> searches) {
-  /** The highest rate that holds a target; of searches alone, so no row has it. */
+  /** The highest rate that meets the targets. Its values come from searches, not from rows. */
   static final TrendMetric CAPACITY =
       new TrendMetric(
           new Metric(
               "capacity", Metric.Unit.OPS_PER_SEC, Metric.Better.HIGHER, 0, measured -> Double.NaN),
           row -> Double.NaN);
 
-  /** Those of a result, but for tests that were asked about one rate. */
+  /** The capacities in a result, excluding searches that checked only one given rate. */
   static List<SearchedCapacity> of(ResultSummary result) {
     Map<List<Optional<String>>, List<CapacityResult>> byTest = new LinkedHashMap<>();
     for (CapacityResult search : result.searches()) {
@@ -62,7 +62,7 @@ record SearchedCapacity(Scenario scenario, String targets, List<CapacityResult> 
     return search.targets().stream().map(Slo::text).collect(Collectors.joining(" "));
   }
 
-  /** Whether all searches came to their end. */
+  /** Whether every search ran to completion. */
   boolean ended() {
     return searches.stream()
         .noneMatch(
@@ -72,7 +72,7 @@ record SearchedCapacity(Scenario scenario, String targets, List<CapacityResult> 
                     || search.end() == End.OTHERS_WAITED);
   }
 
-  /** The median of their estimates; empty if one found only a bound, or a very wide interval. */
+  /** The median estimate; empty if any search found only a bound or a very wide interval. */
   OptionalDouble holdsPerSec() {
     boolean known =
         searches.stream()

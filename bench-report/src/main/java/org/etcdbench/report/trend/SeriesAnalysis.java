@@ -9,11 +9,8 @@ import org.etcdbench.report.stats.Sample;
 import org.etcdbench.report.trend.TrendChange.Meaning;
 
 /**
- * What the points of a series say. All is computed from logarithms: a factor weighs the same up as
- * down, and scores vary by factors.
- *
- * @param changes in the order of time
- * @param spikes in the order of time
+ * The changes and spikes of a series, in chronological order. The analysis uses logarithms, because
+ * noise is multiplicative and a factor should count equally in both directions.
  */
 record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
 
@@ -23,7 +20,7 @@ record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
     return new SeriesAnalysis(changes(logs, found, metric.better()), spikes(logs, found));
   }
 
-  /** The points of a segment that make its level. */
+  /** The values of a segment, excluding outliers. */
   private static double[] level(double[] logs, boolean[] alone, int from, int to) {
     return IntStream.range(from, to).filter(i -> !alone[i]).mapToDouble(i -> logs[i]).toArray();
   }

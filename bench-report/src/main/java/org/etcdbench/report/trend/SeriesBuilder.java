@@ -20,16 +20,16 @@ import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Metric;
 
-/** Sorts the rows of results into series, and analyses each. */
+/** Groups the rows of results into series, and analyzes each series. */
 final class SeriesBuilder {
 
-  /** What is equal in all points of a row: the bed, the value of every key, and any targets. */
+  /** Identifies a row across results. */
   private record RowKey(TestBed bed, List<Optional<String>> keys, String targets) {}
 
   /**
-   * What one result says of a row.
+   * One row as measured in one result.
    *
-   * @param value of a metric; empty where there is none, or it rests on too little
+   * @param value returns a metric's value; empty if it is missing or based on too few requests
    */
   private record Measured(
       ResultSummary result,
@@ -52,18 +52,18 @@ final class SeriesBuilder {
   private final TrendSettings settings;
   private final Map<RowKey, List<Measured>> rows = new LinkedHashMap<>();
 
-  /** The same rows: keys take long to make, and most nights have the same scenarios. */
+  /** Caches rows by scenario, because keys are slow to build and most results share scenarios. */
   private final Map<TestBed, IdentityHashMap<Scenario, List<Measured>>> byScenario =
       new HashMap<>();
 
-  /** The newest result of each bed: one night elsewhere must not hide what is worse here. */
+  /** The newest result per test bed, so that a result from elsewhere cannot hide a regression. */
   private final Map<TestBed, ResultSummary> newest = new LinkedHashMap<>();
 
   private SeriesBuilder(TrendSettings settings) {
     this.settings = settings;
   }
 
-  /** The series of results that are given in the order of time. */
+  /** Builds the series from results in chronological order. */
   static List<TrendSeries> build(List<ResultSummary> results, TrendSettings settings) {
     SeriesBuilder builder = new SeriesBuilder(settings);
     results.forEach(builder::add);
@@ -74,7 +74,7 @@ final class SeriesBuilder {
     TestBed bed = TestBed.of(result);
     newest.put(bed, result);
     if (!result.searches().isEmpty()) {
-      // its rows are rates, of which each search tries others
+      // the rows of a capacity search are trial rates, which differ between searches
       SearchedCapacity.of(result).forEach(test -> add(bed, result, test));
       return;
     }
@@ -120,7 +120,7 @@ final class SeriesBuilder {
         .toList();
   }
 
-  /** A capacity is a throughput: whoever asks for latencies alone does not want it. */
+  /** The metrics to analyze. Capacity is included only if a throughput metric is selected. */
   private Stream<TrendMetric> metrics(Labelled row) {
     boolean throughput =
         settings.metrics().stream()

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.RandomAccess;
 import org.etcdbench.core.result.ResultSummary;
 
-/** The points of a series, which cannot be changed, in a third of the memory that objects take. */
+/** An immutable list of points that uses a third of the memory of separate objects. */
 final class SeriesPoints extends AbstractList<TrendPoint> implements RandomAccess {
   private final List<ResultSummary> results;
   private final double[] values;

@@ -1,14 +1,13 @@
 package org.etcdbench.report.trend;
 
 /**
- * How two adjacent parts of a series differ.
+ * The difference between two adjacent segments of a series.
  *
- * @param pValue probability of a difference as large if there is none, 0..1
- * @param ratio level of the later part ÷ level of the earlier one
+ * @param ratio the later level divided by the earlier level
  */
 record Shift(double pValue, double ratio) {
 
-  /** The greater of the relative changes there and back: 1 for half as for double. */
+  /** The symmetric relative change: both halving and doubling give 1. */
   double magnitude() {
     return Math.max(Math.abs(ratio - 1), Math.abs(1 / ratio - 1));
   }

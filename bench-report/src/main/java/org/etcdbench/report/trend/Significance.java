@@ -1,6 +1,6 @@
 package org.etcdbench.report.trend;
 
-/** Compares adjacent parts of a series. Implementations have no state. */
+/** A significance test for adjacent segments of a series. Implementations are stateless. */
 interface Significance {
 
   /** Compares {@code series[from, at)}, which is not empty, with {@code series[at, to)}. */

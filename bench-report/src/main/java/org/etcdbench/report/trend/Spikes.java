@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Points of a series of logarithms that stand alone: like none around them ({@link LonePoints}), or
- * far from the medians of the segments of both their neighbours. How far is usual is the median of
- * all points' distances from their segment's median, which no single point can move.
+ * Finds spikes in a series of logarithms: outliers ({@link LonePoints}), and points far from the
+ * segment medians of both neighbours. The threshold is based on the median absolute deviation,
+ * which is robust to single points.
  */
 final class Spikes {
-  /** From the median of absolute deviations to the standard deviation of a normal distribution. */
+  /** Converts a median absolute deviation to the standard deviation of a normal distribution. */
   private static final double MAD_TO_DEVIATION = 1.4826;
 
   private static final double DEVIATIONS = 4.5;
 
-  /** Of series that hardly vary no one wants to know what is nearer than that. */
+  /** Deviations below 2% are never spikes, even in a very stable series. */
   private static final double LEAST_DISTANCE = Math.log(1.02);
 
-  /** It takes so many points to say what is usual. */
+  /** The number of points needed to estimate the normal variation. */
   static final int LEAST_POINTS = 6;
 
   private final double[] series;
@@ -38,14 +38,13 @@ final class Spikes {
   }
 
   /**
-   * A point that stands alone.
+   * An outlying point.
    *
-   * @param index of the point
-   * @param usual the median of its segment
+   * @param usual the median of the point's segment
    */
   record Spike(int index, double usual) {}
 
-  /** In their order. */
+  /** Returns the spikes in order. */
   static List<Spike> find(double[] series, List<ChangePoint> changes) {
     if (series.length < LEAST_POINTS) {
       return List.of();
@@ -69,7 +68,7 @@ final class Spikes {
     return found;
   }
 
-  /** How far is far, where this is the median of distances. */
+  /** The spike threshold for a given median absolute deviation. */
   static double limit(double medianDistance) {
     return Math.max(LEAST_DISTANCE, DEVIATIONS * MAD_TO_DEVIATION * medianDistance);
   }
@@ -78,7 +77,7 @@ final class Spikes {
     return Math.abs(series[point] - medians[neighbour]) > limit;
   }
 
-  /** Reorders the values. */
+  /** Returns the median. Reorders the array in place. */
   static double median(double[] values) {
     return Quantiles.median().computeInPlace(values);
   }

@@ -20,7 +20,7 @@ final class StudentT implements Significance {
   /**
    * The p-value of a difference of means.
    *
-   * @param squares sum over both parts of the squared distances from their part's mean
+   * @param squares the sum of squared deviations from each segment's mean, over both segments
    */
   static double pValue(int before, int after, double difference, double squares) {
     int degrees = before + after - 2;
@@ -34,7 +34,7 @@ final class StudentT implements Significance {
   }
 
   static double mean(double[] series, int from, int to) {
-    // of distances from the first, so that equal values have exactly their own mean
+    // sum offsets from the first value, so that the mean of equal values is exact
     double sum = 0;
     for (int i = from; i < to; i++) {
       sum += series[i] - series[from];

@@ -10,12 +10,12 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSummary;
 
 /**
- * Where and by which profile rows were measured: points of two beds are never compared. It is what
- * two results must agree in to be compared at all, but for the version of etcd: that may change
- * from night to night, is itself of interest, and so is an event.
+ * The profile and environment of a measurement. Points from different test beds are never compared.
+ * The etcd version is not part of a test bed: its effect is of interest, so a new version is
+ * reported as an event.
  *
- * @param profile the profile's name
- * @param where the values of the keys that make a bed
+ * @param profile the profile name
+ * @param where the environment values that must match
  */
 public record TestBed(String profile, Map<EnvironmentKey, String> where) {
   public TestBed {
@@ -23,7 +23,7 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
     where = Map.copyOf(where);
   }
 
-  /** Where a result was measured. */
+  /** The test bed of a result. */
   public static TestBed of(ResultSummary result) {
     Map<EnvironmentKey, String> where = new EnumMap<>(EnvironmentKey.class);
     Arrays.stream(EnvironmentKey.values())
@@ -39,17 +39,17 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
         where);
   }
 
-  /** Whether a key is part of a bed; what is none is an event. */
+  /** Whether a key is part of the test bed. Changes to other keys are reported as events. */
   static boolean has(EnvironmentKey key) {
     return key.mustMatch() && key != EnvironmentKey.ETCD_VERSION;
   }
 
-  /** Kind of cluster and what secures it: {@code local with TLS}. */
+  /** The cluster type and its security, such as {@code local with TLS}. */
   public String cluster() {
     return value(EnvironmentKey.CLUSTER);
   }
 
-  /** All else in words: {@code 8 x Some CPU, 16 GiB, Linux amd64, ext4, Java 17}. */
+  /** Describes the machine: {@code 8 x Some CPU, 16 GiB, Linux amd64, ext4, Java 17}. */
   public String machine() {
     return Arrays.stream(EnvironmentKey.values())
         .filter(TestBed::has)
@@ -67,7 +67,7 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
       case JAVA -> "Java " + value(key);
       case MEMBER_CPUS -> shareOfMembers();
       case PEER_DELAY -> value(key).equals(EnvironmentKey.NONE) ? "" : "peer delay " + value(key);
-      // these stand with others, in the cluster, or are events
+      // shown with another key, by cluster(), or as events
       case ARCH,
           CPU_MODEL,
           CLUSTER,
@@ -81,7 +81,7 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
     };
   }
 
-  /** Nothing where members shared all CPUs, or are not ours. */
+  /** Empty if the members shared all CPUs or were not managed. */
   private String shareOfMembers() {
     String share = value(EnvironmentKey.MEMBER_CPUS);
     return share.equals(MemberCpus.SHARED) || share.equals(EnvironmentKey.UNKNOWN)
@@ -89,7 +89,7 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
         : "member CPU share " + share;
   }
 
-  /** The value; where it is unknown, what of. */
+  /** The key's value, or a phrase such as {@code unknown CPU}. */
   private String named(EnvironmentKey key, String what) {
     String value = value(key);
     return value.equals(EnvironmentKey.UNKNOWN) ? value + " " + what : value;
@@ -99,7 +99,7 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
     return where.getOrDefault(key, EnvironmentKey.UNKNOWN);
   }
 
-  /** All of it in words. */
+  /** Describes the profile, machine and cluster. */
   public String label() {
     return profile + " on " + machine() + ", " + cluster();
   }

@@ -11,11 +11,10 @@ import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.report.trend.TrendChange.Meaning;
 
 /**
- * What changed over results.
+ * The changes detected across a sequence of results.
  *
- * @param results in the order in which they began
- * @param settings what was looked at
- * @param series by profile and machine, then in the order of rows and metrics
+ * @param results ordered by start time
+ * @param series ordered by test bed, row and metric
  */
 public record Trend(List<ResultSummary> results, TrendSettings settings, List<TrendSeries> series) {
 
@@ -26,10 +25,9 @@ public record Trend(List<ResultSummary> results, TrendSettings settings, List<Tr
   }
 
   /**
-   * Looks for changes.
+   * Detects changes in complete results, which may be in any order.
    *
-   * @param results in any order, all complete
-   * @throws IllegalArgumentException if one is not complete, or a pattern of rows matches none
+   * @throws IllegalArgumentException if a result is incomplete or a row pattern matches nothing
    */
   public static Trend of(List<ResultSummary> results, TrendSettings settings) {
     results.stream()
@@ -46,15 +44,12 @@ public record Trend(List<ResultSummary> results, TrendSettings settings, List<Tr
     return new Trend(inOrder, settings, SeriesBuilder.build(inOrder, settings));
   }
 
-  /**
-   * The series in which the latest confirmed change is for the worse, of the rows that are still
-   * measured.
-   */
+  /** The current series whose latest confirmed change is a regression. */
   public List<TrendSeries> regressions() {
     return latest(Meaning.WORSE);
   }
 
-  /** The series in which the latest confirmed change is for the better, likewise. */
+  /** The current series whose latest confirmed change is an improvement. */
   public List<TrendSeries> improvements() {
     return latest(Meaning.BETTER);
   }
@@ -65,24 +60,18 @@ public record Trend(List<ResultSummary> results, TrendSettings settings, List<Tr
         .toList();
   }
 
-  /**
-   * The series whose latest change waits for results after it to be confirmed, of the rows that are
-   * still measured.
-   */
+  /** The current series whose latest change needs more results to be confirmed. */
   public List<TrendSeries> waiting() {
     return current().filter(s -> s.latestChange().filter(TrendChange::waits).isPresent()).toList();
   }
 
-  /**
-   * The series that are lastingly worse than they once were, although their latest confirmed change
-   * is for the better, of the rows that are still measured.
-   */
+  /** The current series that last improved, but are still worse than an earlier level. */
   public List<TrendSeries> notRecovered() {
     Limits limits = settings.limits();
     return improvements().stream().filter(s -> s.worseThanItsBest(limits)).toList();
   }
 
-  /** How many series there are of the rows that are still measured. */
+  /** The number of series whose rows are still being measured. */
   public int measured() {
     return (int) current().count();
   }
@@ -91,7 +80,7 @@ public record Trend(List<ResultSummary> results, TrendSettings settings, List<Tr
     return series.stream().filter(TrendSeries::current);
   }
 
-  /** Where it was measured. */
+  /** The test beds of all series. */
   public Set<TestBed> beds() {
     return series.stream().map(TrendSeries::bed).collect(Collectors.toSet());
   }

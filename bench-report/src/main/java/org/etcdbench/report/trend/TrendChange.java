@@ -3,16 +3,14 @@ package org.etcdbench.report.trend;
 import java.util.Objects;
 
 /**
- * A lasting change of a series.
+ * A lasting change in a series.
  *
- * @param index of the first point after it
- * @param before geometric mean of the points between it and the change before it, but for those
- *     that are like none around them
- * @param after geometric mean of the points between it and the next change, likewise
- * @param pValue of Student's t-test between the two on logarithms
- * @param pointsBefore how many points the one is the mean of
- * @param pointsAfter how many the other is the mean of
- * @param meaning whether it is good
+ * @param index the index of the first point after the change
+ * @param before the geometric mean of the preceding segment, excluding outliers
+ * @param after the geometric mean of the following segment, excluding outliers
+ * @param pValue from Student's t-test on the logarithms of both segments
+ * @param pointsBefore the number of points in {@code before}
+ * @param pointsAfter the number of points in {@code after}
  */
 public record TrendChange(
     int index,
@@ -23,27 +21,25 @@ public record TrendChange(
     int pointsAfter,
     Meaning meaning) {
 
-  /** Points on each side that it takes to confirm a change. */
+  /** The number of points needed on each side to confirm a change. */
   public static final int POINTS_TO_CONFIRM = LastingChanges.LEAST_POINTS;
 
   public TrendChange {
     Objects.requireNonNull(meaning, "meaning is null");
   }
 
-  /** Whether a change is good. */
+  /** Whether a change is an improvement or a regression. */
   public enum Meaning {
-    /** The metric went where it should. */
     BETTER,
-    /** It went where it should not. */
     WORSE
   }
 
-  /** How much more the later level is, in percent of the earlier one. */
+  /** The change as a percentage of the earlier level. */
   public double changePct() {
     return 100 * (after / before - 1);
   }
 
-  /** Whether further points after it may confirm it. */
+  /** Whether the change is unconfirmed and later results could confirm it. */
   public boolean waits() {
     return !confirmed() && pointsAfter < POINTS_TO_CONFIRM;
   }

@@ -3,11 +3,10 @@ package org.etcdbench.report.trend;
 import java.util.Objects;
 
 /**
- * Something else that changed between a point and the one before it, and may be the cause of a
- * change.
+ * A change of environment or settings between two points, which may explain a change in a metric.
  *
- * @param index of the first point after it
- * @param text what changed: {@code etcd 3.5.16 -> 3.5.30}
+ * @param index the index of the first point after the event
+ * @param text a description, such as {@code etcd 3.5.16 -> 3.5.30}
  */
 public record TrendEvent(int index, String text) {
   public TrendEvent {

@@ -11,10 +11,9 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
 /**
- * A metric that can be read off a result without its runs, and whose values have a logarithm.
+ * A positive-valued metric that is available from a result summary, without loading the runs.
  *
- * @param metric its name, unit and direction
- * @param value its value over all runs of a scenario; NaN where there is no data
+ * @param value returns the value over all runs of a scenario; NaN without data
  */
 public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value) {
   private static final List<TrendMetric> ALL =
@@ -38,20 +37,20 @@ public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value
     Objects.requireNonNull(value, "value is null");
   }
 
-  /** All of them, throughput first. */
+  /** All trend metrics, starting with throughput. */
   public static List<TrendMetric> all() {
     return ALL;
   }
 
-  /** Throughput, median and 99th percentile: what is looked at unless something else is asked. */
+  /** The default metrics: throughput, median latency and p99 latency. */
   public static List<TrendMetric> defaults() {
     return ALL.stream().filter(metric -> DEFAULTS.contains(metric.metric())).toList();
   }
 
   /**
-   * The one of this name.
+   * Returns the metric with this name.
    *
-   * @throws IllegalArgumentException naming all, if there is none
+   * @throws IllegalArgumentException if the name is unknown
    */
   public static TrendMetric byName(String name) {
     return ALL.stream()
@@ -66,7 +65,6 @@ public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value
                         + ALL.stream().map(TrendMetric::name).collect(Collectors.joining(", "))));
   }
 
-  /** The metric's name. */
   public String name() {
     return metric.name();
   }

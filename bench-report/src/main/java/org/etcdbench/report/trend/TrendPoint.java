@@ -4,11 +4,9 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * What one result says of a series.
+ * The value of a series in one result.
  *
- * @param resultId the result's id
- * @param startedAt when the result began
- * @param value in the metric's unit, above 0
+ * @param value positive, in the metric's unit
  */
 public record TrendPoint(String resultId, Instant startedAt, double value) {
   public TrendPoint {

@@ -14,20 +14,14 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Sample;
 
 /**
- * One metric of one row over time, measured in one way on one machine.
+ * One metric of one row over time, on one test bed. All lists are chronological.
  *
- * @param row the row's name
- * @param scenario the row as it was measured last
- * @param metric what the values are
- * @param bed what must be equal for points to be in one series, besides the row
- * @param current whether the newest result of the profile that was measured there has this row
- * @param points in the order of time
- * @param invalid results that had this row and are left out because it was invalid
- * @param unsupported results that are left out because the metric had no value, or one that rests
- *     on too few requests
- * @param changes in the order of time
- * @param spikes in the order of time
- * @param events in the order of time
+ * @param row the row label
+ * @param scenario the most recently measured scenario of the row
+ * @param current whether the test bed's newest result has this row
+ * @param invalid the number of results omitted because the row was invalid
+ * @param unsupported the number of results omitted because the value was missing or based on too
+ *     few requests
  */
 public record TrendSeries(
     String row,
@@ -42,7 +36,7 @@ public record TrendSeries(
     List<TrendSpike> spikes,
     List<TrendEvent> events) {
 
-  /** An event this many points from a change may be its cause: a change is located that well. */
+  /** The precision of a change's position, in points. Events this close may be its cause. */
   private static final int NEAR = 2;
 
   public TrendSeries {
@@ -61,17 +55,14 @@ public record TrendSeries(
     return changes.isEmpty() ? Optional.empty() : Optional.of(changes.get(changes.size() - 1));
   }
 
-  /**
-   * The latest change that is confirmed, unless a confirmed one came after it; empty if there is
-   * none.
-   */
+  /** The latest confirmed change; empty if there is none. */
   public Optional<TrendChange> latestConfirmed() {
     return changes.stream().filter(TrendChange::confirmed).reduce((a, b) -> b);
   }
 
   /**
-   * Whether the latest level is worse than an earlier one, by what it takes to be a change. Levels
-   * are those between changes that rest on as many points as it takes to confirm one.
+   * Whether the latest level is significantly worse than any earlier one. Segments too short to
+   * confirm a change are ignored.
    */
   boolean worseThanItsBest(Limits limits) {
     List<double[]> levels = levels();
@@ -101,7 +92,7 @@ public record TrendSeries(
     return !better && limits.accept(shift);
   }
 
-  /** Without spikes, which are no part of a level; the latest may become one. */
+  /** The logarithms in a range, without spikes. A final spike is kept: it may start a level. */
   private double[] logs(int from, int to) {
     Set<Integer> alone =
         spikes.stream()
@@ -114,17 +105,14 @@ public record TrendSeries(
         .toArray();
   }
 
-  /**
-   * The geometric mean of the points since the latest change, or of all, but for spikes; NaN if
-   * there are none.
-   */
+  /** The geometric mean since the latest change, excluding spikes; NaN without points. */
   public double latestLevel() {
     return Math.exp(latestLogs().mean());
   }
 
   /**
-   * How much the points since the latest change vary, in percent: the standard deviation of their
-   * logarithms, but for spikes. NaN for fewer than two.
+   * The standard deviation of the logarithms since the latest change, in percent, excluding spikes.
+   * NaN for fewer than two points.
    */
   public double latestNoisePct() {
     return 100 * latestLogs().standardDeviation();
@@ -134,7 +122,7 @@ public record TrendSeries(
     return Sample.of(logs(latestChange().map(TrendChange::index).orElse(0), points.size()));
   }
 
-  /** Events so near to a change that they may be its cause. */
+  /** The events close enough to a change to be its possible cause. */
   public List<TrendEvent> eventsNear(TrendChange change) {
     return events.stream().filter(e -> Math.abs(e.index() - change.index()) <= NEAR).toList();
   }

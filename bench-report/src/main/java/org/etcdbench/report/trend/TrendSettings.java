@@ -4,20 +4,20 @@ import java.util.List;
 import org.etcdbench.report.compare.RowPattern;
 
 /**
- * What is looked at, and what a change must be to be told.
+ * Selects the series to analyze and the thresholds for reporting a change.
  *
- * @param metrics each becomes a series of every row
- * @param rows a row's name must match one of these; all rows if there are none
- * @param pValue the p-value that a change must be below, above 0 and below 1
- * @param minChangePct how large a change must be, in percent there or back, at least 0
+ * @param metrics the metrics to analyze for each row
+ * @param rows patterns that select rows; empty for all
+ * @param pValue the significance level, between 0 and 1 exclusive
+ * @param minChangePct the minimum change in either direction, in percent; at least 0
  */
 public record TrendSettings(
     List<TrendMetric> metrics, List<RowPattern> rows, double pValue, double minChangePct) {
 
-  /** One in a thousand, as Otava has it. */
+  /** The same default as in Apache Otava. */
   public static final double DEFAULT_P_VALUE = 0.001;
 
-  /** Histograms resolve 0.1 %: two of their steps may be chance, however often they are seen. */
+  /** Histograms have a resolution of 0.1%, so a change of two buckets may be only rounding. */
   public static final double DEFAULT_MIN_CHANGE_PCT = 0.2;
 
   private static final double PERCENT = 100;
@@ -42,7 +42,7 @@ public record TrendSettings(
         TrendMetric.defaults(), List.of(), DEFAULT_P_VALUE, DEFAULT_MIN_CHANGE_PCT);
   }
 
-  /** Points that are looked at together. */
+  /** The number of points that are analyzed together. */
   public int windowLength() {
     return Limits.WINDOW_LENGTH;
   }

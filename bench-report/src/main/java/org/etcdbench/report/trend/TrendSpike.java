@@ -1,11 +1,10 @@
 package org.etcdbench.report.trend;
 
 /**
- * A point that stands alone: far from what was measured before and after it.
+ * A single point that is far from the values before and after it.
  *
- * @param index of the point
- * @param usual the median around it, in the metric's unit
- * @param changePct how far from that it is, in percent of it
- * @param last whether it is the latest point, so may yet turn out to be the beginning of a change
+ * @param usual the median of its segment, in the metric's unit
+ * @param changePct the deviation as a percentage of {@code usual}
+ * @param last whether this is the latest point, which may prove to be the start of a change
  */
 public record TrendSpike(int index, double usual, double changePct, boolean last) {}

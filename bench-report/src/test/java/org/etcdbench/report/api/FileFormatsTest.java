@@ -22,10 +22,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.format.ReportFormats;
 import org.junit.jupiter.api.Test;
 
-/**
- * Scripts that read our files go on working, by {@code config/api}. What is in the files is read
- * from the texts that other tests expect of each format to the letter.
- */
+/** Checks the fields and columns in the golden files against those listed in {@code config/api}. */
 class FileFormatsTest {
   private static final Path EXPECTED =
       Path.of("src", "test", "resources", "org", "etcdbench", "report");
@@ -33,7 +30,7 @@ class FileFormatsTest {
   private static final String STORED = "/org/etcdbench/core/result/store/";
   private static final String FORMATS = "report --format";
 
-  /** Maps whose keys are data: quantiles, messages, what members call their metrics. */
+  /** Maps whose keys are data rather than field names: quantiles, messages and metric names. */
   private static final Set<String> KEYED_BY_DATA = Set.of("quantilesNs", "errorTexts", "metrics");
 
   private final Map<String, Set<String>> offered = new TreeMap<>();
@@ -72,7 +69,7 @@ class FileFormatsTest {
     collectColumns("timeseries.csv", stored("timeseries.csv"));
     for (Path file : expected("format")) {
       String name = file.getFileName().toString();
-      // each stands for one result: two-sizes-comparison.json
+      // file names start with the sample's name, as in two-sizes-comparison.json
       String kind = name.substring(name.lastIndexOf('-') + 1);
       if (kind.equals("results.csv")) {
         collectColumns(kind, Files.readString(file));

@@ -39,7 +39,7 @@ class BenchmarkActionFormatTest {
         .allMatch(name -> name.contains(": latency."));
   }
 
-  /** Two fast runs do not count for more than two slow ones: the value is not their mean. */
+  /** The value is pooled over all requests, so it differs from the mean of the runs. */
   @Test
   void theRangeLiesAroundTheValueAsTheTableHasIt() throws IOException {
     ResultSamples samples = new ResultSamples();

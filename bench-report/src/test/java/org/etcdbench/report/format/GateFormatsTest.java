@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** These golden files are what users' scripts rely on: change them on purpose only. */
+/** Users' scripts rely on the formats in these golden files, so change them with care. */
 class GateFormatsTest {
   private final Locale before = Locale.getDefault();
 
@@ -118,7 +118,7 @@ class GateFormatsTest {
         .build();
   }
 
-  /** Slower, as it was, and faster; some writes fail. */
+  /** A result with a slower, an unchanged and a faster test, and some failed writes. */
   private static BenchResult now(int runs) {
     ResultSamples samples = new ResultSamples();
     Scenario put = ResultSamples.put(3);

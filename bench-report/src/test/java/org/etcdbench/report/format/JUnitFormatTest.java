@@ -21,7 +21,7 @@ import org.xml.sax.SAXException;
 
 class JUnitFormatTest {
 
-  /** What the schemas of Surefire and of Jenkins' xUnit plugin both ask for. */
+  /** Checks the requirements common to the Surefire and Jenkins xUnit schemas. */
   @ParameterizedTest
   @ValueSource(strings = {"two-sizes", "troubled", "drivers", "rates"})
   void hasTheStructureThatReadersExpect(String sample) throws Exception {

@@ -30,10 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * These golden files are what users' scripts rely on: change them on purpose only, and say so in
- * the message of the commit.
- */
+/** Users' scripts rely on these golden files. Explain any change in the commit message. */
 public class ReportFormatsTest {
   private static final List<String> FORMATS =
       List.of(
@@ -63,7 +60,7 @@ public class ReportFormatsTest {
     List<Arguments> files = new ArrayList<>();
     for (String sample : List.of("two-sizes", "troubled", "drivers", "rates", "imported")) {
       for (String format : FORMATS) {
-        // a decimal comma, and other digits
+        // locales with a decimal comma and with non-ASCII digits
         for (String locale : List.of("de", "ar-EG-u-nu-arab")) {
           files.add(Arguments.of(sample, format, locale));
         }
@@ -180,7 +177,7 @@ public class ReportFormatsTest {
     };
   }
 
-  /** Two drivers under a closed load, an open one, and one in phases that was too much. */
+  /** Two drivers under a closed load, an open load, and a phased load that overloads. */
   private static BenchResult drivers() {
     ResultSamples samples = new ResultSamples();
     OpenSamples open = new OpenSamples();
@@ -217,7 +214,7 @@ public class ReportFormatsTest {
         one.dataFileSystem());
   }
 
-  /** A sweep of rates, the order of which the profile mixed up, and one that is Poisson. */
+  /** A rate sweep in unsorted order, plus one test with Poisson arrivals. */
   private static BenchResult rates() {
     ResultSamples samples = new ResultSamples();
     OpenSamples open = new OpenSamples();
@@ -273,7 +270,7 @@ public class ReportFormatsTest {
         OpenSamples.generator(iteration.windowNs(), iteration.requests(), null));
   }
 
-  /** One run, no run, no success, too few requests, an election: whatever may go wrong. */
+  /** Edge cases: a single run, no runs, no successes, too few requests and an election. */
   private static BenchResult troubled() {
     ResultSamples samples = new ResultSamples();
     Scenario put3 = ResultSamples.put(3);

@@ -33,7 +33,7 @@ class TrendFormatsTest {
     Locale.setDefault(before);
   }
 
-  /** Slower puts since another etcd, a spike, an invalid night, and ranges that may be slower. */
+  /** Puts that slow down after an etcd upgrade, a spike, an invalid night and a pending change. */
   private static Trend sample() {
     Nights nights = new Nights(0).environment(ResultSamples.environment("3.5.16"));
     for (int night = 0; night < 30; night++) {

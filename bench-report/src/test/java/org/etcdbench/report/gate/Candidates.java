@@ -8,7 +8,7 @@ import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
 import org.etcdbench.report.stats.Sample;
 
-/** Makes figures to be judged out of the scores of runs. */
+/** Builds gate candidates from per-run scores. */
 final class Candidates {
   private Candidates() {}
 

@@ -14,7 +14,7 @@ import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
 import org.junit.jupiter.api.Test;
 
-/** With 5 runs per side that are wholly apart, p is 2 ÷ C(10, 5) = 2/252. */
+/** With 5 runs per side and no overlap, the p-value is 2 ÷ C(10, 5) = 2/252. */
 class FamilyTest {
   private static final double[] BASE = {100, 101, 102, 103, 104};
   private static final double APART = 2.0 / 252;
@@ -37,7 +37,7 @@ class FamilyTest {
         .isEqualTo(GateVerdict.IMPROVEMENT);
   }
 
-  /** More certainty that it is worse must not make a pass of what would else be inconclusive. */
+  /** Stronger evidence of a slowdown must not turn an inconclusive verdict into a pass. */
   @Test
   void whatIsWorsePerhapsByMoreThanIsToleratedIsNoPass() {
     double[] base = {100, 100.2, 100.4, 100.6, 106};
@@ -45,7 +45,7 @@ class FamilyTest {
     GatedFigure figure = alone(Metrics.QPS, base, other);
 
     assertThat(figure.adjustedP()).isCloseTo(APART, within(1e-12));
-    // the third least of all ratios: 98 / 106
+    // the third smallest pairwise ratio: 98 / 106
     assertThat(figure.candidate().estimate().interval95())
         .hasValueSatisfying(of -> assertThat(of.low()).isCloseTo(98 / 106.0, within(1e-12)));
     assertThat(figure.verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
@@ -106,7 +106,7 @@ class FamilyTest {
     other[now] = swapped;
   }
 
-  /** Farther apart than the scatter of any other takes it. */
+  /** The difference exceeds anything that noise in the other metrics can produce. */
   @Test
   void aLargeDifferenceOfOneIsFoundAmongMany() {
     assertThat(oneOf(7, 0.1).judge().get(0).verdict()).isEqualTo(GateVerdict.REGRESSION);
@@ -114,7 +114,7 @@ class FamilyTest {
     assertThat(oneOf(7, 0.1).hopeless()).isEmpty();
   }
 
-  /** One is worse in all runs now, and each of the others in another choice of five of the ten. */
+  /** One metric is worse in all new runs. Each other is worse in a different 5 of the 10 runs. */
   private static Family oneOf(int figures, double factor) {
     List<Candidate> candidates = new ArrayList<>();
     candidates.add(candidate(scaled(factor)));

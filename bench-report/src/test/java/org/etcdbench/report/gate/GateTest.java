@@ -57,7 +57,7 @@ class GateTest {
     GateReport report =
         gate(new ResultSamples().row(PUT, 5, 1.6).build(), samples.row(PUT, runs).build()).judge();
 
-    // 15 of 3000
+    // 15 of 3000 requests failed
     assertThat(report.errors().get(0).rate()).isEqualTo(0.005);
     assertThat(report.verdict()).isEqualTo(GateVerdict.REGRESSION);
   }
@@ -124,7 +124,7 @@ class GateTest {
 
   @Test
   void doesNotPassAFigureThatCannotBeHad() {
-    // 1500 requests a run: 1.5 of them lie beyond the 99.9th percentile
+    // with 1500 requests per run, only 1.5 lie beyond the 99.9th percentile
     GateRules rules =
         new GateRules(List.of(Metrics.LATENCY_P999), Tolerances.parse(List.of()), 0.001);
     Gate gate =

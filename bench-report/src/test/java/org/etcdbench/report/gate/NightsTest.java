@@ -16,9 +16,8 @@ import org.etcdbench.report.stats.StartSpread;
 import org.junit.jupiter.api.Test;
 
 /**
- * How often a night is called worse, by simulation, where results differ from start to start by
- * more than the runs within them: 5 runs that differ by 3 % in starts that differ by 6 %, as a
- * loopback driver's do. The figures that {@code docs/design/statistics.md} names.
+ * Simulates the nightly gate's error rates, as quoted in {@code docs/design/statistics.md}. Each
+ * result has 5 runs that vary by 3%, and restarts vary by 6%, as measured on loopback.
  */
 class NightsTest {
   private static final int NIGHTS = 4000;
@@ -44,7 +43,7 @@ class NightsTest {
     assertThat(alarms(10, 1, 0.02, 1.1)).isGreaterThanOrEqualTo(0.75);
   }
 
-  /** What the runs alone would say of two results, and why they are not asked. */
+  /** Shows why results from separate invocations are not compared by their runs alone. */
   @Test
   void runsAloneWouldRaiseAFalseAlarmInOneNightOfFive() {
     double alarms =
@@ -71,7 +70,7 @@ class NightsTest {
     return share(() -> raisesAnAlarm(nights, figures, startCv, trueRatio));
   }
 
-  /** All figures of a night share its start; the last night is the new one. */
+  /** Judges the last night. All metrics of a night share the same restart effect. */
   private boolean raisesAnAlarm(int nights, int figures, double startCv, double trueRatio) {
     double[] starts = starts(nights + 1, startCv);
     List<Prediction> predictions = new ArrayList<>();

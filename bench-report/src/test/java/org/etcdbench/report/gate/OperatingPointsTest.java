@@ -15,8 +15,8 @@ import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.Test;
 
 /**
- * How often the gate is wrong, by simulation: 5 runs a side that differ by 4 % from each other,
- * where 5 % is tolerated. The figures that {@code docs/design/statistics.md} names.
+ * Simulates the gate's error rates, as quoted in {@code docs/design/statistics.md}, with 5 runs per
+ * side, 4% variation between runs and a 5% tolerance.
  */
 @SystemTest
 class OperatingPointsTest {
@@ -72,7 +72,7 @@ class OperatingPointsTest {
     assertThat(unchanged).isLessThanOrEqualTo(0.05);
   }
 
-  /** The share of nights with at least one regression among so many figures. */
+  /** The fraction of nights on which at least one metric is reported as a regression. */
   private double alarms(int figures, double trueRatio) {
     return alarms(night -> family(figures, trueRatio));
   }
@@ -88,7 +88,7 @@ class OperatingPointsTest {
     return (double) IntStream.range(0, NIGHTS).filter(nights).count() / NIGHTS;
   }
 
-  /** Of each row the throughput and a quantile, which mostly move together. */
+  /** Generates a throughput and a correlated percentile for each row. */
   private List<Candidate> rows(int rows, IntToDoubleFunction trueRatio) {
     List<Candidate> figures = new ArrayList<>();
     for (int row = 0; row < rows; row++) {

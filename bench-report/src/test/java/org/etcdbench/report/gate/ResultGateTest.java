@@ -14,7 +14,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.junit.jupiter.api.Test;
 
-/** Nights of a put whose mean latency is given in ms, one after the other. */
+/** Uses consecutive nightly results of a put test, each given by its mean latency in ms. */
 class ResultGateTest {
   private static final Scenario PUT = ResultSamples.put(3);
   private static final Instant FIRST = Instant.parse("2026-01-01T00:00:00Z");
@@ -34,7 +34,7 @@ class ResultGateTest {
         .isCloseTo(1.6 / 1.9, within(0.02));
   }
 
-  /** All runs of the new result are slower than all before, and so it goes every other night. */
+  /** The new runs are all slower, but the baseline varies that much from night to night. */
   @Test
   void whatNightsDifferByAnywayIsNoRegression() {
     GateReport report = judge(nights(RESTLESS), 1.9);
@@ -107,7 +107,7 @@ class ResultGateTest {
     assertThat(judge(restless, 1.9).verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
   }
 
-  /** After the update of night 6 all is half as fast: what was before says nothing of tonight. */
+  /** Latency doubles after night 6, so the earlier nights must leave the baseline. */
   @Test
   void theBaselineBeginsAnewAfterALastingChange() {
     List<BenchResult> nights =

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HumanizedTest {
 
-  /** What go-humanize prints of the same numbers. */
+  /** The expected values are the output of go-humanize. */
   @ParameterizedTest
   @CsvSource({
     "0,0 B",
@@ -34,7 +34,7 @@ class HumanizedTest {
     assertThat(Humanized.bytes(bytes)).isEqualTo(text);
   }
 
-  /** What Go's {@code time.Duration} prints of the same numbers. */
+  /** The expected values are the output of Go's {@code time.Duration}. */
   @ParameterizedTest
   @CsvSource({
     "0,0s",

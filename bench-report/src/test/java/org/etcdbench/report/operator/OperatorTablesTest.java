@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each listing in each format, as a file that people can look at. */
+/** Compares each listing in each format with a golden file. */
 class OperatorTablesTest {
   private static final String ONE = "http://10.0.0.1:2379";
   private static final String TWO = "http://10.0.0.2:2379";

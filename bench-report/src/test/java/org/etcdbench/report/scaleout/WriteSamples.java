@@ -20,7 +20,7 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Results of writes to the leader, m1, with made-up metrics of ten seconds. */
+/** Builds results of writes to the leader, m1, with ten seconds of synthetic metrics. */
 final class WriteSamples {
   private static final Instant FROM = Instant.parse("2026-01-31T12:00:00Z");
   private static final int SECONDS = 10;
@@ -41,7 +41,7 @@ final class WriteSamples {
     return row(load, latencyMs, Map.of(), syncMs);
   }
 
-  /** Three runs. Members that are not named are 0.2 ms from the leader. */
+  /** Adds a row of three runs. Round-trip times to the leader default to 0.2 ms. */
   WriteSamples row(
       Load load, double latencyMs, Map<String, Double> roundTripsMs, double... syncMs) {
     Scenario one = ResultSamples.put(syncMs.length);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class LonePointsTest {
 
-  /** So many points near 0, but for these places, which are 1 above. */
+  /** Finds the outliers in a series near 0 whose points at {@code far} are raised by 1. */
   private static List<Integer> alone(int length, int... far) {
     double[] series =
         IntStream.range(0, length).mapToDouble(i -> 0.01 * ((7 * i) % 5 - 2)).toArray();

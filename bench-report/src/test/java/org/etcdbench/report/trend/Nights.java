@@ -17,7 +17,7 @@ import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.summary.CapacitySamples;
 
-/** Made-up results, one for each night from 1 January 2026; the same for the same calls. */
+/** Builds deterministic synthetic results, one per night from 1 January 2026. */
 public final class Nights {
   private static final Instant FIRST = Instant.parse("2026-01-01T02:00:00Z");
 
@@ -26,22 +26,18 @@ public final class Nights {
   private final List<ResultSummary> results = new ArrayList<>();
   private Environment environment = ResultSamples.environment("3.5.16");
 
-  /**
-   * Nights whose scores vary.
-   *
-   * @param noise standard deviation of their logarithms
-   */
+  /** Creates a builder whose scores have log-normal noise with this standard deviation. */
   public Nights(double noise) {
     this.noise = noise;
   }
 
-  /** Sets where all nights from now on are measured. */
+  /** Sets the environment of the nights that are added next. */
   public Nights environment(Environment where) {
     environment = where;
     return this;
   }
 
-  /** Adds nights of one valid row each, that answers in so many milliseconds. */
+  /** Adds nights that each have one valid row with this mean latency. */
   public Nights add(int nights, Scenario scenario, double meanMs) {
     for (int i = 0; i < nights; i++) {
       add(row(scenario, meanMs * Math.exp(noise * random.nextGaussian())));
@@ -64,7 +60,7 @@ public final class Nights {
     return this;
   }
 
-  /** Adds nights that searched for a capacity, which was this one but for the noise. */
+  /** Adds nightly capacity searches that find {@code perSec}, plus noise. */
   public Nights addCapacities(int nights, double perSec) {
     for (int i = 0; i < nights; i++) {
       double holds = perSec * Math.exp(noise * random.nextGaussian());
@@ -84,7 +80,7 @@ public final class Nights {
     return this;
   }
 
-  /** A row of 10 000 requests that is valid unless something was found. */
+  /** A row of 10,000 requests, whose verdict follows from the findings. */
   public static ScenarioSummary row(Scenario scenario, double meanMs, Finding... findings) {
     long ns = (long) (meanMs * 1e6);
     long count = 10_000;
@@ -101,7 +97,6 @@ public final class Nights {
         new Verdict(List.of(findings)));
   }
 
-  /** All nights. */
   public List<ResultSummary> results() {
     return List.copyOf(results);
   }

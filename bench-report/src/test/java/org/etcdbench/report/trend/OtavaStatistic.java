@@ -1,15 +1,14 @@
 package org.etcdbench.report.trend;
 
 /**
- * Apache Otava's test of adjacent segments, against which its test vectors were made: on the values
- * themselves, with deviations that divide by n where the t-test expects n − 1.
+ * The significance test behind Apache Otava's test vectors. It uses raw values, and divides the
+ * variance by n where the t-test expects n − 1.
  */
 record OtavaStatistic(int degreesLost) implements Significance {
 
-  /** As it is. */
   static final OtavaStatistic AS_IT_IS = new OtavaStatistic(0);
 
-  /** With sample deviations. */
+  /** Divides the variance by n − 1. */
   static final OtavaStatistic CORRECTED = new OtavaStatistic(1);
 
   @Override

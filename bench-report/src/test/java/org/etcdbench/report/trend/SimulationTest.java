@@ -10,14 +10,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How often it errs, on made-up nights whose seed is fixed. */
+/** Measures false alarms and misses of change detection on seeded synthetic series. */
 class SimulationTest {
   private static final int SERIES = 2000;
   private static final Limits LIMITS = TrendSettings.defaults().limits();
 
   private final Random random = new Random(20260131);
 
-  /** So many nights whose logarithms vary by so much. */
+  /** Generates logarithms of nightly scores with the standard deviation {@code noise}. */
   private double[] nights(int count, double noise) {
     return random.doubles(count, 0, 1).map(ignored -> noise * random.nextGaussian()).toArray();
   }
@@ -39,7 +39,7 @@ class SimulationTest {
     assertThat(100.0 * wrong / SERIES).isLessThanOrEqualTo(2.5);
   }
 
-  /** Rates as in docs/guides/trend.md, with room for chance. */
+  /** Checks the detection rates in docs/guides/trend.md, with a margin for sampling error. */
   @ParameterizedTest
   @CsvSource({"2, 10, 3, 90", "3, 10, 4, 90", "5, 10, 7, 70", "3, 5, 7, 55"})
   void findsAChangeAfterSomeNights(
@@ -76,7 +76,7 @@ class SimulationTest {
     assertThat(100.0 * others / series).as("others named").isLessThanOrEqualTo(5);
   }
 
-  /** As often as without the spike, see above. */
+  /** The detection rate should match that of a series without a spike. */
   @Test
   void findsAChangeInSpiteOfAnEarlierSpike() {
     int found = 0;
@@ -105,7 +105,7 @@ class SimulationTest {
               .anyMatch(point -> point.index() <= 30 - LastingChanges.LEAST_POINTS);
       confirmed += any ? 1 : 0;
     }
-    // hardly more often than a series without a spike shows a change
+    // close to the false alarm rate of a series without a spike
     assertThat(100.0 * confirmed / series).isLessThanOrEqualTo(4);
   }
 

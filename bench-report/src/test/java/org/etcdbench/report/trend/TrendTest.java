@@ -247,7 +247,7 @@ class TrendTest {
     assertThat(trend.measured()).isEqualTo(3);
   }
 
-  /** Twelve nights, one of them 38 % slower, then nine that are 12.5 % slower for good. */
+  /** Twelve nights, one of them 38% slower, followed by nine that are all 12.5% slower. */
   @Test
   void anEarlierSpikeHidesNoRegression() {
     for (int spike = 0; spike < 12; spike++) {

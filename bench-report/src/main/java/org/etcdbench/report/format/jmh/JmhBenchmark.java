@@ -18,20 +18,18 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
 /**
- * A scenario as a benchmark of JMH, mode {@code thrpt}: clients are threads (an open load has one),
- * runs are forks, phases and slices are iterations, keys are params. All other metrics that have a
- * value are secondary ones, whose scores are those of iterations, and their mean, like all of
- * JMH's: quantiles too, however few requests an iteration has. Tables and {@code results.csv} have
- * the quantiles of all requests, where they are supported.
+ * A scenario as a JMH benchmark in {@code thrpt} mode. Clients map to threads, runs to forks,
+ * phases and slices to iterations, and scenario keys to parameters.
  *
- * @param name {@code etcd.} and the operation
- * @param threads concurrent request slots of a closed load, 1 of an open one, 0 if not known
- * @param jvm the generator's
- * @param warmup iterations that do not count
- * @param measurement iterations that count
- * @param params all scenario keys but the operation, by name
+ * <p>Other metrics become secondary metrics. As in JMH, their score is the mean over iterations,
+ * even for percentiles from few requests. Tables and {@code results.csv} instead compute
+ * percentiles over all requests.
+ *
+ * @param name {@code etcd.} followed by the operation
+ * @param threads the clients of a closed load, 1 for an open load, or 0 if unknown
+ * @param jvm the load generator's JVM
+ * @param params all scenario keys except the operation
  * @param primary successful requests per second
- * @param secondary other metrics, by name
  */
 record JmhBenchmark(
     String name,
@@ -45,7 +43,7 @@ record JmhBenchmark(
 
   static final String MODE = "thrpt";
 
-  /** An open load has no clients that wait: all its requests come from one schedule. */
+  /** An open load counts as one thread, because one schedule issues all its requests. */
   private static final int OPEN_THREADS = 1;
 
   JmhBenchmark {
@@ -54,10 +52,10 @@ record JmhBenchmark(
     secondary = Collections.unmodifiableSortedMap(new TreeMap<>(secondary));
   }
 
-  /** What stands for the clients of a closed load that another tool does not tell. */
+  /** The thread count of an imported closed load whose client count is unknown. */
   private static final int UNKNOWN_THREADS = 0;
 
-  /** All scenarios that measured a throughput; JMH leaves out what failed, too. */
+  /** Converts the scenarios that measured a throughput. JMH also omits failed benchmarks. */
   static List<JmhBenchmark> of(BenchResult result) {
     JmhJvm jvm = JmhJvm.of(result.environment());
     return result.scenarios().stream()
@@ -76,7 +74,7 @@ record JmhBenchmark(
       }
     }
     if (row.throttled()) {
-      // a parameter would change the name of the series
+      // a secondary metric, because a parameter would rename the series
       List<List<Double>> ones =
           measured.stream().map(run -> Collections.nCopies(run.size(), 1.0)).toList();
       secondary.put("latency.throttled", new JmhScore(unit(Metric.Unit.COUNT), ones));
@@ -101,9 +99,7 @@ record JmhBenchmark(
     return "etcd." + row.scenario().operation().label();
   }
 
-  /**
-   * Throughput by run and slice; empty unless every run is divided, so that runs weigh the same.
-   */
+  /** Throughput by run and slice. Empty unless all runs have slices, to weight runs equally. */
   private static List<List<Double>> slices(ScenarioResult row) {
     List<List<Double>> slices =
         row.measuredRuns().stream()
@@ -118,7 +114,7 @@ record JmhBenchmark(
         .orElseGet(row::measuredAnything);
   }
 
-  /** By run and iteration; what another tool measured is one iteration of one run. */
+  /** Measurements by run and iteration. An imported row is one iteration of one run. */
   private static List<List<Measured>> measured(ScenarioResult row) {
     return row.importedRow().isPresent()
         ? List.of(Measured.runs(row))
@@ -132,7 +128,7 @@ record JmhBenchmark(
     return row.clients().orElse(open ? OPEN_THREADS : UNKNOWN_THREADS);
   }
 
-  /** What has no value in any iteration was not recorded, or nothing succeeded. */
+  /** False if the metric was not recorded or no request succeeded. */
   private static boolean hasValues(Metric metric, List<List<Measured>> measured) {
     return measured.stream().flatMap(List::stream).anyMatch(m -> !Double.isNaN(metric.of(m)));
   }
@@ -169,7 +165,7 @@ record JmhBenchmark(
     return new JmhScore(unit(metric.unit()), rawData);
   }
 
-  /** Microseconds, as the visualizer of JMH's files rounds scores to whole numbers. */
+  /** Times are in microseconds, because JMH Visualizer rounds scores to whole numbers. */
   private static String unit(Metric.Unit unit) {
     return switch (unit) {
       case OPS_PER_SEC -> "ops/s";

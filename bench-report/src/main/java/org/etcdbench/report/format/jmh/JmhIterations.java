@@ -9,31 +9,30 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
- * Iterations as JMH describes them.
+ * The iteration settings of a JMH benchmark.
  *
- * @param count how many
- * @param time of each, as JMH's {@code TimeValue} prints it, or {@link #NO_TIME}
+ * @param time the length of an iteration in JMH's {@code TimeValue} format, or {@link #NO_TIME}
  */
 record JmhIterations(int count, String time) {
 
   /**
-   * What JMH writes for iterations that have no time. JMH has no iterations of a number of requests
-   * but single shots, whose batch size would have the score read as one per batch; so a number of
-   * requests is left to run.json and results.csv, and no reader meets a text that JMH cannot write.
+   * JMH's value for untimed iterations, used here for those with a fixed request count. The count
+   * is not written as a batch size, because tools would then read the score as per batch. It is
+   * available in run.json and results.csv.
    */
   static final String NO_TIME = "single-shot";
 
-  /** Another tool's warm-up, of which nothing is known. */
+  /** The warm-up of an imported row, which is unknown. */
   static final JmhIterations NONE = new JmhIterations(0, NO_TIME);
 
-  /** Another tool's measurement, which has one figure. */
+  /** The single measurement of an imported row. */
   static final JmhIterations ONE = new JmhIterations(1, NO_TIME);
 
   JmhIterations {
     Objects.requireNonNull(time, "time is null");
   }
 
-  /** The iterations of a measurement; each slice, and each phase of an open load, is one. */
+  /** The measured iterations. Each slice, or each phase of an open load, counts as one. */
   static JmhIterations measured(Scenario scenario, int slices) {
     if (slices > 1 && scenario.measurement().length() instanceof IterationLength.Time length) {
       return new JmhIterations(slices, time(length.duration().dividedBy(slices)));
@@ -53,7 +52,6 @@ record JmhIterations(int count, String time) {
     return new JmhIterations(iterations.count(), NO_TIME);
   }
 
-  /** The largest unit up to minutes in which the number stays whole. */
   private static String time(Duration duration) {
     long ms = duration.toMillis();
     if (ms % 1000 != 0) {

@@ -16,16 +16,15 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.stats.Sample;
 
 /**
- * JMH's JSON, as JMH 1.37 writes it (its {@code JSONResultFormat}): field names, their order,
- * layout, and the texts that stand for numbers that are not finite. How a scenario becomes a
- * benchmark is told at {@link JmhBenchmark}.
+ * Writes JSON exactly as JMH 1.37's {@code JSONResultFormat} does, including field order, layout
+ * and non-finite numbers. {@link JmhBenchmark} describes how scenarios map to benchmarks.
  */
 public final class JmhJson {
 
-  /** The version whose format this is: readers look at it to know what to expect. */
+  /** The JMH version that tools use to identify the format. */
   static final String JMH_VERSION = "1.37";
 
-  /** JMH writes the path of its java here; ours would tell nothing about another machine. */
+  /** JMH writes the path of the Java executable, which is meaningless on another machine. */
   private static final String JVM = "java";
 
   private static final List<String> RANKS =
@@ -35,7 +34,7 @@ public final class JmhJson {
 
   private static final ObjectWriter WRITER =
       JsonMapper.builder()
-          // the shortest digits on every JDK; those before 19 print some doubles with more
+          // JDKs before 19 print some doubles with extra digits; this writer never does
           .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
           .build()
           .writer(prettyPrinter());
@@ -53,7 +52,7 @@ public final class JmhJson {
     out.append(WRITER.writeValueAsString(array)).append('\n');
   }
 
-  /** Four blanks a level, one value a line. */
+  /** Indents by four spaces and prints one value per line. */
   static PrettyPrinter prettyPrinter() {
     DefaultIndenter indenter = new DefaultIndenter("    ", "\n");
     Separators separators =

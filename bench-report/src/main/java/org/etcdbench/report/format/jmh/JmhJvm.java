@@ -16,10 +16,10 @@ import org.etcdbench.core.result.Environment;
  */
 record JmhJvm(List<String> args, String jdkVersion, String vmName, String vmVersion) {
 
-  /** What stands for a version that the result does not tell. */
+  /** The placeholder for a version that the result did not record. */
   static final String UNKNOWN = "unknown";
 
-  /** The last word, if it begins with a digit, is the VM's version; its numbers are the JDK's. */
+  /** Matches a VM name and version. The version's numeric prefix is the JDK version. */
   private static final Pattern NAME_AND_VERSION =
       Pattern.compile("(?<name>.*\\S)\\s+(?<vm>(?<jdk>\\d+(\\.\\d+)*)\\S*)");
 
@@ -30,7 +30,7 @@ record JmhJvm(List<String> args, String jdkVersion, String vmName, String vmVers
     args = List.copyOf(args);
   }
 
-  /** Splits the environment's name and version. */
+  /** Parses the JVM description of an environment. */
   static JmhJvm of(Environment environment) {
     Matcher matcher = NAME_AND_VERSION.matcher(environment.jvm().strip());
     if (!matcher.matches()) {

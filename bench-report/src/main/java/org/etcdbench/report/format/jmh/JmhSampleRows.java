@@ -14,7 +14,7 @@ final class JmhSampleRows {
   private static final String MODE = "sample";
   private static final String UNIT = "ms/op";
 
-  /** As in JMH's {@code SampleTimeResult}. */
+  /** The quantiles that JMH's {@code SampleTimeResult} reports. */
   private static final List<String> QUANTILES =
       List.of("0.00", "0.50", "0.90", "0.95", "0.99", "0.999", "0.9999", "1.00");
 
@@ -48,7 +48,7 @@ final class JmhSampleRows {
     double t =
         new TDistribution(null, freedom)
             .inverseCumulativeProbability((1 + Sample.JMH_CONFIDENCE) / 2);
-    // HdrHistogram divides the variance by n, so n - 1 belongs here
+    // HdrHistogram gives the population deviation, so divide by sqrt(n - 1)
     return t * histogram.getStdDeviation() / Math.sqrt(freedom);
   }
 }

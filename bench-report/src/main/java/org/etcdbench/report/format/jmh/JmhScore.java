@@ -5,11 +5,11 @@ import java.util.Objects;
 import org.etcdbench.report.stats.Sample;
 
 /**
- * A metric as JMH sees it: a score per iteration of each fork. The score of all is their mean
- * (JMH's AVG policy).
+ * A JMH metric, with one score per iteration of each fork. The overall score is their mean (JMH's
+ * AVG policy).
  *
  * @param unit such as {@code ops/s}
- * @param rawData scores by fork and iteration; not all forks need have as many
+ * @param rawData scores by fork and iteration; forks may differ in length
  */
 record JmhScore(String unit, List<List<Double>> rawData) {
   JmhScore {

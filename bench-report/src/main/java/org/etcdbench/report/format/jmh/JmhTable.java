@@ -17,8 +17,8 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 
 /**
- * JMH's table of results, as JMH 1.37 prints it (its {@code TextResultFormat}), for any rows. Names
- * are printed as they are given: JMH shortens the packages of classes, which ours are not.
+ * Prints a result table as JMH 1.37's {@code TextResultFormat} does. Unlike JMH, it does not
+ * abbreviate benchmark names, because they are not class names.
  */
 public final class JmhTable {
   private static final String BENCHMARK = "Benchmark";
@@ -34,15 +34,12 @@ public final class JmhTable {
   }
 
   /**
-   * A row.
+   * A table row.
    *
-   * @param benchmark its name, as printed
-   * @param params by name; a table has a column for each that occurs in it
-   * @param mode JMH's short name
-   * @param count how many scores it is made of; not printed if there is just one
-   * @param score the score
-   * @param error half the width of its interval; not printed if NaN
-   * @param unit of the score
+   * @param params parameter values by name; each name becomes a column
+   * @param mode JMH's short name for the mode
+   * @param count the number of samples; not printed if 1
+   * @param error the half-width of the confidence interval; not printed if NaN
    */
   record Row(
       String benchmark,
@@ -59,7 +56,6 @@ public final class JmhTable {
       params = Map.copyOf(params);
     }
 
-    /** The same row without these parameters. */
     Row without(Set<String> names) {
       Map<String, String> fewer = new TreeMap<>(params);
       fewer.keySet().removeAll(names);
@@ -110,7 +106,7 @@ public final class JmhTable {
     }
   }
 
-  /** JMH's table, but for the parameters that all rows share: they would only make it wide. */
+  /** Writes the table, moving parameters that all rows share into a comment to save width. */
   private static void writeNarrow(List<Row> rows, Appendable out) throws IOException {
     SortedMap<String, String> shared = new TreeMap<>(rows.get(0).params());
     rows.forEach(row -> shared.entrySet().retainAll(row.params().entrySet()));
@@ -128,7 +124,7 @@ public final class JmhTable {
     int mode = width("Mode", Row::mode) + 2;
     int count = width("Cnt", Row::formattedCount) + 2;
     int score = width("Score", Row::formattedScore) + 2;
-    // one more for the sign, which stands in the two columns between score and error
+    // only 1 of padding, because the plus-minus sign has two columns of its own
     int error = width("Error", Row::formattedError) + 1;
     int unit = width("Units", Row::unit) + 2;
     out.append(left(BENCHMARK, name));

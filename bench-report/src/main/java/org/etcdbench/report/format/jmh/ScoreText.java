@@ -15,7 +15,7 @@ final class ScoreText {
 
   private ScoreText() {}
 
-  /** Whether three decimals would print it as 0; so of every negative score. */
+  /** Whether the score is negative or rounds to 0 at three decimals. */
   static boolean isApproximate(double score) {
     return score < APPROXIMATE_BELOW;
   }
@@ -24,12 +24,12 @@ final class ScoreText {
     if (!isApproximate(score)) {
       return String.format(Locale.ROOT, "%.3f", score);
     }
-    // JMH's own arithmetic: of 0 and of negative numbers it makes 0
+    // as in JMH, this yields 0 for zero and negative scores
     int power = (int) Math.round(Math.log10(score));
     return "\u2248 " + (power == 0 ? "0" : "10" + superscript(power));
   }
 
-  /** Never 0, as no measurement is without error. */
+  /** Formats an error as at least 0.001, because no measurement is exact. */
   static String error(double error) {
     return String.format(Locale.ROOT, "%.3f", Math.max(error, LEAST_PRINTED));
   }

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Lines of cells under each other, some columns flush left, the others right. Text may stand
- * between the lines, and heads above several columns. Built by one thread.
+ * Aligns cells in columns, with optional free text between rows and headings that span columns. Not
+ * thread-safe.
  */
 public final class TextGrid {
   private static final String GAP = "  ";
@@ -17,12 +17,12 @@ public final class TextGrid {
   private final Set<Integer> left;
   private final List<Line> lines = new ArrayList<>();
 
-  /** A grid of so many columns, at least 2, of which the first and the last are flush left. */
+  /** Creates a grid of at least 2 columns. Only the first and last are left-aligned. */
   public TextGrid(int columns) {
     this(columns, Set.of(0, columns - 1));
   }
 
-  /** A grid of so many columns, of which these, from 0, are flush left. */
+  /** Creates a grid whose columns are right-aligned, except the zero-based {@code left}. */
   public TextGrid(int columns, Set<Integer> left) {
     this.columns = columns;
     this.left = Set.copyOf(left);
@@ -36,12 +36,7 @@ public final class TextGrid {
 
   private record Text(String text) implements Line {}
 
-  /**
-   * What stands above some columns.
-   *
-   * @param text may be empty
-   * @param columns how many, at least 1
-   */
+  /** A heading that spans one or more columns. Its text may be empty. */
   public record Head(String text, int columns) {}
 
   /** Adds a line with a cell for each column. */
@@ -67,7 +62,7 @@ public final class TextGrid {
     }
   }
 
-  /** Adds a line whose heads stand above all columns together. */
+  /** Adds a line of headings, which together must span all columns. */
   public void addHeads(List<Head> heads) {
     int above = heads.stream().mapToInt(Head::columns).sum();
     if (above != columns) {
@@ -77,12 +72,12 @@ public final class TextGrid {
     lines.add(new Heads(List.copyOf(heads)));
   }
 
-  /** Adds a line that is no part of the grid. */
+  /** Adds a line of free text that does not affect column widths. */
   public void addText(String text) {
     lines.add(new Text(text));
   }
 
-  /** The longest line of cells. */
+  /** The width of the grid in characters, ignoring free text. */
   public int width() {
     return IntStream.of(widths()).sum() + GAP.length() * (columns - 1);
   }
@@ -116,7 +111,7 @@ public final class TextGrid {
     return String.join(GAP, padded);
   }
 
-  /** Each in the middle of its columns. */
+  /** Centres each heading over its columns. */
   private static String join(Heads heads, int[] widths) {
     List<String> padded = new ArrayList<>();
     int column = 0;
@@ -151,7 +146,7 @@ public final class TextGrid {
     return widths;
   }
 
-  /** Where a head is wider than its columns, the first of them takes what is missing. */
+  /** Widens the first column under each heading that does not fit. */
   private static void widen(int[] widths, Heads heads) {
     int column = 0;
     for (Head head : heads.heads()) {

@@ -2,7 +2,7 @@ package org.etcdbench.report.format.terminal;
 
 import java.util.regex.Pattern;
 
-/** Colours for a terminal, by what they mean. What is coloured has no control characters. */
+/** Terminal colours, named by meaning. Coloured text must not contain control characters. */
 public enum Tint {
   NONE(""),
   STRONG("1"),
@@ -19,19 +19,19 @@ public enum Tint {
     this.code = code;
   }
 
-  /** The text in this colour, if there are any. */
+  /** Returns the text in this colour, or unchanged if {@code colours} is false. */
   public String of(String text, boolean colours) {
     return this == NONE || !colours || text.isBlank()
         ? text
         : "\u001b[" + code + "m" + text + "\u001b[0m";
   }
 
-  /** How many columns a text takes. */
+  /** The display width of the text, ignoring colour codes. */
   public static int width(String text) {
     return CODES.matcher(text).replaceAll("").length();
   }
 
-  /** A text of which no character does anything but show. */
+  /** Replaces each control character with a question mark. */
   public static String plain(String text) {
     return CONTROL.matcher(text).replaceAll("?");
   }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Breaks text into lines. */
 public final class Wrap {
-  /** How wide sentences between tables are. */
+  /** The line width of paragraphs between tables. */
   public static final int PROSE_WIDTH = 100;
 
   private static final Pattern AFTER_BREAK = Pattern.compile("(?<= )|(?<=\\+)(?!\\d)");
@@ -15,8 +15,8 @@ public final class Wrap {
   private Wrap() {}
 
   /**
-   * Lines no wider than {@code width}, broken after a blank or {@code +} where there is one that is
-   * no sign; a word that is wider is left whole.
+   * Wraps text at {@code width}, breaking after a space or after a {@code +} that is not a number's
+   * sign. Longer words are not split.
    */
   public static List<String> at(String text, int width) {
     List<String> lines = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class Wrap {
     return lines;
   }
 
-  /** The text, or its beginning and {@code …} if it is wider. */
+  /** Truncates text to {@code width}, ending it with an ellipsis if it was longer. */
   public static String shorten(String text, int width) {
     return text.length() <= width ? text : text.substring(0, width - 1) + "\u2026";
   }

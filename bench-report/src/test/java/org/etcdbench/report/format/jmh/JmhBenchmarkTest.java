@@ -132,7 +132,7 @@ class JmhBenchmarkTest {
         "0.1.0", "lean", "", "", "", "", "", "", "", "", 0, 0, jvm, List.of("-Xmx1g"), "");
   }
 
-  /** A viewer takes the parameters apart at blanks and equals signs. */
+  /** JMH viewers split parameters at spaces and equals signs. */
   @Test
   void valuesOfParametersAreOneWord() {
     assertThat(Stream.of("two-sizes", "troubled", "drivers", "rates"))

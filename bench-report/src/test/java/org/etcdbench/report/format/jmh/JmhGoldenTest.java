@@ -24,11 +24,11 @@ import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.Resources;
 import org.junit.jupiter.api.Test;
 
-/** Holds our JMH formats against what JMH 1.37 itself wrote of one benchmark in all its modes. */
+/** Compares the JMH formats with real JMH 1.37 output for one benchmark in every mode. */
 class JmhGoldenTest {
   private static final String JSON = Resources.read("jmh-1.37-all-modes.json");
 
-  /** JMH sums this one up, where all of ours are means. */
+  /** JMH sums this metric, whereas etcd-bench averages all of its metrics. */
   private static final String SUMMED = "gc.count";
 
   private static final JsonMapper MAPPER =
@@ -42,7 +42,7 @@ class JmhGoldenTest {
     StringBuilder ours = new StringBuilder();
     JmhJson.write(throughput().stream().map(JmhGoldenTest::benchmark).toList(), ours);
 
-    // as doubles, as newer JDKs print some doubles with fewer digits
+    // compare as doubles, because newer JDKs print some values with fewer digits
     JsonMapper doubles = new JsonMapper();
     ArrayNode expected = doubles.createArrayNode();
     for (ObjectNode object : throughput()) {
@@ -90,7 +90,7 @@ class JmhGoldenTest {
           .properties()
           .forEach(
               metric -> {
-                // the percentiles that JMH derives from a sample are single figures
+                // JMH reports each percentile of a sample with a count of 1
                 long count = metric.getKey().startsWith("p") ? 1 : count(metric.getValue());
                 rows.add(row(object, ":" + metric.getKey(), metric.getValue(), count));
               });
@@ -188,7 +188,7 @@ class JmhGoldenTest {
     return object.properties().stream().map(Map.Entry::getKey).toList();
   }
 
-  /** The names of all fields at every level, in the order of the text. */
+  /** The field names at every level, in document order. */
   private static List<String> names(JsonNode node) {
     List<String> names = new ArrayList<>();
     if (node.isArray()) {
@@ -237,7 +237,7 @@ class JmhGoldenTest {
     assertThat(rows.stream().skip(1).map(row -> row.benchmark().substring(1)))
         .containsExactlyElementsOf(
             fieldNames(percentiles).stream().filter(name -> name.startsWith("p")).toList());
-    // further out, JMH interpolates between samples that are far apart
+    // skip the tail percentiles, where JMH interpolates between distant samples
     assertThat(List.of(1, 2, 3, 4, 8))
         .map(rows::get)
         .allSatisfy(
