@@ -22,7 +22,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The command line as a function from arguments to an exit code; prints where it is told to. */
+/** Parses arguments, runs the command and maps its outcome to an exit code. */
 final class Cli {
   private final Surroundings surroundings;
   private final PrintWriter out;
@@ -70,7 +70,7 @@ final class Cli {
               .setExecutionStrategy(parsed -> execute(parsed, requireCleanup))
               .execute(words);
     } catch (OutOfMemoryError e) {
-      // by now what took it is free again
+      // the command's objects are unreachable now, so there is enough heap to print
       err.println(
           "out of memory: this command needs more than the "
               + Units.bytes(Runtime.getRuntime().maxMemory())
@@ -82,7 +82,7 @@ final class Cli {
     return code;
   }
 
-  /** All commands and options, for those who describe them. */
+  /** Builds the full command tree, for generating documentation. */
   CommandLine commandLine() {
     return printing(Commands.all(surroundings));
   }
@@ -116,7 +116,7 @@ final class Cli {
     return ExitCode.USAGE;
   }
 
-  /** What stands behind a user's name, and belongs to no option, may be the password. */
+  /** Masks an unmatched argument after {@code --user NAME}, because it may be a password. */
   private static String withoutPassword(String message, ParameterException e, String[] args) {
     String shown = message;
     if (e instanceof UnmatchedArgumentException unmatched) {

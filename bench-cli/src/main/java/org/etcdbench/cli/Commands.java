@@ -35,11 +35,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The commands there are. Reading the options of all takes longer than most of them do, so those
- * that a call does not name are known by name and description alone.
+ * Builds the command tree. Loading all options takes longer than most commands run, so commands
+ * that the arguments do not mention get only a name and a description.
  */
 final class Commands {
-  /** These start no process and contact no cluster, and they replace files atomically. */
+  /** Commands that start no process, contact no cluster and replace files atomically. */
   private static final Set<Class<?>> OFFLINE =
       Set.of(
           ReportCommand.class,
@@ -96,12 +96,12 @@ final class Commands {
         && !OFFLINE.contains(parsed.subcommand().commandSpec().userObject().getClass());
   }
 
-  /** All, with all their options. */
+  /** Builds every command with all its options. */
   static CommandLine all(Surroundings surroundings) {
     return of(surroundings, name -> true);
   }
 
-  /** As much as these arguments need. */
+  /** Builds the tree with options only for the commands that {@code args} mention. */
   static CommandLine neededBy(Surroundings surroundings, String... args) {
     // picocli reads further arguments from @FILE
     return of(

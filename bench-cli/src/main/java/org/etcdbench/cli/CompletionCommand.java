@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints what has a shell complete commands and options. */
+/** Prints a shell completion script. */
 @Command(
     name = "completion",
     mixinStandardHelpOptions = true,

@@ -12,13 +12,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Has help list options under their {@link Heading}s. */
+/** Groups the options in help output by {@link Heading}. */
 final class GroupedHelp {
   private static final int NAMES_COLUMNS = 26;
 
   private GroupedHelp() {}
 
-  /** For a command and those below it. */
+  /** Enables grouped help for a command and its subcommands. */
   static void addTo(CommandLine command) {
     command
         .getCommandSpec()
@@ -44,7 +44,7 @@ final class GroupedHelp {
     command.getSubcommands().values().forEach(GroupedHelp::addTo);
   }
 
-  /** The options that are shown, each group in the order in which they are declared. */
+  /** Returns the visible options of each group, in declaration order. */
   static Map<Heading.Group, List<OptionSpec>> groups(CommandSpec command) {
     return command.options().stream()
         .filter(option -> !option.hidden())

@@ -10,7 +10,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints the help of a command; picocli's own knows none below another. */
+/** Prints a command's help. Unlike picocli's help command, supports nested subcommands. */
 @Command(
     name = "help",
     mixinStandardHelpOptions = true,

@@ -14,10 +14,10 @@ import org.etcdbench.cli.console.Leftovers;
  * that time, the process prints what may be left and exits.
  */
 final class Interruption {
-  /** A command that takes longer to end is given up. */
+  /** How long an interrupted command may clean up before the process exits. */
   static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** Nobody may read any more what is said. */
+  /** Timeout for printing the exit message, since stderr may be blocked. */
   private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
   private final CountDownLatch over = new CountDownLatch(1);
@@ -34,11 +34,10 @@ final class Interruption {
   }
 
   /**
-   * Interrupts the thread that calls this when the process is told to end.
+   * Installs a shutdown hook that interrupts the calling thread.
    *
-   * @param leftovers what the command may leave if it is given up
-   * @param err where that is said
-   * @param limit how long the command may take to end
+   * @param leftovers reported to {@code err} after a forced exit
+   * @param limit how long the command may take to stop
    */
   static Interruption ofThisThread(Leftovers leftovers, PrintWriter err, Duration limit) {
     Interruption interruption = new Interruption(leftovers, err, limit);
@@ -48,12 +47,12 @@ final class Interruption {
     return interruption;
   }
 
-  /** From now on, a signal waits for the command. Reporting leftovers has the same effect. */
+  /** Makes shutdown wait for the command. Registering leftovers has the same effect. */
   void requireCleanup() {
     cleanupRequired = true;
   }
 
-  /** The command is over; what remains is the process's own end. */
+  /** Records that the command has finished. */
   void over(int exitCode) {
     code.set(exitCode);
     over.countDown();
@@ -74,12 +73,12 @@ final class Interruption {
       }
       sayWhatIsLeft();
     } catch (InterruptedException e) {
-      // nobody waits any more
+      // stop waiting and exit
     }
     Runtime.getRuntime().halt(ExitCode.INTERRUPTED);
   }
 
-  /** Beside, as a pipe that nobody empties must not keep the process from its end. */
+  /** Prints on a separate thread, so that a full pipe cannot block the exit. */
   private void sayWhatIsLeft() throws InterruptedException {
     String left =
         "forced exit: the command did not stop within "

@@ -16,13 +16,13 @@ import org.etcdbench.report.text.JsonText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An Indexed Job of workers.
+ * A Kubernetes Indexed Job that runs workers.
  *
- * @param profile its name, of letters, digits, {@code -} and {@code _}
- * @param id makes the names unique, because a finished Job cannot be applied again
- * @param text of the profile; null for a built-in one
- * @param secret to be mounted; null for none
- * @param claim where results are kept; null to have them go with the pods
+ * @param profile the profile name: letters, digits, {@code -} and {@code _}
+ * @param id makes resource names unique, because a finished Job cannot be applied again
+ * @param text the profile's YAML; null for a built-in profile
+ * @param secret the Secret to mount, or null
+ * @param claim the PersistentVolumeClaim for results; null to discard results with the pods
  */
 record KubernetesJob(
     String profile,
@@ -33,16 +33,20 @@ record KubernetesJob(
     @Nullable String text,
     @Nullable String secret,
     @Nullable String claim) {
-  /** Leaves room in a host's name for the ID and the index. */
+  /** Leaves room in a pod's host name for the ID and the index. */
   private static final int LONGEST_NAME = 40;
 
-  /** The documents for {@code kubectl apply}, with the arguments for a profile of this name. */
+  /**
+   * Returns the YAML for {@code kubectl apply}.
+   *
+   * @param arguments maps the profile's name or path to the worker's arguments
+   */
   String manifest(Function<String, List<String>> arguments) {
     String full = "etcd-bench-" + profile.toLowerCase(Locale.ROOT).replace('_', '-');
     String name =
         full.substring(0, Math.min(full.length(), LONGEST_NAME)).replaceFirst("-+$", "") + "-" + id;
     List<String> args = new ArrayList<>();
-    // Kubernetes would take $(NAME) for a variable
+    // escape $, because Kubernetes expands $(NAME)
     arguments
         .apply(text == null ? profile : "/profile/" + profile + ".yaml")
         .forEach(arg -> args.add(arg.replace("$", "$$")));

@@ -12,23 +12,23 @@ import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.core.time.Time;
 
-/** Where the program starts. */
+/** The entry point of the command line. */
 public final class Main {
   /**
-   * gRPC logs each name that it cannot resolve, with a stack trace; the command says it itself.
-   * Held here, as the runtime forgets a logger that nobody holds, and its level.
+   * Silenced because gRPC logs a stack trace for each DNS failure, which commands already report.
+   * The strong reference keeps the logger and its level from being garbage collected.
    */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
   private Main() {}
 
-  /** Runs a command and ends with its exit code. */
+  /** Runs a command and exits with its exit code. */
   public static void main(String[] args) {
     shortenStart();
     // by default, Java does not send the credentials in https_proxy to the proxy
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     StandardStreams streams = StandardStreams.ofProcess(args);
-    // libraries print there
+    // sanitize the output of libraries too
     System.setErr(streams.errStream());
     GRPC.setLevel(Level.SEVERE);
     Path home = Path.of(System.getProperty("etcdbench.home", "."));
@@ -48,13 +48,13 @@ public final class Main {
               Screen.of(System.getenv(), streams));
       code = streams.end(new Cli(surroundings, streams).run(interruption::requireCleanup, args));
     } finally {
-      // also when it ends with an Error: the process must not wait for a command that is no more
+      // also after an Error, so that the shutdown hook does not wait for a dead command
       interruption.over(code);
     }
     System.exit(code);
   }
 
-  /** Spares libraries what they would load for nothing, unless the user says otherwise. */
+  /** Disables unused library features to speed up startup, unless the user configured them. */
   private static void shortenStart() {
     System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     System.getProperties().putIfAbsent("picocli.disable.closures", "true");

@@ -15,14 +15,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 
-/**
- * Writes the man pages and completion scripts of a package, from what the commands say of
- * themselves.
- */
+/** Generates man pages and completion scripts from the command definitions. */
 final class Manual {
   private Manual() {}
 
-  /** Writes {@code man/man1} and {@code completion} in the directory that is named. */
+  /** Writes {@code man/man1} and {@code completion} under the directory {@code args[0]}. */
   public static void main(String[] args) throws IOException {
     Path home = Path.of(args[0]);
     CommandLine root = Commands.all(new Surroundings(Map.of(), home, Time.SYSTEM));
@@ -36,14 +33,14 @@ final class Manual {
     }
   }
 
-  /** A command and all below it. */
+  /** Returns a command and its subcommands, recursively. */
   static Stream<CommandSpec> commands(CommandSpec command) {
     return Stream.concat(
         Stream.of(command),
         command.subcommands().values().stream().flatMap(below -> commands(below.getCommandSpec())));
   }
 
-  /** In the macros of man(7). */
+  /** Renders a command's page in man(7) format. */
   private static String page(CommandSpec command) {
     String name = command.qualifiedName("-");
     List<String> lines = new ArrayList<>();

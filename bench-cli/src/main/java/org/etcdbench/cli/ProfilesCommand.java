@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Lists the profiles that ship, or prints one. */
+/** Lists the built-in profiles, or prints one. */
 @Command(
     name = "profiles",
     mixinStandardHelpOptions = true,
@@ -80,7 +80,7 @@ final class ProfilesCommand implements Runnable {
     }
   }
 
-  /** A copy finds the schema wherever it is kept. */
+  /** Returns the YAML with an absolute schema URL, so that a copy works in any directory. */
   private String text(String profile) {
     return BuiltInProfiles.text(profile)
         .orElseThrow(() -> ShippedProfiles.unknown(profile))
@@ -89,13 +89,13 @@ final class ProfilesCommand implements Runnable {
             surroundings.home().resolve(SCHEMA).toAbsolutePath().normalize().toUri().toString());
   }
 
-  /** Each begins with the question that it answers. */
+  /** Returns the question with which every built-in profile begins. */
   private String question(String profile) {
     String text = text(profile);
     return text.substring("# ".length(), text.indexOf('?') + 1);
   }
 
-  /** The command of its first example. */
+  /** Returns the command used in the profile's first example. */
   private String command(String profile) {
     String text = text(profile);
     return text.startsWith("etcd-bench disturb ", text.indexOf("etcd-bench ")) ? "disturb" : "run";

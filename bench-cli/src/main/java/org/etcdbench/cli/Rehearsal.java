@@ -13,8 +13,8 @@ import org.etcdbench.core.cluster.LoopbackCluster;
 import org.etcdbench.core.time.Time;
 
 /**
- * Calls the commands once, so that Java can tell which classes to have ready at later starts.
- * Nothing leaves this process.
+ * Runs common commands once, so that the JVM records their classes for class data sharing. Contacts
+ * no external server.
  */
 final class Rehearsal {
   private static final String RUN =
@@ -23,7 +23,7 @@ final class Rehearsal {
 
   private Rehearsal() {}
 
-  /** Keeps its results in the directory that is named. */
+  /** Saves the results under the directory {@code args[0]}. */
   public static void main(String[] args) throws ClusterException {
     String out = args[0];
     String latest = Path.of(out, "latest").toString();

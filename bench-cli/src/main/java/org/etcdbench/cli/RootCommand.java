@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Without a subcommand there is nothing to do. */
+/** The top-level command, which requires a subcommand. */
 @Command(
     name = "etcd-bench",
     mixinStandardHelpOptions = true,

@@ -14,8 +14,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The shells that can complete our commands. picocli writes the script for bash, and none that zsh
- * or fish load by themselves.
+ * The shells with completion support. picocli generates the bash script, but no script that zsh or
+ * fish can autoload.
  */
 enum Shell {
   BASH,
@@ -127,7 +127,7 @@ enum Shell {
         .collect(Collectors.joining(" "));
   }
 
-  /** The first sentence, without what means something to a shell. */
+  /** Returns the first sentence, without shell metacharacters. */
   private static String brief(String... description) {
     return String.join(" ", description)
         .replaceFirst("[.;]( .*|$)", "")

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints what has an engine start several workers. */
+/** Prints a Kubernetes Job or a Slurm script that starts several workers. */
 @Command(
     name = "workers",
     mixinStandardHelpOptions = true,
@@ -162,7 +162,7 @@ final class WorkersCommand implements Runnable {
     return "etcd-bench";
   }
 
-  /** What can be known to be wrong before any machine is waited for. */
+  /** Validates the endpoints, options and profile before the job waits in a queue. */
   private void check(Path file) {
     Stream.of(endpoints.split(Options.COMMA, -1)).forEach(url -> ClientUrls.parse(url, false));
     String[] args = arguments(file.toString()).toArray(String[]::new);

@@ -27,7 +27,7 @@ class AnnouncementIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path directory;
 
-  /** A profile that sets flags of etcd is refused on an existing cluster. */
+  /** Excludes profiles that set etcd flags, which cannot run on an existing cluster. */
   static Stream<String> profiles() {
     return BuiltInProfiles.names().stream()
         .filter(name -> !BuiltInProfiles.text(name).orElseThrow().contains("\netcd:"));

@@ -15,7 +15,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code capacity} on a member that it starts. */
+/** Tests {@code capacity} on a managed member. */
 class CapacityIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path directory;
@@ -29,7 +29,7 @@ class CapacityIT {
             directory.resolve("put.yaml"),
             "{ members: 1, generator-warmup: 0s, scenarios: [{ operation: put, load: 2/2 }] }");
 
-    // too few requests for their start delay to be judged, which a busy machine would fail
+    // send too few requests for the start-delay check, which a busy machine would fail
     CliRun run =
         CliRun.run(
                 "capacity",

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What it refuses before it asks a member anything. */
+/** Tests the validation that {@code capture} does before contacting a member. */
 class CaptureCommandTest {
-  /** Nobody listens there. */
+  /** A closed port. */
   private static final String NOBODY = "http://127.0.0.1:1";
 
   @TempDir private Path directory;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A profile that is run, captured while it runs, and run again as it was captured. */
+/** Runs a profile, captures its traffic, and runs the captured profile. */
 @Timeout(150)
 class CaptureRunIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -86,7 +86,7 @@ class CaptureRunIT {
       directory.resolve("known").toString()
     };
     try (Child running = Child.start(directory, load)) {
-      // these are written by the load alone, the others before it
+      // these keys are not prefilled, so they show that the load has started
       Await.until("the load", () -> keysOf(member, "/users/") == 50, LIMIT);
 
       CliRun.run(

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.JavaProcess;
 
-/** The command line in a process of its own, as its users have it. */
+/** Runs the CLI in a child process. */
 final class Child implements AutoCloseable {
 
   private final Process process;
@@ -35,13 +35,13 @@ final class Child implements AutoCloseable {
     return start(directory, Map.of(), args);
   }
 
-  /** The same with further environment variables. */
+  /** Starts a command with additional environment variables. */
   static Child start(Path directory, Map<String, String> environment, String... args)
       throws IOException, InterruptedException {
     return start(Main.class, directory, environment, args);
   }
 
-  /** The same with another program than ours. */
+  /** Starts an arbitrary main class. */
   static Child start(Class<?> main, Path directory, Map<String, String> environment, String... args)
       throws IOException, InterruptedException {
     List<String> prefix = prefix();
@@ -57,8 +57,8 @@ final class Child implements AutoCloseable {
   }
 
   /**
-   * A build in the background of a shell ignores SIGINT, and so would all that it starts; and a
-   * group of its own can be signalled as a terminal does it.
+   * Restores SIGINT, which children of a background build would ignore, and creates a process group
+   * that can be signalled like a terminal's.
    */
   private static List<String> prefix() throws IOException, InterruptedException {
     List<String> prefix = List.of("env", "--default-signal=INT,TERM", "setsid");
@@ -73,7 +73,7 @@ final class Child implements AutoCloseable {
     return works ? prefix : List.of();
   }
 
-  /** Whether it and all that it starts are a process group of their own. */
+  /** Whether the child has its own process group. */
   boolean leadsGroup() {
     return leadsGroup;
   }
@@ -94,7 +94,7 @@ final class Child implements AutoCloseable {
     }
   }
 
-  /** Waits until it is in its n-th measured iteration and has worked on it for a while. */
+  /** Waits until the child has used some CPU time in the given measured iteration. */
   void awaitIteration(int number) throws InterruptedException {
     await("iteration " + number, () -> iterations() >= number);
     Duration before = cpu();
@@ -119,23 +119,23 @@ final class Child implements AutoCloseable {
         });
   }
 
-  /** Sends a signal to this process alone. */
+  /** Sends a signal to the child, but not to its process group. */
   void signal(String name) throws IOException, InterruptedException {
     kill(name, process.pid());
   }
 
-  /** Sends SIGINT to its whole group, its members included, as Ctrl-C in a terminal does. */
+  /** Sends SIGINT to the whole process group, including members, as Ctrl-C does. */
   void pressCtrlC() throws IOException, InterruptedException {
     kill("INT", -process.pid());
   }
 
   private static void kill(String name, long id) throws IOException, InterruptedException {
-    // the shell's own kill: the program of that name is not part of a minimal system
+    // use the shell built-in, because a minimal system has no kill binary
     Process kill = new ProcessBuilder("sh", "-c", "kill -s " + name + " -- " + id).start();
     assertThat(kill.waitFor()).as("exit code of kill").isZero();
   }
 
-  /** Its exit code, which must come within the limit. */
+  /** Asserts that the child exits within the limit, and returns its exit code. */
   int exitWithin(Duration limit) throws InterruptedException {
     assertThat(process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS))
         .as("it ends within %s; stderr:%n%s", limit, err())

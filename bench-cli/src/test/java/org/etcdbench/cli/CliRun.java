@@ -18,27 +18,21 @@ import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.time.Time;
 
-/**
- * One call of the command line in this process.
- *
- * @param code its exit code
- * @param out what it printed to stdout
- * @param err what it printed to stderr; never a stack trace
- */
+/** The exit code and output of an in-process CLI call. stderr never contains a stack trace. */
 record CliRun(int code, String out, String err) {
   private static final Pattern STACK_FRAME = Pattern.compile("(?m)^\\s+at [\\w.$/]+\\(.*\\)$");
 
-  /** A call on this machine, with its environment variables and the shipped profiles. */
+  /** Runs with the real environment variables and the built-in profiles. */
   static CliRun run(String... args) {
     return in(new Surroundings(System.getenv(), Repo.root(), Time.SYSTEM), args);
   }
 
-  /** A call that finds no program and no variable. */
+  /** Runs with an empty environment, so no external program is found. */
   static CliRun runBare(String... args) {
     return in(new Surroundings(Map.of(), Repo.root(), Time.SYSTEM), args);
   }
 
-  /** A call that finds these variables alone. */
+  /** Runs with only the given environment variables. */
   static CliRun runWith(Map<String, String> environment, String... args) {
     return in(new Surroundings(environment, Repo.root(), Time.SYSTEM), args);
   }
@@ -54,12 +48,12 @@ record CliRun(int code, String out, String err) {
   }
 
   /**
-   * Checks that it measured and saved a result in this directory. Exit code 13 passes only if a
-   * busy machine explains every finding that makes the result invalid.
+   * Asserts that a result was saved in the directory. Accepts exit code 13 only if a busy machine
+   * explains every invalidating finding.
    */
   CliRun measures(Path results) {
     try {
-      // a directory's name begins with its time, and the folder may hold other files
+      // result directories sort by timestamp; skip other files
       Path newest =
           Repo.list(results).stream()
               .filter(path -> Files.exists(path.resolve(ResultStore.RUN_JSON)))
@@ -73,7 +67,7 @@ record CliRun(int code, String out, String err) {
     }
   }
 
-  /** Checks the exit code and hands on the call; what it printed explains a failure. */
+  /** Asserts the exit code, showing the output on failure. */
   CliRun endsWith(int expected) {
     assertThat(code).as("exit code; stdout:%n%s%nstderr:%n%s", out, err).isEqualTo(expected);
     return this;

@@ -15,7 +15,7 @@ import org.etcdbench.core.result.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The check that most tests of {@code run} rely on. */
+/** Tests {@link CliRun#measures}, on which most tests of {@code run} rely. */
 class CliRunTest {
   @TempDir private Path results;
 

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the commands for clusters refuse, and what they do where there is no cluster. */
+/** Tests the {@code cluster} commands without a running cluster. */
 class ClusterCommandTest {
-  /** Nobody listens there. */
+  /** A closed port. */
   private static final String NOBODY = "http://127.0.0.1:1";
 
   @TempDir private Path cache;

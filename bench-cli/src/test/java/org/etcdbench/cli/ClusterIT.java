@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cluster that one command starts, others use, and one ends. */
+/** Tests a cluster's life cycle from {@code cluster up} to {@code cluster down}. */
 @Timeout(value = 150, unit = TimeUnit.SECONDS)
 class ClusterIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -87,7 +87,7 @@ class ClusterIT {
     Matcher endpoints = Pattern.compile("run quick --endpoints (\\S+)").matcher(out);
     assertThat(endpoints.find()).isTrue();
     String first = endpoints.group(1).substring(0, endpoints.group(1).indexOf(','));
-    // after these two, raft index and database size stay the same, so that tables can be compared
+    // these two steps settle the raft index and database size, so tables can be compared
     try (RawEtcd raw = new RawEtcd(Endpoint.of(URI.create(first)))) {
       raw.awaitClusterVersion();
     }
@@ -154,7 +154,7 @@ class ClusterIT {
 
     String named = cluster(args.toArray(String[]::new)).endsWith(ExitCode.OK).out();
 
-    // who enters changes the raft index, so the tables differ in that
+    // each authentication advances the raft index, so the tables are not identical
     assertThat(named).hasLineCount(7).contains("| https://127.0.0.1:");
     assertThat(cluster("status").endsWith(ExitCode.OK).out())
         .hasLineCount(7)
@@ -168,7 +168,7 @@ class ClusterIT {
     leavesNothing();
   }
 
-  /** With the options that it was told, and without them since it is ours. */
+  /** Runs preflight with explicit credentials, then with those saved by {@code cluster up}. */
   private void isFit(List<String> statusArgs) {
     List<String> args = new ArrayList<>(statusArgs);
     args.set(0, "preflight");
@@ -225,12 +225,12 @@ class ClusterIT {
       up.exitWithin(LIMIT);
       Await.until("its member's end", () -> Child.processesOf(work()).isEmpty(), LIMIT);
     }
-    // what is left of it is no more than files, which this removes
+    // only files remain, which 'cluster down' removes
     assertThat(cluster("down").endsWith(ExitCode.OK).out()).contains("Stopped cluster");
     leavesNothing();
   }
 
-  /** Its members are processes that never serve anybody: however late a signal comes, it waits. */
+  /** A fake etcd that never becomes ready, so that a signal always arrives during startup. */
   private Path etcdThatNeverServes() throws Exception {
     Path file = directory.resolve("etcd");
     String script =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 @LintRules
 class ConstructorRulesTest {
-  /** These create a new value with defaults, by record name and number of parameters. */
+  /** Allowed convenience constructors, as record name and parameter count. */
   private static final Set<String> SHORTHANDS =
       Set.of(
           "Database/1",

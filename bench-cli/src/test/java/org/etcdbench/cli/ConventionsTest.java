@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What all commands have in common. */
+/** Tests the conventions shared by all commands. */
 class ConventionsTest {
   private static final String REFERENCE =
       "../bench-core/src/test/results/20261220T081150Z-cluster-size";

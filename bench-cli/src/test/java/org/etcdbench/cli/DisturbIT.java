@@ -12,7 +12,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code disturb} on members that it starts. */
+/** Tests {@code disturb} on managed members. */
 class DisturbIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path directory;

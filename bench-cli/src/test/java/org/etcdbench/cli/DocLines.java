@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the documents tell their readers to type, and where they send them. */
+/** Extracts commands, sample output and links from the documentation. */
 final class DocLines {
   private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^```sh\\R(.*?)^```");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\R(.*?)^```");
@@ -23,12 +23,7 @@ final class DocLines {
 
   private DocLines() {}
 
-  /**
-   * A call of ours.
-   *
-   * @param file where it stands
-   * @param args what stands behind the program's name
-   */
+  /** An etcd-bench command in a document; {@code args} excludes the program name. */
   record Call(String file, List<String> args) {
     @Override
     public String toString() {
@@ -36,12 +31,7 @@ final class DocLines {
     }
   }
 
-  /**
-   * A link to a file of the repository.
-   *
-   * @param file where it stands
-   * @param target where it leads
-   */
+  /** A link from a document to a file in the repository. */
   record Link(String file, Path target) {
     @Override
     public String toString() {
@@ -50,10 +40,10 @@ final class DocLines {
   }
 
   /**
-   * What a document says that a call prints.
+   * The documented output of a command.
    *
-   * @param call it prints the same wherever it is typed
-   * @param lines some of what it prints, one behind the other
+   * @param call a command whose output does not depend on the machine
+   * @param lines consecutive lines of its output
    */
   record Shown(Call call, List<String> lines) {
     @Override
@@ -87,7 +77,7 @@ final class DocLines {
     }
   }
 
-  /** All calls in fenced blocks of shell. */
+  /** Returns all etcd-bench commands in fenced shell blocks. */
   static Stream<Call> calls() {
     return files().stream()
         .flatMap(
@@ -95,7 +85,7 @@ final class DocLines {
                 SHELL_BLOCK.matcher(text(file)).results().flatMap(b -> calls(file, b.group(1))));
   }
 
-  /** The calls among the lines of a shell script. */
+  /** Returns the etcd-bench commands in a shell script. */
   static Stream<Call> calls(Path file, String block) {
     return block
         .replace("\\\n", " ")
@@ -105,7 +95,7 @@ final class DocLines {
         .map(line -> new Call(name(file), words(line.group("args"))));
   }
 
-  /** The output of calls that measure nothing, where it stands in the next fenced block. */
+  /** Returns the sample output that follows each command that measures nothing. */
   static Stream<Shown> shown() {
     return files().stream().flatMap(DocLines::shown);
   }
@@ -126,7 +116,7 @@ final class DocLines {
     return shown.stream();
   }
 
-  /** Writes what a call prints now over what its document shows, from the same first line on. */
+  /** Replaces a document's sample with the current output, starting at the same line. */
   static void replace(Shown shown, List<String> printed) {
     Path file = Repo.root().resolve(shown.call().file());
     int first = printed.indexOf(shown.lines().get(0));

@@ -36,7 +36,7 @@ class DockerRunIT {
     image = EngineForTests.etcdImage();
   }
 
-  /** One client, counted by requests: Little's law then holds however slow the disk is. */
+  /** Uses one client and a fixed request count, so Little's law holds even on a slow disk. */
   private List<String> quick(String cluster, String... more) {
     return run(Repo.root().resolve("profiles").resolve("quick.yaml"), cluster, more);
   }

@@ -34,15 +34,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Does what the documents say. In them {@code mine.yaml} is the reader's own profile, and {@code
- * results/...} the reader's own result unless it is one of those in {@code results/reference/};
- * {@code results/<earlier>} is another, {@code results/nightly} the directory that holds both,
- * {@code results/<newer>} the reader's with another etcd, and {@code results/<imported>} the table
- * made by hand; {@code reports} is where the reader has files written, and {@code nightly.csv} one
- * of them.
+ * Runs the documented commands, with fixtures for their placeholders. {@code mine.yaml} is a user's
+ * profile, and {@code results/...} a user's result unless it is in {@code results/reference/}.
+ * {@code results/<earlier>} is an older result, {@code results/nightly} contains both, {@code
+ * results/<newer>} uses another etcd version, and {@code results/<imported>} is the imported sample
+ * table. {@code reports} and {@code nightly.csv} are output paths.
  */
 class DocsTest {
-  /** One client, counted by requests: Little's law then holds however busy the machine is. */
+  /** One client and a fixed request count, so Little's law holds even on a busy machine. */
   private static final Map<String, String> SHORT =
       Map.of(
           "load", "1/1",
@@ -52,20 +51,20 @@ class DocsTest {
 
   private static final Set<String> REPLACED_OPTIONS = Set.of("--driver", "--runs", "--out");
 
-  /** Options of members, of which there are none. */
+  /** Options that need real members. */
   private static final Set<String> LEFT_OUT = Set.of("--tls", "--auth");
 
   private static final Set<String> REPLACED_KEYS =
       Set.of("runs", "load", "conns", "clients", "rate", "arrival", "generator-warmup");
 
-  /** What the document about imports says of the table that was made by hand. */
+  /** The import arguments that the documentation gives for the sample table. */
   private static final List<String> BY_HAND =
       List.of(
           Repo.root().resolve("docs/examples/hand-made-table.md").toString(),
           "-p",
           "key_space=10000,target=all");
 
-  /** Their commands show options; the other pages' commands carry out a task. */
+  /** Pages whose commands illustrate options instead of performing a task. */
   private static final Pattern REFERENCE_PAGES = Pattern.compile("docs/(reference|design)/.*\\.md");
 
   private static final Pattern VERSION = Pattern.compile("\\b3\\.\\d+\\.\\d+\\b");
@@ -153,17 +152,17 @@ class DocsTest {
       commandLine().parseArgs(HostOptions.keepingFileNames(args.toArray(String[]::new)));
     } else if (List.of("capacity", "capture", "cluster", "disturb", "preflight")
         .contains(args.get(0))) {
-      // what these do with real members is shown by their integration tests
+      // integration tests run these commands on real members
       commandLine().parseArgs(args.toArray(String[]::new));
     } else if (args.get(0).equals("predict") && !args.get(1).contains("reference")) {
-      // the results of this test have no members
+      // loopback results have no member metrics to predict from
       commandLine().parseArgs(args.toArray(String[]::new));
     } else if (args.get(0).equals("import")) {
       List<String> all = new ArrayList<>(args);
       all.addAll(List.of("--out", directory.resolve("imported").toString()));
       CliRun.runBare(all.toArray(String[]::new)).endsWith(ExitCode.OK);
     } else if (args.contains("--baseline")) {
-      // two results alone say nothing of how results differ anyway
+      // two results are too few to estimate the normal variation
       CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.INCONCLUSIVE);
     } else if (!args.get(0).equals("run")) {
       CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.OK);
@@ -193,7 +192,7 @@ class DocsTest {
     CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.OK);
   }
 
-  /** A dry run of events asks each etcd binary for its version, and for nothing else. */
+  /** Creates stub binaries, since a dry run of events only queries their versions. */
   private static Map<String, String> cacheWithVersionsOf(List<String> args) throws IOException {
     Path cache = Files.createTempDirectory(directory, "cache");
     Matcher version = VERSION.matcher(EtcdBinaries.DEFAULT_VERSION + " " + args);
@@ -205,13 +204,13 @@ class DocsTest {
     return Map.of("ETCD_BENCH_CACHE", cache.toString());
   }
 
-  /** What differs is the members, of which there are none here. */
+  /** Whether the command compares cluster variants, which needs real members. */
   private static boolean takesTurns(List<String> args) {
     return args.contains("--against")
         || args.stream().anyMatch(arg -> arg.matches("\\d\\.\\d.*,.*|/.*/etcd,/.*"));
   }
 
-  /** As the document says, but short, and without members. */
+  /** Shortens a documented command and makes it run without members. */
   private static List<String> withoutMembers(List<String> args) {
     List<String> all = new ArrayList<>();
     for (Iterator<String> words = args.iterator(); words.hasNext(); ) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How commands find their endpoints, and what they say about a proxy. */
+/** Tests endpoint selection and proxy detection. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 class EndpointsIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)

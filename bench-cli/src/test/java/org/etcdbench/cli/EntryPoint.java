@@ -48,7 +48,7 @@ record EntryPoint(Caller caller, Kind kind) {
   }
 
   /**
-   * What to run on an existing cluster.
+   * An experiment to run on an existing cluster.
    *
    * @param profile a file whose one test has this rate and length
    * @param quotaBytes the quota that the user states
@@ -64,10 +64,10 @@ record EntryPoint(Caller caller, Kind kind) {
       Path results) {}
 
   /**
-   * How it ended.
+   * The outcome of an experiment.
    *
-   * @param succeeded whether the caller was told that it has a valid result
-   * @param text everything that the caller was told, and the findings of the saved result
+   * @param succeeded whether a valid result was reported
+   * @param text all output, plus the findings of the saved result
    */
   record Outcome(boolean succeeded, String text, Optional<BenchResult> saved) {
 

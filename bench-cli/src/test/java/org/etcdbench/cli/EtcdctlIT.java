@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** Our tables beside those that etcdctl prints of the same members. */
+/** Compares the tables of etcd-bench and etcdctl for the same members. */
 @Timeout(value = 150, unit = TimeUnit.SECONDS)
 @SystemTest
 class EtcdctlIT {
@@ -52,8 +52,7 @@ class EtcdctlIT {
               .map(endpoint -> endpoint.uri().toString())
               .collect(Collectors.joining(","));
 
-      // puts are committed a while after they are answered, and sizes grow until then; not after
-      // this
+      // defragment to flush pending backend commits, which would change the sizes
       ours("defrag", "--allow-defrag");
       same("status", cells(ours("status")), cells(theirs(etcdctl, "endpoint", "status")));
       same("members", cells(ours("members")), cells(theirs(etcdctl, "member", "list")));
@@ -62,7 +61,7 @@ class EtcdctlIT {
           "health",
           without("TOOK", cells(ours("health"))),
           without("TOOK", cells(theirs(etcdctl, "endpoint", "health"))));
-      // without the one column that is ours, also the lines between the cells
+      // this table has no extra column, so even the borders must match
       assertThat(ours("members")).isEqualTo(theirs(etcdctl, "member", "list"));
       sayTheSameOfAnAlarm(raw, etcdctl);
     }
@@ -107,7 +106,7 @@ class EtcdctlIT {
     return out;
   }
 
-  /** Ours may have more columns, but must have theirs, in their order. */
+  /** Asserts that etcdctl's columns match, in order. etcd-bench may have additional ones. */
   private static void same(
       String command, List<Map<String, String>> ours, List<Map<String, String>> theirs) {
     List<String> columns = List.copyOf(theirs.get(0).keySet());
@@ -127,7 +126,7 @@ class EtcdctlIT {
     return row;
   }
 
-  /** etcdctl 3.4 shows the first endpoint's health twice, so rows are told by their cells. */
+  /** Drops a column and deduplicates rows: etcdctl 3.4 prints the first endpoint's health twice. */
   private static List<Map<String, String>> without(String column, List<Map<String, String>> rows) {
     rows.forEach(row -> row.remove(column));
     return rows.stream().distinct().sorted((a, b) -> key(a).compareTo(key(b))).toList();

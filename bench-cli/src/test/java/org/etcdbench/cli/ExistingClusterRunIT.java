@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run says and asks before it loads a cluster that others use. */
+/** Tests the notice and the confirmation before a run on an existing cluster. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 class ExistingClusterRunIT {
   private static final List<String> SHORT =

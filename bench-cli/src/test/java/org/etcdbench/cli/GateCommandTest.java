@@ -423,7 +423,7 @@ class GateCommandTest {
     return new ResultSamples().row(ResultSamples.put(3), 5, 1.6, election).build();
   }
 
-  /** Where it is known that results differ by 1 %. */
+  /** Runs the gate with a default start spread of 1%. */
   private static CliRun gate(Path baseline, Path result, String... options) {
     List<String> more = new ArrayList<>(List.of(options));
     if (more.stream().noneMatch(option -> option.startsWith("--start-spread"))) {

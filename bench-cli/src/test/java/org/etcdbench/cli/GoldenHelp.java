@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.etcdbench.cli.console.ExitCode;
 
-/** The help of commands; with {@code -Dgolden.write} what is printed now is what is expected. */
+/** Compares help output with golden files; {@code -Dgolden.write} updates them. */
 final class GoldenHelp {
   private static final Path DIRECTORY = Path.of("src/test/resources/org/etcdbench/cli/help");
 
   private GoldenHelp() {}
 
-  /** Asserts that a run printed the help that the file of this name holds, and nothing else. */
+  /** Asserts that the output is exactly the named golden file. */
   static void assertIsPrinted(CliRun run, String name) throws IOException {
     run.endsWith(ExitCode.OK);
     assertThat(run.err()).isEmpty();

@@ -53,7 +53,7 @@ abstract class GuardContract {
   /** Only a guard can end a load this long before the test times out. */
   private static final Duration ENDLESS = Duration.ofMinutes(5);
 
-  /** What protects an existing cluster, with the kinds of trouble that it reports. */
+  /** The guards of an existing cluster, with the kinds of trouble that each reports. */
   enum Guard {
     ACTIVE_ALARM,
     NEW_ALARM(Trouble.Kind.NO_SPACE, Trouble.Kind.ALARM),
@@ -289,7 +289,7 @@ abstract class GuardContract {
     raw.put(THEIRS, "theirs");
   }
 
-  /** As k3s and RKE2 do. Returns the URL that serves the metrics. */
+  /** Serves metrics on a separate port, as k3s and RKE2 do, and returns their URL. */
   private String startWithMetricsElsewhere() throws Exception {
     String http = "http://127.0.0.1:" + FreePorts.next();
     start(1, SMALL_QUOTA, "--listen-client-http-urls=" + http);
@@ -321,7 +321,7 @@ abstract class GuardContract {
             Files.writeString(directory.resolve("password"), "secret"));
   }
 
-  /** Every probe through it exceeds the limit. */
+  /** Routes requests through a link so slow that every probe exceeds the limit. */
   private SlowLink slowLink() throws IOException {
     SlowLink link = SlowLink.to(urls.get(0));
     link.delayResponses(Duration.ofMillis(2));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is refused before any host is contacted. These calls cannot even find ssh. */
+/** Tests validation before any host is contacted. ssh is not on the PATH of these calls. */
 class HostOptionsTest {
   @TempDir private Path directory;
 

@@ -6,11 +6,11 @@ import java.time.Instant;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
 
-/** Keeps made-up results where commands look for them. */
+/** Saves synthetic results for commands to read. */
 final class KeptResults {
   private KeptResults() {}
 
-  /** Keeps a result as if it had begun then; gives its directory. */
+  /** Saves a result with the given start time and returns its directory. */
   static Path keep(Path folder, String startedAt, BenchResult result) throws IOException {
     Instant began = Instant.parse(startedAt);
     try (ResultStore store = ResultStore.create(folder, began, result.profile().name())) {

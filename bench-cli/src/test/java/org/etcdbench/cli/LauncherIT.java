@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The launcher on a built copy of the program, and the archive that it makes for faster starts. */
+/** Tests the launcher and its class data sharing archive on a copy of the build. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class LauncherIT {
   private static final String PREPARING =
@@ -33,7 +33,7 @@ class LauncherIT {
   private Path jar;
   private Path archives;
 
-  /** What the build made, without sources: there is nothing to build then. */
+  /** Copies the build output without sources, so that the launcher does not rebuild. */
   @BeforeEach
   void copyTheProgram() throws IOException {
     home = directory.resolve("home");
@@ -55,7 +55,6 @@ class LauncherIT {
         file, directory.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
   }
 
-  /** What a start printed. */
   private record Started(String out, String err) {}
 
   private Started start(Map<String, String> environment) throws IOException, InterruptedException {
@@ -83,7 +82,7 @@ class LauncherIT {
   private boolean usesTheArchive(Map<String, String> environment) throws Exception {
     Path log = directory.resolve("classes");
     Map<String, String> all = new HashMap<>(environment);
-    // Java's options are split at blanks
+    // JVM options are split at spaces
     all.put("ETCD_BENCH_JAVA_OPTS", "-Xlog:class+load:file=" + log);
     start(all);
     return Files.readString(log).contains(FROM_ARCHIVE);
@@ -95,7 +94,7 @@ class LauncherIT {
         .toList();
   }
 
-  /** One after the other, as making an archive takes long. */
+  /** Combines several checks, because creating an archive is slow. */
   @Test
   @SystemTest
   void preparesFasterStartsOnceUsesThemAndTriesAnewWhenAJarIsNewer() throws Exception {
@@ -129,7 +128,7 @@ class LauncherIT {
     assertThat(started.err()).isEmpty();
   }
 
-  /** Java cannot make one this time, which it finds out sooner than it makes one. */
+  /** Forces archive creation to fail, which is faster than letting it succeed. */
   private void triesAnewWhenAJarIsNewer() throws Exception {
     FileTime before = Files.getLastModifiedTime(made().get(0));
     Files.setLastModifiedTime(jar, FileTime.from(before.toInstant().plus(Duration.ofMillis(10))));
@@ -141,7 +140,7 @@ class LauncherIT {
     assertThat(usesTheArchive(Map.of())).isFalse();
   }
 
-  /** Without a reader of profiles there is no run that an archive could be made from. */
+  /** Removes the YAML parser, so that the archive's training run fails. */
   private void leaveNothingToLearnFrom() throws IOException {
     for (Path library : Repo.list(jar.resolveSibling("lib"))) {
       if (library.toString().contains("snakeyaml")) {
@@ -162,7 +161,7 @@ class LauncherIT {
     assertThat(second.err()).isEmpty();
   }
 
-  /** A shell makes the names, as this Java may have no such locale either. */
+  /** A shell creates the files, because this JVM may also lack a UTF-8 locale. */
   @Test
   void findsFilesWithLettersBeyondAsciiWithoutALocaleThatHasThem() throws Exception {
     String script =

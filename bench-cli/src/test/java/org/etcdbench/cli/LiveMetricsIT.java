@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real Prometheus reads a run, and the member that it loads. */
+/** Scrapes a run and its member with a real Prometheus. */
 @Timeout(180)
 @SystemTest
 class LiveMetricsIT {

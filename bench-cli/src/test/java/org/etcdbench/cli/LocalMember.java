@@ -17,7 +17,7 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.time.Time;
 
-/** A cluster of one member that somebody else runs, and a client of theirs. */
+/** A single member that acts as an existing cluster, with an independent client. */
 final class LocalMember implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(10);
 

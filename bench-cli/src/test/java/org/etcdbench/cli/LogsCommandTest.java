@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LogsCommandTest {
-  /** A slow list and its statistics as they were pasted: the second line lacks its brace. */
+  /** Pasted log lines of a slow list request; the second lacks its closing brace. */
   static final String PASTED =
       """
       {"level":"warn","ts":"2025-03-05T10:00:05.100+0800","caller":"etcdserver/util.go:166","msg":"apply request took too long","took":"612.5ms","expected-duration":"100ms","prefix":"read-only range ","request":"key:\\"/registry/replicasets/\\" range_end:\\"/registry/replicasets0\\" ","response":"range_response_count:2849 size:13000000"}

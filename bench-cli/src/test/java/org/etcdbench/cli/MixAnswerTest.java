@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is said of a mix in phases. */
+/** Tests the summary of a mixed workload with phases. */
 class MixAnswerTest {
   @TempDir private Path directory;
 

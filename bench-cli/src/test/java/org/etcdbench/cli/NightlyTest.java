@@ -26,9 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What docs/nightly/ tells others' machines to do: each command is one of ours, and shells agree.
- */
+/** Checks that the CI examples in docs/nightly/ use valid commands and shell syntax. */
 class NightlyTest {
   private static final Path NIGHTLY = Repo.root().resolve("docs").resolve("nightly");
   private static final int NIGHTS_BEFORE = 5;
@@ -98,7 +96,7 @@ class NightlyTest {
     return kept;
   }
 
-  /** The steps behind the measuring, with what they hand on to each other. */
+  /** Runs the workflow steps after the measurement, passing variables between them. */
   private void workflowNight() throws IOException, InterruptedException {
     JsonNode workflow = new YAMLMapper().readTree(NIGHTLY.resolve("github-workflow.yml").toFile());
     List<String> scripts = workflow.findValuesAsText("run");
@@ -207,7 +205,7 @@ class NightlyTest {
     assertThat(directory.resolve("reports/last.txt")).content().startsWith("Remove ");
   }
 
-  /** The launcher, of this build. */
+  /** Returns a launcher script for this build. */
   private Path bench() throws IOException {
     Path bench = directory.resolve("etcd-bench");
     if (Files.notExists(bench)) {
@@ -220,7 +218,7 @@ class NightlyTest {
     return bench;
   }
 
-  /** Without members, and with a tolerance that no busy machine exceeds. */
+  /** Runs the nightly script without members, with a tolerance that absorbs machine noise. */
   private int night() throws IOException, InterruptedException {
     Path bench = bench();
     Files.createDirectories(directory.resolve("results/reference"));

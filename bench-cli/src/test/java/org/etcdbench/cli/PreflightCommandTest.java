@@ -8,9 +8,9 @@ import org.etcdbench.cli.console.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What it refuses, and what it checks where there is no cluster. */
+/** Tests {@code preflight} without a running cluster. */
 class PreflightCommandTest {
-  /** Nobody listens there. */
+  /** A closed port. */
   private static final String NOBODY = "http://127.0.0.1:1";
 
   @TempDir private Path directory;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a run leaves when it is told to end, or is ended, in the middle of an iteration. */
+/** Tests saving and cleanup when a run is interrupted or killed during an iteration. */
 @Timeout(value = 150, unit = TimeUnit.SECONDS)
 class ProcessIT {
   private static final Duration END = Duration.ofSeconds(15);

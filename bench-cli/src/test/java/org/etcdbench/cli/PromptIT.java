@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The question for a password, at a terminal that {@code script} makes. */
+/** Tests the password prompt on a pseudo-terminal created by {@code script}. */
 @Timeout(value = 50, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PromptIT {
   private static final String QUESTION = "Password for etcd user somebody: ";
@@ -29,7 +29,7 @@ class PromptIT {
     Components.program("script");
   }
 
-  /** A console that is being read does not notice that its reader is interrupted. */
+  /** Console reads ignore interrupts, so the prompt must handle Ctrl-C itself. */
   @Test
   void endsAtOnceOnCtrlC() throws Exception {
     String[] question = {
@@ -39,7 +39,7 @@ class PromptIT {
     Path started = Files.writeString(directory.resolve("started"), "exec '" + command + "'\n");
     ProcessBuilder builder =
         new ProcessBuilder(
-                // a build in the background of a shell ignores SIGINT, and so would all it starts
+                // restore SIGINT, which children of a background build would ignore
                 "env", "--default-signal=INT,TERM", "script", "-qec", "sh " + started, "/dev/null")
             .redirectErrorStream(true);
     builder.environment().remove("ETCD_BENCH_PASSWORD");

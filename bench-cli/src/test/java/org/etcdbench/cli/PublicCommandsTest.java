@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Scripts that call the commands go on working, by {@code config/api}. */
+/** Checks commands, options and exit codes against the released ones in {@code config/api}. */
 class PublicCommandsTest {
   private static final String EXIT_CODES = "exit codes";
   private static final String REQUIRED = " (required)";
@@ -64,7 +64,7 @@ class PublicCommandsTest {
       lines.add("arguments");
     }
     offered.put(command.getCommandSpec().qualifiedName(), lines);
-    // by all names of each, the old ones too
+    // includes aliases, such as former names
     command
         .getSubcommands()
         .forEach(

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands that read results, on those that releases stored from real members. */
+/** Runs the result commands on real results saved by earlier releases. */
 @ParameterizedClass(name = "{0}")
 @CsvSource({
   "e668f1c/capacity, 300/s, 9.8 ms",

@@ -12,7 +12,7 @@ import org.etcdbench.core.result.store.LatestLink;
 public final class Repo {
   private Repo() {}
 
-  /** Its root: the nearest directory above with the launcher in it. */
+  /** Returns the nearest ancestor directory that contains the launcher. */
   public static Path root() {
     Path start = Path.of("").toAbsolutePath();
     for (Path path = start; path != null; path = path.getParent()) {
@@ -23,7 +23,7 @@ public final class Repo {
     throw new IllegalStateException("no etcd-bench above " + start);
   }
 
-  /** What a directory holds but for the link to its latest result, sorted; nothing without it. */
+  /** Lists a directory in order, without the {@code latest} link; empty if it does not exist. */
   public static List<Path> list(Path directory) {
     if (!Files.exists(directory)) {
       return List.of();
@@ -35,7 +35,7 @@ public final class Repo {
     }
   }
 
-  /** The names of what a directory holds, sorted. */
+  /** Returns the sorted file names in a directory. */
   static List<String> names(Path directory) {
     return list(directory).stream().map(path -> path.getFileName().toString()).toList();
   }

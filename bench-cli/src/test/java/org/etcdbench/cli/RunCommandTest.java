@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs that end in the generator: no member is there, and nothing but time is measured. */
+/** Tests {@code run} with the loopback driver, which needs no members. */
 class RunCommandTest {
   @TempDir private static Path shared;
   private static CliRun sharedRun;
@@ -33,7 +33,7 @@ class RunCommandTest {
   private Path results;
   private Path profile;
 
-  /** One client, counted by requests: Little's law then holds however busy the machine is. */
+  /** Uses one client and a fixed request count, so Little's law holds even on a busy machine. */
   @BeforeEach
   void writeAProfile() throws IOException {
     results = directory.resolve("results");
@@ -244,7 +244,7 @@ class RunCommandTest {
 
   @Test
   void comparesByTheKeyAskedFor() {
-    // the verdict of a loaded loopback does not matter here
+    // a busy machine may invalidate this run, so ignore the exit code
     loopback("-p", "load=1/1,1/2", "--runs", "1");
 
     Map.of("members", "1", "clients", "1", "operation", "put")
@@ -725,7 +725,7 @@ class RunCommandTest {
     return CliRun.runBare(arguments(all.toArray(String[]::new)));
   }
 
-  /** Without a driver of the test's own. */
+  /** Runs without selecting the loopback driver. */
   private CliRun bare(String... more) {
     List<String> all =
         new ArrayList<>(List.of("run", profile.toString(), "--out", results.toString()));

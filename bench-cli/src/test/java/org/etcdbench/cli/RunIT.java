@@ -49,7 +49,7 @@ class RunIT {
     profile = profileOf("{ operation: put }");
   }
 
-  /** One client, counted by requests: Little's law then holds however slow the disk is. */
+  /** Uses one client and a fixed request count, so Little's law holds even on a slow disk. */
   private Path profileOf(String... scenarios) throws IOException {
     return Files.writeString(
         directory.resolve("real.yaml"),

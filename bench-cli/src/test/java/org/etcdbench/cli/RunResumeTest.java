@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code --resume}, {@code --precision} and {@code --max-time}, with the loopback driver. */
 class RunResumeTest {
 
-  /** One client, counted by requests: Little's law then holds however busy the machine is. */
+  /** One client and a fixed request count, so Little's law holds even on a busy machine. */
   private static final String PROFILE =
       """
       driver: loopback

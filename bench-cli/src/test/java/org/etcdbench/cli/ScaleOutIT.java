@@ -106,7 +106,7 @@ class ScaleOutIT {
         GrpcControlPlane slow =
             new GrpcControlPlane(
                 cluster.endpoints().subList(2, 3), cluster.access(), Time.SYSTEM)) {
-      // through the slow member, so that it syncs each write by itself
+      // write through the slow member, so that it syncs each write separately
       for (int i = 0; i < 50; i++) {
         slow.writeHistory(1, index -> new byte[] {'k'}, index -> new byte[1]);
       }

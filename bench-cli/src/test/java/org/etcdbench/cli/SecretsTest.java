@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Passwords where users put them although they do not belong there: nothing repeats them. */
+/** Checks that misplaced passwords never appear in output or results. */
 class SecretsTest {
   private static final String SECRET = "hunter2";
 
@@ -100,7 +100,7 @@ class SecretsTest {
     }
   }
 
-  /** What is no mistake, or none that anybody can see, is kept with the result without them. */
+  /** Valid input that contains a password is saved with the password removed. */
   @Test
   void areNotKeptWithAResult() throws IOException {
     Path file =

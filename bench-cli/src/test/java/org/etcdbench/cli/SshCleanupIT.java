@@ -42,10 +42,10 @@ class SshCleanupIT {
 
   private static final Duration PROMISED = Duration.ofSeconds(60);
 
-  /** Looking into a host starts several processes. */
+  /** Polls slowly, because inspecting a host starts several processes. */
   private static final Duration POLL = Duration.ofSeconds(1);
 
-  /** The second run lasts until something ends it. */
+  /** The second run lasts until it is interrupted. */
   private static final String PROFILE =
       """
       generator-warmup: 0s

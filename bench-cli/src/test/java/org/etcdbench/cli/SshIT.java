@@ -86,7 +86,7 @@ class SshIT {
     return directory.resolve("results");
   }
 
-  /** A command whose words have no spaces, followed by further words. */
+  /** Splits {@code command} at spaces, appends {@code more} unchanged, and runs the result. */
   private CliRun cli(String command, String... more) {
     List<String> args = new ArrayList<>(List.of(command.split(" ", -1)));
     args.addAll(List.of(more));
@@ -196,7 +196,7 @@ class SshIT {
     assertThat(Stream.concat(Stream.of(cause.kind()), cause.also().stream()))
         .as(cause.text())
         .contains(Cause.Kind.LEADER_LINK);
-    // even if one follower got the whole link
+    // this limit holds even if one follower gets all the bandwidth
     assertThat(row.runs().get(0).okPerSec()).isLessThan(4e6 / 8 / (32 << 10));
   }
 

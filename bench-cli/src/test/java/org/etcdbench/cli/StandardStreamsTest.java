@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of what a command prints. */
+/** Tests output sanitizing and write failures. */
 class StandardStreamsTest {
   private static final Path FULL = Path.of("/dev/full");
 
@@ -89,7 +89,7 @@ class StandardStreamsTest {
   @Test
   void saysNothingWhereAReaderHasSeenEnough(@TempDir Path directory) throws Exception {
     Path err = directory.resolve("err");
-    // the first reader ends before anything is written
+    // the pipe's reader exits before anything is written
     String script = "{ \"$@\"; echo $? >\"$0\"; } | true";
     List<String> command = new ArrayList<>();
     command.addAll(List.of("sh", "-c", script, directory.resolve("code").toString()));

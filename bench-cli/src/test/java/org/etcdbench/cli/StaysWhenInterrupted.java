@@ -6,18 +6,14 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.etcdbench.cli.console.Leftovers;
 
-/** A program whose command does not end when it is told to, and would leave something. */
+/** A program whose command ignores interrupts. */
 public final class StaysWhenInterrupted {
-  /** What it says when it can be told to end. */
+  /** Printed once the shutdown hook is installed. */
   static final String READY = "ready";
 
   private StaysWhenInterrupted() {}
 
-  /**
-   * Starts it.
-   *
-   * @param args what it would leave; nothing if there are none
-   */
+  /** Registers the arguments as leftovers, then blocks. */
   public static void main(String[] args) {
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     Leftovers leftovers = new Leftovers();

@@ -19,7 +19,7 @@ import org.etcdbench.report.summary.StorageFigure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The database as a dimension, from the command line. */
+/** Tests benchmarks by database size from the command line. */
 @SystemTest
 class StorageIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
@@ -62,7 +62,7 @@ class StorageIT {
     assertThat(measured.phases().get(1).bytes()).isBetween(12_900_000L, 13_100_000L);
     assertThat(StorageFigure.SIZE.of(measured).orElseThrow()).isCloseTo(48, withinPercentage(10));
     assertThat(StorageFigure.RECOVERED.of(measured).orElseThrow()).isBetween(10.0, 30.0);
-    // the database and the program
+    // mapped memory includes the database and the etcd binary
     assertThat(StorageFigure.MAPPED.of(measured).orElseThrow()).isBetween(30.0, 150.0);
     assertThat(run.out()).contains("by database size", "Peak memory: heap / mapped", "etcd#19406");
     assertThat(results().resolve("latest/report.html"))

@@ -54,7 +54,7 @@ class TrendCommandTest {
     template = Files.readString(Repo.list(shared).get(0).resolve("run.json"));
   }
 
-  /** A copy of the result, so many nights later, with this throughput. */
+  /** Saves a copy of the sample result with the given day and throughput. */
   private void night(int day, double okPerSec) throws IOException {
     Instant startedAt = FIRST.plus(Duration.ofDays(day));
     String id = startedAt.toString().replaceAll("[-:]", "") + "-quick";
@@ -188,7 +188,7 @@ class TrendCommandTest {
     nights(10, 1000);
     Path closed = Files.createDirectory(directory.resolve("lost+found"));
     Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("--x--x--x"));
-    // the superuser reads everything
+    // root can read the directory regardless of its permissions
     assumeThat(Files.isReadable(closed)).isFalse();
 
     assertThat(trend().endsWith(ExitCode.OK).err())

@@ -38,17 +38,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** What a report says of runs in which real members met trouble. */
+/** Tests how faults on real members are reported. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @SystemTest
 class TroubleIT {
-  /** Enough to see trouble by, and little work for the machine. */
+  /** A light load that is still enough to reveal faults. */
   private static final String SOME = "conns: 3, rate: 300";
 
-  /**
-   * A run notices a silent member within 2.5 s and takes it for lost after 6.5 s at the earliest.
-   * This is in the middle.
-   */
+  /** Midway between detecting an unresponsive member (2.5 s) and declaring it lost (6.5 s). */
   private static final Duration PAUSE = Duration.ofMillis(4500);
 
   private static final String SMALL_QUOTA = "--quota-backend-bytes=" + (24 << 20);
@@ -98,7 +95,7 @@ class TroubleIT {
         .contains("Member logs during measurement")
         .containsPattern(
             "(?m)^  m1(, m\\d)*: the leader was lost or changed \\((once|2 times)\\)$");
-    // what waited for another leader, or for etcd to give it up after 7 s; 3.4 does not log that
+    // requests waited for a new leader or etcd's 7 s timeout; 3.4 does not log them
     if (version.equals("3.5")) {
       assertThat(said.out())
           .containsPattern(
@@ -131,7 +128,7 @@ class TroubleIT {
   @ParameterizedTest
   @EachEtcdVersion
   void namesLargeRangesThatOthersAskedForMeanwhile(String version) throws Exception {
-    // etcd's own limit of 100 ms is passed by such a range on a slow machine only
+    // lower the threshold: these ranges exceed the default 100 ms only on slow machines
     Path profile = profile(1, "--experimental-warning-apply-duration=10ms", "time: 7s", 256, SOME);
 
     Said said = run(this::readLargeRanges, args(profile, version));
@@ -158,7 +155,7 @@ class TroubleIT {
     return null;
   }
 
-  /** On a busy machine the run, and with it the members, may end before the answer does. */
+  /** On a busy machine, the run may stop the members before the response is complete. */
   private static void readWhileThereAreMembers(RawEtcd raw) {
     try {
       assertThat(raw.under("/big/")).hasSize(2_900);
@@ -167,7 +164,6 @@ class TroubleIT {
     }
   }
 
-  /** Something that each of some threads does. */
   private interface Part {
     void run(int thread);
   }
@@ -231,10 +227,9 @@ class TroubleIT {
     return args;
   }
 
-  /** What was said, and how it ended. */
   private record Said(int code, String out, String err) {}
 
-  /** Runs, and does something beside as soon as the measured iteration has begun. */
+  /** Runs the command, and starts {@code action} concurrently when measurement begins. */
   private Said run(Callable<Void> action, List<String> args) throws Exception {
     StringWriter out = new StringWriter();
     Watcher err = new Watcher(action);
@@ -250,7 +245,7 @@ class TroubleIT {
     return said;
   }
 
-  /** Keeps what is written, and acts when the measured iteration is named. */
+  /** Captures stderr and starts the action when the measured iteration is announced. */
   private final class Watcher extends Writer {
     private final StringBuilder all = new StringBuilder();
     private final Callable<Void> action;
@@ -270,12 +265,12 @@ class TroubleIT {
 
     @Override
     public void flush() {
-      // nothing is held back
+      // unbuffered
     }
 
     @Override
     public void close() {
-      // nothing is held
+      // no resources to release
     }
 
     @Override

@@ -25,7 +25,7 @@ import picocli.CommandLine;
 class WorkersCommandTest {
   @TempDir private Path directory;
 
-  /** The model keeps fields that it does not know; this has them refused. */
+  /** Rejects unknown fields, which the Kubernetes model would otherwise accept. */
   private static final class Strict extends JacksonAnnotationIntrospector {
     @Override
     public Boolean hasAnySetter(Annotated member) {

@@ -44,7 +44,7 @@ class WorkersIT {
     member.close();
   }
 
-  /** Calls a command once for each of these options, all at once. */
+  /** Runs the command concurrently, once for each set of options. */
   private List<CliRun> together(String command, String scenarios, String... each)
       throws IOException {
     Path profile =

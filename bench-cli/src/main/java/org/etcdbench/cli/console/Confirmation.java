@@ -4,22 +4,22 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the person at the terminal whether to go on. */
+/** Asks the user whether to continue. */
 public interface Confirmation {
-  /** For when nobody is there to be asked. */
+  /** Always confirms; for non-interactive use. */
   Confirmation NOBODY = question -> true;
 
-  /** Whether to go on; true if nobody is there. */
+  /** Returns whether to continue; true in a non-interactive session. */
   boolean ask(String question);
 
-  /** Asks at the terminal of this process, if it has one; only a yes is a yes. */
+  /** Prompts on the terminal and accepts only "y" or "yes". Returns true without a terminal. */
   static boolean atTerminal(String question) {
     return Terminal.ask("the answer", console -> typed(console.readLine("%s [y/N] ", question)))
         .map(answer -> Set.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT)))
         .orElse(true);
   }
 
-  /** A terminal that was closed says nothing, which is no yes. */
+  /** Treats end of input as an empty answer, which declines. */
   private static String typed(@Nullable String line) {
     return line == null ? "" : line;
   }

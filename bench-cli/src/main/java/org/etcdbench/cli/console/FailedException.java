@@ -2,7 +2,7 @@ package org.etcdbench.cli.console;
 
 import org.jspecify.annotations.Nullable;
 
-/** The command failed for a reason that is not ours; the message is complete for the user. */
+/** An expected failure of a command. The message is shown without a stack trace. */
 public final class FailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.ParseResult;
 
 /** Records a command line for a result, and adapts suggested commands to this terminal. */
 public final class Invocations {
-  /** A password, a confirmation, and options that only change what is printed. */
+  /** Options not recorded: the password, the confirmation and output-only options. */
   private static final Set<String> OMITTED =
       Set.of(
           "--password",
@@ -90,10 +90,10 @@ public final class Invocations {
   }
 
   /**
-   * The summary with a command that runs here, or without one if a file that it reads is missing or
-   * is a pipe.
+   * Adapts the summary's suggested command to this machine, or removes the command if an input file
+   * is missing or is a pipe.
    *
-   * @param directories where each of the results is now; may be shorter than {@code results}
+   * @param directories the current location of each result; may be shorter than {@code results}
    */
   static Summary runnable(
       Summary summary, List<BenchResult> results, List<Path> directories, String program) {

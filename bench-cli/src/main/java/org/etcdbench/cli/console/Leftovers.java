@@ -3,23 +3,20 @@ package org.etcdbench.cli.console;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a command would leave behind if it were given up in the middle, for whoever has to see to it
- * then. Safe for use by several threads.
- */
+/** Describes the resources that a forced exit would leave behind. Thread-safe. */
 public final class Leftovers {
   private volatile @Nullable String sentence;
 
   /**
-   * From now on this may be left.
+   * Registers resources that may be left behind.
    *
-   * @param what what it is, where, and how it is removed, as a sentence
+   * @param what a sentence that names the resources, their location and how to remove them
    */
   public void mayBe(String what) {
     sentence = what;
   }
 
-  /** What may be left; empty if nothing may be. */
+  /** Returns the registered description, if any. */
   public Optional<String> sentence() {
     return Optional.ofNullable(sentence);
   }

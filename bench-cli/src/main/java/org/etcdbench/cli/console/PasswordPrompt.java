@@ -2,15 +2,15 @@ package org.etcdbench.cli.console;
 
 import java.util.Optional;
 
-/** Asks the person at the terminal for a password. */
+/** Asks the user for a password. */
 public interface PasswordPrompt {
-  /** For when nobody is there to be asked. */
+  /** Never returns a password; for non-interactive use. */
   PasswordPrompt NOBODY = question -> Optional.empty();
 
-  /** The answer; empty if nobody is there. */
+  /** Returns the password; empty in a non-interactive session. */
   Optional<String> ask(String question);
 
-  /** Asks at the terminal of this process, if it has one. */
+  /** Prompts on the terminal, if this process has one. */
   static Optional<String> atTerminal(String question) {
     return Terminal.ask("the password", console -> console.readPassword("%s", question))
         .map(String::new);

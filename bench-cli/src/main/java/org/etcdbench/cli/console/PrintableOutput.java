@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.etcdbench.report.text.internal.Printable;
 
 /**
- * Passes on text in UTF-8 by whole lines, or as far as it goes when it is flushed. What would play
- * with a terminal, as a member's name may, is a question mark. Safe for use by several threads.
+ * A line-buffered UTF-8 stream that replaces terminal control characters with question marks, since
+ * untrusted text such as a member name may contain them. Thread-safe.
  */
 final class PrintableOutput extends OutputStream {
   /** Unsafe characters, except in the sequences that set a color or erase a line. */
@@ -22,11 +22,7 @@ final class PrintableOutput extends OutputStream {
   private final Pattern replaced;
   private final ByteArrayOutputStream lines = new ByteArrayOutputStream();
 
-  /**
-   * Before another stream.
-   *
-   * @param shown what is to be shown of some lines
-   */
+  /** Wraps {@code out}, and applies {@code shown} to the text before it is written. */
   PrintableOutput(OutputStream out, UnaryOperator<String> shown) {
     this(out, shown, Printable.UNSAFE);
   }
@@ -37,7 +33,7 @@ final class PrintableOutput extends OutputStream {
     this.replaced = replaced;
   }
 
-  /** One for text of our own, which may be coloured; what others named must be printable before. */
+  /** Creates a stream that allows color codes. Callers must sanitize untrusted text first. */
   static PrintableOutput styled(OutputStream out, UnaryOperator<String> shown) {
     return new PrintableOutput(out, shown, NOT_STYLED);
   }

@@ -1,6 +1,6 @@
 package org.etcdbench.cli.console;
 
-/** The process was told to end while somebody was asked for a password. */
+/** Thrown when the process is interrupted during a terminal prompt. */
 public final class PromptInterruptedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -7,32 +7,32 @@ import org.etcdbench.report.format.TextSummary;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who looks at what a command prints. Java cannot ask its streams whether they are a terminal, so
- * the launcher does, and says it in {@value #VARIABLE}: {@code out err 120}.
+ * The capabilities of the terminal. Java cannot detect whether a stream is a terminal, so the
+ * launcher passes that in {@value #VARIABLE}, as in {@code out err 120}.
  *
- * @param width of lines, in columns
- * @param coloured stdout for text in colours; null where nobody wants them
- * @param live stderr for a line that rewrites itself; null where it is no terminal
- * @param program what was typed to start it
+ * @param width the line width, in columns
+ * @param coloured stdout with color support; null if color is disabled
+ * @param live stderr with in-place updates; null if stderr is not a terminal
+ * @param program the program name as the user typed it
  */
 public record Screen(
     int width, @Nullable PrintWriter coloured, @Nullable PrintWriter live, String program) {
-  /** How texts call the program. */
+  /** The default program name in suggested commands. */
   public static final String IN_CHECKOUT = "./etcd-bench";
 
   public static final String VARIABLE = "ETCD_BENCH_TERMINAL";
 
-  /** Nobody: a file, or another program. */
+  /** No terminal: output goes to a file or a pipe. */
   public static final Screen NONE = new Screen(TextSummary.USUAL_WIDTH, null, null, IN_CHECKOUT);
 
-  /** Narrower ones have no room for a table. */
+  /** Tables do not fit in fewer columns. */
   private static final int NARROWEST = 60;
 
   public Screen(int width, @Nullable PrintWriter coloured, @Nullable PrintWriter live) {
     this(width, coloured, live, IN_CHECKOUT);
   }
 
-  /** That of a process with these streams. */
+  /** Reads the terminal's capabilities from the environment. */
   public static Screen of(Map<String, String> environment, StandardStreams streams) {
     List<String> words = List.of(environment.getOrDefault(VARIABLE, "").strip().split("\\s+"));
     int width =

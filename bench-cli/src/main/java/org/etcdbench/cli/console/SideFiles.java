@@ -12,40 +12,29 @@ import org.etcdbench.report.text.internal.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files that a command writes besides its answer. If one of them cannot be written, that is
- * said, the others are written all the same, and the answer stands: it must not be lost to a full
- * disk.
+ * Writes a command's optional output files. A write failure, such as a full disk, is reported but
+ * affects neither the other files nor the command's main output.
  */
 public final class SideFiles {
   private final PrintWriter err;
   private boolean failed;
 
-  /**
-   * None yet.
-   *
-   * @param err is told what cannot be written
-   */
+  /** Reports write failures to {@code err}. */
   public SideFiles(PrintWriter err) {
     this.err = err;
   }
 
-  /** What is to be in a file. */
+  /** Produces the text of a file. */
   @FunctionalInterface
   public interface Content {
-    /**
-     * Writes it.
-     *
-     * @throws IOException if {@code out} does
-     */
     void write(Appendable out) throws IOException;
   }
 
   /**
-   * Whether an option may name this file, to be written as a whole: to be asked before anything is
-   * decided.
+   * Checks, before the command does any work, that a path is valid for {@link #replace}.
    *
    * @param file null if the option was not given
-   * @throws UsageException if it is a directory or a device, or something stands in its way
+   * @throws UsageException if the path is a directory or a device, or an ancestor is a file
    */
   public static void checkFile(String option, @Nullable Path file) {
     if (file != null && Files.exists(file) && !Files.isRegularFile(file)) {
@@ -55,10 +44,10 @@ public final class SideFiles {
   }
 
   /**
-   * Likewise of a file that is added to, which may be a device.
+   * Checks that a path is valid for {@link #append}. Devices are allowed.
    *
    * @param file null if the option was not given
-   * @throws UsageException if it is a directory, or something stands in its way
+   * @throws UsageException if the path is a directory, or an ancestor is a file
    */
   public static void checkAppendable(String option, @Nullable Path file) {
     if (file == null) {
@@ -71,10 +60,10 @@ public final class SideFiles {
   }
 
   /**
-   * Likewise of a directory, which need not be there.
+   * Checks that a path is a directory or could become one.
    *
    * @param directory null if the option was not given
-   * @throws UsageException if something that is none stands in its way
+   * @throws UsageException if the path or an ancestor is a file
    */
   public static void checkDirectory(String option, @Nullable Path directory) {
     Path existing = directory == null ? null : directory.toAbsolutePath().normalize();
@@ -86,12 +75,12 @@ public final class SideFiles {
     }
   }
 
-  /** Writes a file as a whole, with its directory. */
+  /** Replaces a file atomically, creating its directory if needed. */
   public void replace(String option, Path file, Content content) {
     tell(option, () -> AtomicFile.replace(file, bytes(content)));
   }
 
-  /** Adds to the end of a file, which is made with its directory if it is not there. */
+  /** Appends to a file, creating the file and its directory if needed. */
   public void append(String option, Path file, Content content) {
     tell(
         option,
@@ -105,7 +94,7 @@ public final class SideFiles {
         });
   }
 
-  /** The answer's exit code; where that is 0 and a file could not be written, that of a failure. */
+  /** Returns the given exit code, but changes success to failure if a write failed. */
   public int code(int answer) {
     return failed && answer == ExitCode.OK ? ExitCode.FAILED : answer;
   }

@@ -13,9 +13,8 @@ import java.util.List;
 import org.etcdbench.core.access.Secrets;
 
 /**
- * stdout and stderr of a command, through which all goes that it prints. No secret gets there, nor
- * anything that would play with a terminal; and what could not be written is not lost without a
- * word.
+ * A command's stdout and stderr. Masks secrets, replaces terminal control characters and reports
+ * write failures.
  */
 public final class StandardStreams {
   private final WatchedOutput watchedOut;
@@ -28,9 +27,9 @@ public final class StandardStreams {
   private final PrintWriter styledErr;
 
   /**
-   * Before these two, which are no pipes.
+   * Wraps two streams that are not pipes.
    *
-   * @param arguments of the command; what they have of secrets is not repeated
+   * @param arguments the command's arguments, whose secrets are masked in the output
    */
   public StandardStreams(OutputStream out, OutputStream err, String... arguments) {
     this(new WatchedOutput(out, () -> false), new WatchedOutput(err, () -> false), arguments);
@@ -40,7 +39,7 @@ public final class StandardStreams {
     Secrets secrets = Secrets.in(List.of(arguments));
     this.watchedOut = out;
     this.watchedErr = err;
-    // files are printed there too, whose text must stay as it is
+    // mask only known secrets, because stdout also carries files that must stay intact
     this.out = writer(new PrintableOutput(watchedOut, secrets::hiddenIfKnown));
     this.help = writer(watchedOut);
     OutputStream printable = new PrintableOutput(watchedErr, secrets::hidden);
@@ -54,7 +53,7 @@ public final class StandardStreams {
     return new PrintWriter(stream, true, StandardCharsets.UTF_8);
   }
 
-  /** Those of this process. */
+  /** Wraps the stdout and stderr of this process. */
   public static StandardStreams ofProcess(String... arguments) {
     return new StandardStreams(
         new WatchedOutput(new FileOutputStream(FileDescriptor.out), () -> isPipe(1)),
@@ -62,7 +61,7 @@ public final class StandardStreams {
         arguments);
   }
 
-  /** Where the kernel does not tell it is none. */
+  /** Returns false if {@code /proc} is unavailable. */
   private static boolean isPipe(int descriptor) {
     try {
       String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
@@ -72,41 +71,40 @@ public final class StandardStreams {
     }
   }
 
-  /** For the answer. */
+  /** Returns stdout, for results. */
   public PrintWriter out() {
     return out;
   }
 
-  /** For help, which is our own text alone, and may be coloured. */
+  /** Returns unfiltered stdout for help text, which is trusted and may be colored. */
   public PrintWriter help() {
     return help;
   }
 
-  /** For progress and warnings. */
+  /** Returns stderr, for progress and warnings. */
   public PrintWriter err() {
     return err;
   }
 
-  /** stdout for text that is coloured. */
+  /** Returns stdout with color codes allowed. */
   PrintWriter styledOut() {
     return styledOut;
   }
 
-  /** stderr for a line that rewrites itself. */
+  /** Returns stderr with in-place line updates allowed. */
   PrintWriter styledErr() {
     return styledErr;
   }
 
-  /** The same for libraries, which take {@code System.err}. */
+  /** Returns stderr as a replacement for {@code System.err}. */
   public PrintStream errStream() {
     return errStream;
   }
 
   /**
-   * Writes what is left, and says what could not be written.
+   * Flushes the streams and reports a failed write.
    *
-   * @param code the command's exit code
-   * @return the same, or that of a failure if all was well but for that
+   * @return the exit code {@code code}, with success changed to failure if output was lost
    */
   public int end(int code) {
     out.flush();

@@ -5,15 +5,10 @@ import java.util.Map;
 import org.etcdbench.core.time.Time;
 
 /**
- * What a command gets from outside, so that a test can give it something else.
+ * The external dependencies of a command, which tests can replace.
  *
- * @param environment environment variables
- * @param home where etcd-bench is installed: its {@code profiles/} is there
- * @param time clock and waiting
- * @param prompt asks for passwords
- * @param leftovers is told what would be left if the command were given up
- * @param confirmation asks whether to go on
- * @param screen who looks at what is printed
+ * @param home the installation directory, which contains {@code profiles/}
+ * @param leftovers records the resources that a forced exit would leave behind
  */
 public record Surroundings(
     Map<String, String> environment,
@@ -24,7 +19,7 @@ public record Surroundings(
     Confirmation confirmation,
     Screen screen) {
 
-  /** Where nobody looks. */
+  /** Creates an environment without a terminal screen. */
   public Surroundings(
       Map<String, String> environment,
       Path home,
@@ -35,13 +30,13 @@ public record Surroundings(
     this(environment, home, time, prompt, leftovers, confirmation, Screen.NONE);
   }
 
-  /** Where nobody gives a command up. */
+  /** Creates an environment that skips confirmations and does not report leftovers. */
   public Surroundings(
       Map<String, String> environment, Path home, Time time, PasswordPrompt prompt) {
     this(environment, home, time, prompt, new Leftovers(), Confirmation.NOBODY);
   }
 
-  /** Where nobody can be asked for a password. */
+  /** Creates a non-interactive environment. */
   public Surroundings(Map<String, String> environment, Path home, Time time) {
     this(environment, home, time, PasswordPrompt.NOBODY);
   }

@@ -8,17 +8,17 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the person at the terminal of this process, if it has one. */
+/** Reads user input from the terminal. */
 final class Terminal {
   private Terminal() {}
 
   /**
-   * What was typed; empty if there is no terminal, or it was closed.
+   * Returns the user's input; empty if the terminal is missing or closed.
    *
-   * @param what is asked for, for a message
-   * @param question asks at the console; null where that was closed
+   * @param what names the input in error messages
+   * @param question reads from the console; returns null at end of input
    */
-  // on a Java that always has a console it is asked whether it is a terminal
+  // isTerminal covers the Java versions whose console is never null
   @SuppressWarnings("SystemConsoleNull")
   static <T> Optional<T> ask(String what, Function<Console, @Nullable T> question) {
     Console console = System.console();
@@ -28,7 +28,7 @@ final class Terminal {
     return Optional.ofNullable(read(what, () -> question.apply(console)));
   }
 
-  /** On a thread of its own: a console that is read takes no notice of an interruption. */
+  /** Reads on a separate thread, because console reads ignore interrupts. */
   private static <T> @Nullable T read(String what, Callable<@Nullable T> question) {
     FutureTask<@Nullable T> reading = new FutureTask<>(question);
     Thread reader = new Thread(reading, "terminal");
@@ -43,7 +43,7 @@ final class Terminal {
     }
   }
 
-  /** Since Java 22 there is a console also where input is not from a terminal. */
+  /** Since Java 22, a console may exist even if input is redirected. */
   private static boolean isTerminal(Console console) {
     try {
       return (Boolean) Console.class.getMethod("isTerminal").invoke(console);

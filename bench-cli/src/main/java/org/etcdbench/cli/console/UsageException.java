@@ -1,6 +1,6 @@
 package org.etcdbench.cli.console;
 
-/** The user asked for something wrong; the message says what and what would be right. */
+/** Invalid command-line usage. The message states the problem and the fix. */
 public final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

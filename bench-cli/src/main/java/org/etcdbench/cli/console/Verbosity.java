@@ -8,14 +8,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** How much every command says on stderr, where what begins with {@code #} is progress. */
+/** The {@code -q} and {@code -v} options. Progress lines on stderr start with {@code #}. */
 public final class Verbosity {
   private static final String QUIET = "--quiet";
   private static final String VERBOSE = "--verbose";
 
   private Verbosity() {}
 
-  /** Gives a command and those below it the options. */
+  /** Adds both options to a command and its subcommands. */
   public static void addTo(CommandSpec command) {
     command.addOption(
         OptionSpec.builder("-q", QUIET)
@@ -45,12 +45,12 @@ public final class Verbosity {
         .anyMatch(parsed -> parsed.hasMatchedOption(option));
   }
 
-  /** stderr without progress. */
+  /** Wraps stderr to suppress progress lines. */
   public static PrintWriter quieted(PrintWriter err) {
     return new Quiet(err);
   }
 
-  /** stderr for what nobody may miss: what is done to an existing cluster. */
+  /** Bypasses {@code --quiet}, for notices about actions on an existing cluster. */
   public static PrintWriter always(PrintWriter err) {
     return err instanceof Quiet quiet ? quiet.err : err;
   }

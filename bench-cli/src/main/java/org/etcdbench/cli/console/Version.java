@@ -22,7 +22,7 @@ public final class Version implements IVersionProvider {
     };
   }
 
-  /** Empty if it was not built from a checkout. */
+  /** Returns the commit ID; empty if the jar was not built from a Git checkout. */
   private static Optional<String> commit() {
     Properties build = new Properties();
     try (InputStream in = Version.class.getResourceAsStream("git.properties")) {

@@ -7,9 +7,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the first write that failed, and drops what comes after it: who prints a table cannot
- * do anything about it, and whoever prints several would be told again and again. Safe for use by
- * several threads.
+ * Records the first write failure and discards later output, so that the failure is reported once
+ * and printing code need not handle it. Thread-safe.
  */
 final class WatchedOutput extends OutputStream {
   private final OutputStream out;
@@ -17,9 +16,9 @@ final class WatchedOutput extends OutputStream {
   private @Nullable IOException failure;
 
   /**
-   * Before another stream.
+   * Wraps a stream.
    *
-   * @param pipe whether that is a pipe; asked when a write has failed
+   * @param pipe whether {@code out} is a pipe; evaluated only after a write failure
    */
   WatchedOutput(OutputStream out, BooleanSupplier pipe) {
     this.out = out;
@@ -57,9 +56,9 @@ final class WatchedOutput extends OutputStream {
   }
 
   /**
-   * Why something could not be written; empty if all was. A pipe takes everything until its reader
-   * leaves; one that has seen enough, as head does, misses nothing. What the system calls it
-   * depends on the language.
+   * Returns the reason why output was lost, if any. A failure on a pipe is ignored: it means that
+   * the reader, such as {@code head}, has exited. The error text cannot identify that case, because
+   * it is localized.
    */
   synchronized Optional<String> lost() {
     return failure == null || pipe.getAsBoolean()

@@ -14,7 +14,7 @@ import org.etcdbench.core.cluster.local.WorkDirectory;
 import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.result.MemberCpus;
 
-/** Members of ours in containers on this machine. */
+/** A managed cluster in containers on this machine. */
 final class DockerCluster extends OwnCluster<MemberContainer> {
   private final DockerClient client;
   private final Path directory;

@@ -24,17 +24,17 @@ import org.slf4j.LoggerFactory;
 import org.testcontainers.utility.ResourceReaper;
 
 /**
- * Starts a fresh cluster in containers for every run. Members are named m1, m2, …; they are reached
- * at ports published on loopback, and reach each other on a network of the cluster's own. They are
- * removed with their cluster; what a killed process left is removed by the next one.
+ * Starts a fresh cluster in containers for every run. Members are named m1, m2, …, publish their
+ * client ports on loopback, and share a private peer network. Closing a cluster removes its
+ * containers; those of a killed process are removed by the next process.
  */
 public final class DockerClusters implements ClusterProvider {
   private static final Logger log = LoggerFactory.getLogger(DockerClusters.class);
 
-  /** Somebody else may take a port between its choice and its use. */
+  /** Another process may bind a chosen port before the container does. */
   private static final int TRIES = 3;
 
-  /** Testcontainers' own switch; only if it says so, its cleaner watches over us as well. */
+  /** Ryuk, the Testcontainers reaper, is used only if this variable is explicitly false. */
   private static final String RYUK_DISABLED = "TESTCONTAINERS_RYUK_DISABLED";
 
   private final DockerSettings settings;
@@ -69,13 +69,13 @@ public final class DockerClusters implements ClusterProvider {
   }
 
   /**
-   * Prepares for clusters in containers: finds the engine, removes what a killed predecessor left,
-   * and has the image pulled if need be.
+   * Connects to the engine, removes the containers of killed processes and pulls the image if
+   * needed.
    *
-   * @param environment may name the engine with DOCKER_HOST
-   * @param progress is told of what takes long, in lines
-   * @throws ClusterException if there is no engine or no image
-   * @throws IllegalArgumentException if members cannot have the CPUs that were asked for
+   * @param environment may select the engine with DOCKER_HOST
+   * @param progress receives a line for each slow step
+   * @throws ClusterException if the engine or the image is unavailable
+   * @throws IllegalArgumentException if the requested CPU limits cannot be applied
    */
   public static DockerClusters prepare(
       DockerSettings settings,
@@ -197,7 +197,7 @@ public final class DockerClusters implements ClusterProvider {
   private Cluster start(int members, ContainerCpus limits)
       throws ClusterException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
-      // names of the engine's are more limited than names of runs
+      // run names may contain characters that Docker does not allow
       String unique = work.path().getFileName() + "-" + attempts.incrementAndGet();
       try {
         return new DockerStart(
@@ -233,7 +233,7 @@ public final class DockerClusters implements ClusterProvider {
       ownership.removeAll(engine.client());
       work.close();
     } catch (ClusterException e) {
-      // the directory stays, and with it the next one to come knows
+      // keep the directory, so that the next process retries the cleanup
       log.warn("{}", e.getMessage());
     } finally {
       engine.close();

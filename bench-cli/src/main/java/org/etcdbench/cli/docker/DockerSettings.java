@@ -11,15 +11,14 @@ import org.etcdbench.core.scenario.CpuShare;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members in containers are made of.
+ * Settings for members in containers.
  *
- * @param image the image
- * @param args further arguments for every etcd
- * @param workRoot where the locks are that tell living owners of containers from dead ones
- * @param failedLogs where the logs of members stay that did not get ready
- * @param security how members are secured; null if everybody is let in
- * @param version the etcd that the image must hold
- * @param demand what members need of the CPUs
+ * @param args additional etcd arguments for every member
+ * @param workRoot the directory of the locks that show whether a container's owner is alive
+ * @param failedLogs the directory for the logs of members that failed to start
+ * @param security TLS and authentication settings; null for neither
+ * @param version the etcd version that the image must contain
+ * @param demand the members' CPU requirements
  */
 public record DockerSettings(
     EtcdImage image,
@@ -51,7 +50,7 @@ public record DockerSettings(
     this(image, args, workRoot, failedLogs, security, version, CpuDemand.of(cpus, largest));
   }
 
-  /** Members that share all CPUs. */
+  /** Creates settings without CPU limits. */
   public DockerSettings(
       EtcdImage image,
       List<String> args,
@@ -62,7 +61,7 @@ public record DockerSettings(
     this(image, args, workRoot, failedLogs, security, version, CpuShare.Rule.SHARED, 1);
   }
 
-  /** With whichever etcd the image holds. */
+  /** Creates settings that accept any etcd version. */
   public DockerSettings(
       EtcdImage image,
       List<String> args,
@@ -72,12 +71,12 @@ public record DockerSettings(
     this(image, args, workRoot, failedLogs, security, VersionPrefix.ANY);
   }
 
-  /** Members that let everybody in. */
+  /** Creates settings without TLS or authentication. */
   public DockerSettings(EtcdImage image, List<String> args, Path workRoot, Path failedLogs) {
     this(image, args, workRoot, failedLogs, null);
   }
 
-  /** What each member gets of the CPUs. */
+  /** The requested CPU share per member. */
   public CpuShare cpus() {
     return demand.asked();
   }
@@ -87,7 +86,6 @@ public record DockerSettings(
     return demand.largest();
   }
 
-  /** How members are secured; empty if everybody is let in. */
   Optional<LocalSecurity> secured() {
     return Optional.ofNullable(security);
   }

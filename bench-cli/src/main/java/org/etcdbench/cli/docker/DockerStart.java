@@ -30,9 +30,9 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.FactsFromMetrics;
 import org.etcdbench.core.time.Time;
 
-/** One attempt to start a cluster: all members or none. */
+/** One attempt to start a cluster. If any member fails, all containers are removed. */
 final class DockerStart {
-  /** Of the kernel's, which counts in microseconds. */
+  /** Relative tolerance for CPU quotas, which the kernel rounds to microseconds. */
   private static final double ROUNDING = 0.01;
 
   private final DockerClient client;
@@ -47,11 +47,11 @@ final class DockerStart {
   private final List<MemberContainer> started = new ArrayList<>();
 
   /**
-   * @param image its identity
-   * @param access what secures the members
-   * @param cpus what each gets of the CPUs
-   * @param directory of this attempt, not there yet; its name is unique on the engine
-   * @param ports of loopback, one for each member
+   * Prepares the attempt.
+   *
+   * @param image the image ID
+   * @param directory the work directory to create; its name must be unique on the engine
+   * @param ports one loopback port per member
    */
   DockerStart(
       DockerClient client,
@@ -121,7 +121,7 @@ final class DockerStart {
     }
   }
 
-  /** Engines drop limits that their kernel does not know, with a warning in their own log. */
+  /** Verifies the CPU limits, since an engine only logs a warning if the kernel lacks support. */
   private void requireLimits() throws ClusterException {
     double wanted = cpus.memberCpus().equalShare().orElse(Double.POSITIVE_INFINITY);
     for (MemberContainer member : started) {
@@ -145,7 +145,7 @@ final class DockerStart {
     return specs.stream().map(MemberSpec::endpoint).toList();
   }
 
-  /** No member of ours is spared: what hashes cost falls between runs. */
+  /** Hashes databases of any size, because managed members are hashed between runs. */
   private Snapshots snapshots() {
     return new Snapshots(
         endpoints(),
@@ -155,7 +155,7 @@ final class DockerStart {
         Long.MAX_VALUE);
   }
 
-  /** All at the same time, and each to its end: what was begun must be there to be removed. */
+  /** Starts members in parallel. Waits for all even after a failure, so cleanup misses none. */
   private void startAll() throws ClusterException {
     ExecutorService threads = Executors.newFixedThreadPool(specs.size());
     try {
@@ -237,7 +237,7 @@ final class DockerStart {
     }
   }
 
-  /** Where what the member logs is seen while it lives. */
+  /** The file that receives the member's live log. */
   private Path log(Endpoint endpoint) {
     return directory.resolve(endpoint.member() + ".log");
   }

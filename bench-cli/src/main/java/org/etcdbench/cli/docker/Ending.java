@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits in the background for the end of a container. To ask costs nothing then, also while a
- * measurement runs.
+ * Watches for a container's exit in the background, so that checks during a measurement need no
+ * call to the engine.
  */
 final class Ending extends ResultCallback.Adapter<WaitResponse> {
   private static final Logger log = LoggerFactory.getLogger(Ending.class);
@@ -30,7 +30,7 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
     this.id = id;
   }
 
-  /** Begins to wait for the end of a container that was started. */
+  /** Starts watching a running container. */
   static Ending of(DockerClient client, String id) {
     return client.waitContainerCmd(id).exec(new Ending(client, id));
   }
@@ -40,7 +40,7 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
     return Optional.ofNullable(how.getNow(null));
   }
 
-  /** Waits until it is known how it ended, for a limited time. */
+  /** Waits for the container to exit, with a timeout. */
   void await() throws InterruptedException, TimeoutException {
     try {
       how.get(LIMIT_SECONDS, TimeUnit.SECONDS);
@@ -67,7 +67,7 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
     return "its container ended with exit code " + exitCode + (outOfMemory ? " (OOM-killed)" : "");
   }
 
-  /** The engine that does not tell of a container any more is no engine to measure on. */
+  /** Treats a broken engine connection as an exit, because the container's state is unknown. */
   @Override
   public void onError(Throwable failure) {
     super.onError(failure);

@@ -16,10 +16,10 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 
 /**
- * The Docker engine of this machine. Testcontainers finds it and tells how to speak to it. Its
- * {@code GenericContainer} is not used: that is made for tests. It starts a cleaner from another
- * image or hooks the end of the process, ahead of our own orderly end; it runs a helper image to
- * find the engine's address; and it removes a container that fails together with its log.
+ * The local Docker engine. Testcontainers is used only to locate it and configure the client. Its
+ * {@code GenericContainer} is unsuitable: it needs a reaper image or a shutdown hook that preempts
+ * orderly shutdown, runs a helper image to find the engine's address, and deletes a failed
+ * container along with its log.
  */
 final class Engine implements AutoCloseable {
   private final URI address;
@@ -33,17 +33,17 @@ final class Engine implements AutoCloseable {
   }
 
   /**
-   * Finds the engine.
+   * Connects to the engine.
    *
-   * @param environment may name it with DOCKER_HOST
-   * @throws ClusterException if none answers, or if it is on another machine
+   * @param environment may select the engine with DOCKER_HOST
+   * @throws ClusterException if the engine is unreachable or on another machine
    */
   static Engine connect(Map<String, String> environment) throws ClusterException {
     EngineAddress named = EngineAddress.named(environment).orElse(null);
     if (named != null) {
       named.requireLocal();
       String unreachable = named.unreachable().orElse("");
-      // without this look Testcontainers would silently take another one
+      // otherwise Testcontainers would silently fall back to another engine
       if (!unreachable.isEmpty()) {
         throw silent(named, unreachable, null);
       }
@@ -66,25 +66,24 @@ final class Engine implements AutoCloseable {
     return cause == null ? new ClusterException(message) : new ClusterException(message, cause);
   }
 
-  /** Speaks to the engine. Safe for use by several threads. */
+  /** Returns the API client, which is thread-safe. */
   DockerClient client() {
     return client;
   }
 
-  /** Its name and version. */
   String version() {
     return "Docker " + info.getServerVersion();
   }
 
-  /** Whether it can hold a container to a share of the CPUs; some kernels cannot. */
+  /** Whether the engine's kernel supports CPU quotas. */
   boolean limitsCpus() {
     return Boolean.TRUE.equals(info.getCpuCfsQuota())
         && Boolean.TRUE.equals(info.getCpuCfsPeriod());
   }
 
   /**
-   * The type of the file system that volumes are on; in the engine's own word where its directory
-   * cannot be seen from here, as when it runs in a virtual machine.
+   * Returns the file system type of volumes. Falls back to the type that the engine reports if its
+   * root directory is not visible, as when it runs in a virtual machine.
    */
   String volumeFileSystem() {
     try {

@@ -13,17 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.cluster.ClusterException;
 
-/**
- * Where an engine is to be found.
- *
- * @param uri as DOCKER_HOST spells it
- */
+/** The address of a Docker engine, in DOCKER_HOST format. */
 record EngineAddress(URI uri) {
   private static final String VARIABLE = "DOCKER_HOST";
   private static final EngineAddress DEFAULT =
       new EngineAddress(URI.create("unix:///var/run/docker.sock"));
 
-  /** The address that the environment names, if it names one. */
+  /** Returns the address in DOCKER_HOST, if set. */
   static Optional<EngineAddress> named(Map<String, String> environment) throws ClusterException {
     String text = environment.getOrDefault(VARIABLE, "").strip();
     if (text.isEmpty()) {
@@ -36,15 +32,12 @@ record EngineAddress(URI uri) {
     }
   }
 
-  /** The address where an engine is if nothing names another. */
+  /** Returns Docker's default socket. */
   static EngineAddress usual() {
     return DEFAULT;
   }
 
-  /**
-   * Members' ports are published on the loopback interface of the engine's machine, so that must be
-   * ours.
-   */
+  /** Rejects a remote engine, because member ports are published only on its loopback interface. */
   void requireLocal() throws ClusterException {
     String host = uri.getHost();
     if (host == null) {
@@ -64,7 +57,7 @@ record EngineAddress(URI uri) {
             + " is on another machine; use a local engine, because member ports are published on loopback only");
   }
 
-  /** Why nobody can be reached there; empty if somebody listens. */
+  /** Tries to connect, and returns the reason if that fails. */
   Optional<String> unreachable() {
     try (SocketChannel channel = connected()) {
       return channel.isConnected() ? Optional.empty() : Optional.of("connection refused");

@@ -3,7 +3,7 @@ package org.etcdbench.cli.docker;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the words for a person in what the engine answers. */
+/** Interprets errors from the Docker engine. */
 final class EngineFailures {
   private static final Pattern MESSAGE =
       Pattern.compile("\"message\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.)*)\"");
@@ -13,7 +13,7 @@ final class EngineFailures {
 
   private EngineFailures() {}
 
-  /** What went wrong, in one line. */
+  /** Extracts a readable one-line message. */
   static String message(Throwable failure) {
     String text = String.valueOf(failure.getMessage());
     Matcher matcher = MESSAGE.matcher(text);
@@ -24,7 +24,7 @@ final class EngineFailures {
     return words.replace("\\n", " ").strip().replaceAll("\\s+", " ");
   }
 
-  /** Whether somebody else has the port that a container was to publish. */
+  /** Whether the port to publish was already in use. */
   static boolean portTaken(Throwable failure) {
     return PORT_TAKEN.matcher(message(failure)).find();
   }

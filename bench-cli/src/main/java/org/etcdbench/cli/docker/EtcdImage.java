@@ -5,9 +5,9 @@ import java.util.regex.Pattern;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
 
 /**
- * The image that members are made from. It needs {@code etcd} on its PATH, and nothing else.
+ * A container image for members. The only requirement is {@code etcd} on its PATH.
  *
- * @param name as the engine knows it, with tag or digest; {@code latest} if it has neither
+ * @param name the image reference; without a tag or digest, {@code latest} is used
  */
 public record EtcdImage(String name) {
   private static final String REPOSITORY = "quay.io/coreos/etcd";
@@ -20,7 +20,6 @@ public record EtcdImage(String name) {
           "(?<repository>(?:[A-Za-z0-9.-]+(?::\\d+)?/)?(?:PART/)*PART)".replace("PART", PART)
               + "(?::(?<tag>\\w[\\w.-]{0,127}))?(?:@(?<digest>sha256:[0-9a-f]{64}))?");
 
-  /** Checks the form of the name. */
   public EtcdImage {
     if (!FORM.matcher(name).matches()) {
       throw new IllegalArgumentException(
@@ -29,10 +28,10 @@ public record EtcdImage(String name) {
   }
 
   /**
-   * The etcd project's own image of a version.
+   * Returns the official etcd image of a version.
    *
-   * @param version all its numbers; empty for the version that we take if nobody asks
-   * @throws IllegalArgumentException if it is not a full version: tags cannot be searched
+   * @param version a full version; empty for the default
+   * @throws IllegalArgumentException if the version is partial, since tags cannot be searched
    */
   public static EtcdImage ofVersion(String version) {
     String full = version.isEmpty() ? DEFAULT_VERSION : version;
@@ -56,7 +55,7 @@ public record EtcdImage(String name) {
     return parsed().group("repository");
   }
 
-  /** Its digest, else its tag. */
+  /** Returns the digest if there is one, otherwise the tag. */
   String version() {
     Matcher parsed = parsed();
     String digest = parsed.group("digest");

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 
-/** Sees to it that the engine has an image. */
+/** Looks up images and pulls missing ones. */
 final class Images {
   private static final Duration PULL_LIMIT = Duration.ofMinutes(5);
 
@@ -21,12 +21,7 @@ final class Images {
     this.progress = progress;
   }
 
-  /**
-   * The image's identity, which stays the same when somebody moves its tag; pulled if the engine
-   * does not have it.
-   *
-   * @throws ClusterException if it cannot be had
-   */
+  /** Pulls the image if needed and returns its ID, which is stable even if the tag moves. */
   String require(EtcdImage image) throws ClusterException, InterruptedException {
     try {
       return id(image);

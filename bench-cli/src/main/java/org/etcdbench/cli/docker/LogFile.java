@@ -13,25 +13,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** A file into which the engine copies what a container logs. */
+/** Copies a container's log to a file. */
 final class LogFile extends ResultCallback.Adapter<Frame> {
   private static final long LIMIT_SECONDS = 30;
 
   private final Path path;
   private final OutputStream out;
 
-  /** Unbuffered: who reads the file is to see a line when it is there. */
+  /** The file is unbuffered, so that readers see each line immediately. */
   private LogFile(Path path) throws IOException {
     this.path = path;
     this.out = Files.newOutputStream(path);
   }
 
-  /** Begins to copy, from the container's first line on, until the container ends. */
+  /** Streams the log, from its first line, until the container exits. */
   static LogFile follow(DockerClient client, String id, Path file) throws IOException {
     return all(client, id).withFollowStream(true).exec(new LogFile(file));
   }
 
-  /** Copies what there is, replacing the file. */
+  /** Replaces the file with the current log. */
   static void write(DockerClient client, String id, Path file) throws IOException {
     try (LogFile copy = all(client, id).exec(new LogFile(file))) {
       if (!copy.awaitCompletion(LIMIT_SECONDS, TimeUnit.SECONDS)) {

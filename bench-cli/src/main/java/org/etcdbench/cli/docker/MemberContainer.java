@@ -12,7 +12,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.connected.OwnMember;
 import org.etcdbench.core.driver.Endpoint;
 
-/** A member's container, started. */
+/** The container of a started member. */
 final class MemberContainer implements OwnMember, AutoCloseable {
   private final DockerClient client;
   private final Endpoint endpoint;
@@ -20,11 +20,7 @@ final class MemberContainer implements OwnMember, AutoCloseable {
   private final Ending ending;
   private final LogFile log;
 
-  /**
-   * For a container that was started just now.
-   *
-   * @param log where what the member logs is to be seen while it lives
-   */
+  /** Attaches to a newly started container and streams its log to {@code log}. */
   MemberContainer(DockerClient client, Endpoint endpoint, String id, Path log) throws IOException {
     this.client = client;
     this.endpoint = endpoint;
@@ -33,7 +29,7 @@ final class MemberContainer implements OwnMember, AutoCloseable {
     this.log = LogFile.follow(client, id, log);
   }
 
-  /** The engine hands a line on soon after it is written. */
+  /** The log file, which lags slightly behind the container's output. */
   @Override
   public Path log() {
     return log.path();
@@ -49,7 +45,7 @@ final class MemberContainer implements OwnMember, AutoCloseable {
     return ending.how();
   }
 
-  /** Where the engine runs elsewhere, the number it tells means another process here, or none. */
+  /** Empty if the engine's PID does not identify the container here, as with an engine in a VM. */
   @Override
   public OptionalLong processId() {
     try {
@@ -104,10 +100,7 @@ final class MemberContainer implements OwnMember, AutoCloseable {
     }
   }
 
-  /**
-   * Stops to wait for the container's end and to follow its log; the container itself is removed
-   * with its cluster.
-   */
+  /** Stops watching the container and its log. The cluster removes the container. */
   @Override
   public void close() {
     try (log) {

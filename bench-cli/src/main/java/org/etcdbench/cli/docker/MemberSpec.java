@@ -24,19 +24,18 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
- * One member as it is to be made.
+ * The configuration of one member's container.
  *
- * @param number from 1
- * @param members cluster size
- * @param clientPort of loopback, published
- * @param token tells its cluster from all others
- * @param access what secures it
+ * @param number the member number, from 1
+ * @param members the cluster size
+ * @param clientPort the port published on loopback
+ * @param token the unique cluster token
  */
 record MemberSpec(int number, int members, int clientPort, String token, LocalAccess access) {
   private static final int CLIENT_PORT = 2379;
   private static final int PEER_PORT = 2380;
 
-  /** A volume of its own: unlike the container's own layer, it is plainly on the engine's disk. */
+  /** Mounted as a volume, so that writes bypass the container's overlay file system. */
   private static final String DATA = "/etcd-bench/data";
 
   private static final Path TLS = Path.of("/etcd-bench/tls");
@@ -45,7 +44,7 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
     return "m" + number;
   }
 
-  /** The names that members can have, by which they also reach each other. */
+  /** All possible member names, which are also the host names on the peer network. */
   static List<String> names() {
     return IntStream.rangeClosed(1, Scenario.MAX_MEMBERS).mapToObj(MemberSpec::name).toList();
   }
@@ -54,12 +53,11 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
     return name(number);
   }
 
-  /** Where we reach it; the cluster says the same of it. */
+  /** The published client URL, which the member also advertises. */
   Endpoint endpoint() {
     return new Endpoint(name(), URI.create(access.scheme() + "://127.0.0.1:" + clientPort));
   }
 
-  /** Where the other members reach it, on the cluster's own network. */
   private String peerUrl(int number) {
     return access.scheme() + "://" + name(number) + ":" + PEER_PORT;
   }
@@ -87,7 +85,7 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
     return command;
   }
 
-  /** Gives a container of this member, before it is started, the files that the command names. */
+  /** Copies the TLS files into the container. Call before starting the container. */
   void copyFiles(DockerClient client, String id) throws IOException {
     if (!access.memberFiles().isEmpty()) {
       client
@@ -99,11 +97,11 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
   }
 
   /**
-   * Asks for a container of this member.
+   * Builds the request that creates this member's container.
    *
-   * @param image its identity
-   * @param containerName unique on the engine
-   * @param quota what it may use of the CPUs; empty if all that the others leave
+   * @param image the image ID
+   * @param containerName must be unique on the engine
+   * @param quota the CPU limit; empty for none
    */
   CreateContainerCmd container(
       DockerClient client,
@@ -119,7 +117,7 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
         HostConfig.newHostConfig()
             .withNetworkMode(network)
             .withPortBindings(new PortBinding(loopback, port))
-            // the engine's own default may keep no log
+            // the engine's default logging driver may discard logs
             .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE));
     quota.ifPresent(cpus -> host.withCpuPeriod(cpus.periodUs()).withCpuQuota(cpus.quotaUs()));
     return client
@@ -127,7 +125,7 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
         .withName(containerName)
         .withLabels(ownership.labels())
         .withCmd(command(further))
-        // the volume is root's
+        // the volume is owned by root
         .withUser("0")
         .withVolumes(new Volume(DATA))
         .withExposedPorts(port)

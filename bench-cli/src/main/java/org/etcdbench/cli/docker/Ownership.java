@@ -12,30 +12,29 @@ import java.util.concurrent.CompletionException;
 import org.etcdbench.core.cluster.ClusterException;
 
 /**
- * Marks containers and networks as ours. One label names our directory, whose lock tells whether we
- * live: whoever comes after a killed one can remove what that left, and nothing else.
- *
- * @param labels that all of it bears
+ * The labels that identify the owner of containers and networks. One label holds the owner's work
+ * directory, which is locked while the owner is alive. A later process can therefore remove exactly
+ * the resources of a killed one.
  */
 record Ownership(Map<String, String> labels) {
   private static final String OWNER = "org.etcdbench.owner";
   private static final String CLUSTER = "org.etcdbench.cluster";
 
-  /** Of all that the holder of this directory made. */
+  /** Matches all resources of the process that locks {@code directory}. */
   static Ownership of(Path directory) {
     return new Ownership(Map.of(OWNER, directory.toString()));
   }
 
-  /** Of one cluster of theirs. */
+  /** Narrows the match to one cluster. */
   Ownership ofCluster(String name) {
     return new Ownership(Map.of(OWNER, labels.get(OWNER), CLUSTER, name));
   }
 
   /**
-   * Removes all containers, with the volumes of their data, and networks that bear the labels. Not
-   * disturbed by an interrupt, which would end a conversation with the engine half way.
+   * Removes all matching containers, their volumes and matching networks. Ignores interrupts, which
+   * would abort an engine request midway.
    *
-   * @throws ClusterException if something is left
+   * @throws ClusterException if a resource cannot be removed
    */
   void removeAll(DockerClient client) throws ClusterException {
     try {
@@ -85,7 +84,7 @@ record Ownership(Map<String, String> labels) {
     try {
       removal.run();
     } catch (NotFoundException e) {
-      // it is gone, as it shall be
+      // already removed
       return;
     }
   }

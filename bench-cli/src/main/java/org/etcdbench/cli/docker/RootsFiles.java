@@ -10,16 +10,16 @@ import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** Packs files for a container, where they are root's and nobody else can read them. */
+/** Builds a tar archive of files that only root can read. */
 final class RootsFiles {
   private static final int OWNER_ALONE = 0100600;
 
   private RootsFiles() {}
 
   /**
-   * An archive of files, to be unpacked at the container's root.
+   * Returns an archive to extract at the container's root.
    *
-   * @param directory where they are to be; made by the engine if it is not there
+   * @param directory the destination in the container; the engine creates it if needed
    */
   static InputStream tar(Path directory, List<Path> files) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();

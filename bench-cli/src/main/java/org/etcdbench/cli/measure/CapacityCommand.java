@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Searches the highest rate that holds a latency target. */
+/** Finds the highest rate that meets a latency target. */
 @Command(
     name = "capacity",
     mixinStandardHelpOptions = true,

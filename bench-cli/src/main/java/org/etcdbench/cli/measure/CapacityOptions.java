@@ -6,7 +6,7 @@ import org.etcdbench.core.capacity.Effort;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say what is searched, and how far a search may go. */
+/** Options for the rate limits and the effort of a capacity search. */
 final class CapacityOptions {
   private static final String AT_LEAST = "--at-least";
   private static final String MAX_RATE = "--max-rate";
@@ -36,7 +36,6 @@ final class CapacityOptions {
       description = "Run five independent searches to show how much the capacity varies.")
   private boolean thorough;
 
-  /** The search that the options ask for. */
   Experiment.Capacity experiment() {
     if (quick && thorough) {
       throw new UsageException("--quick and --thorough are mutually exclusive");

@@ -22,7 +22,6 @@ final class CapacityProgress implements CapacityListener, RunListener {
     this.err = err;
   }
 
-  /** Prints a line. */
   void say(String line) {
     err.println("# " + line);
     err.flush();

@@ -9,22 +9,18 @@ import org.etcdbench.api.runner.Resumption;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.cli.console.UsageException;
 
-/** A profile with all that the command line changes of it. */
+/** A profile together with its command-line overrides. */
 final class ChosenProfile {
   private final Function<List<String>, RunProfile> reader;
   private final List<String> overrides;
   private final List<String> all;
 
-  /**
-   * A profile.
-   *
-   * @param overrides what {@code -p} says
-   */
+  /** Uses a profile file, with the overrides from {@code -p}. */
   ChosenProfile(Path file, List<String> overrides) {
     this(all -> RunProfile.read(file, all), overrides);
   }
 
-  /** The profile that a result has stored. */
+  /** Uses the profile stored in a resumed result. */
   ChosenProfile(Resumption resumed, List<String> overrides) {
     this(all -> resumed.profile().withOverrides(all), overrides);
   }
@@ -54,7 +50,7 @@ final class ChosenProfile {
     }
   }
 
-  /** Sets the keys that the cluster options stand for. */
+  /** Sets the profile keys that correspond to the cluster options. */
   void set(ClusterOptions cluster) {
     if (cluster.existing()) {
       refuse("members", "--endpoints");
@@ -64,7 +60,6 @@ final class ChosenProfile {
     set("observe.metrics-urls", "--metrics-urls", cluster.metricsUrls());
   }
 
-  /** Reads the file. */
   RunProfile read() {
     return reader.apply(all);
   }

@@ -3,7 +3,7 @@ package org.etcdbench.cli.measure;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Durations as JMH's progress line prints them. */
+/** Formats durations like JMH's progress line. */
 final class Clock {
   private Clock() {}
 

@@ -30,7 +30,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options that say which members are measured. */
+/** Options that select the cluster to measure. */
 @Heading(Heading.Group.MANAGED)
 final class ClusterOptions {
   private static final Pattern SIZES =
@@ -109,7 +109,7 @@ final class ClusterOptions {
 
   private boolean mentionedEtcdctl;
 
-  /** Checks what picocli cannot. */
+  /** Validates option values and combinations. */
   void check(List<DriverKind> drivers) {
     if (cluster != null && !endpoints.isEmpty()) {
       throw new UsageException("--cluster and --endpoints are mutually exclusive");
@@ -159,7 +159,7 @@ final class ClusterOptions {
     }
   }
 
-  /** Checks what a profile wants of members that we start. */
+  /** Rejects profile settings that members in containers do not support. */
   void check(MemberMachine machine) {
     Optional<String> refusal = machine.whatIf().refusalElsewhere();
     if (docker() && refusal.isPresent()) {
@@ -202,7 +202,7 @@ final class ClusterOptions {
     }
   }
 
-  /** The sizes that {@code --cluster} names; empty if it leaves them to the profile. */
+  /** The sizes given with {@code --cluster}; empty if the profile's sizes apply. */
   Optional<String> sizes() {
     return Optional.ofNullable(cluster)
         .filter(text -> text.contains(":"))
@@ -213,7 +213,6 @@ final class ClusterOptions {
     return !endpoints.isEmpty();
   }
 
-  /** Whether members run in containers. */
   boolean docker() {
     return cluster != null && cluster.startsWith("docker");
   }
@@ -270,7 +269,7 @@ final class ClusterOptions {
         : new Site.Local(members.local(), security);
   }
 
-  /** Once, and only if no option shows that the user wants managed members. */
+  /** Notes once that ETCDCTL_ENDPOINTS is ignored, unless an option implies managed members. */
   private void mentionEtcdctlEndpoints(Map<String, String> environment) {
     boolean wantsManaged = cluster != null || etcd.given() || tls || auth;
     if (mentionedEtcdctl
@@ -288,7 +287,6 @@ final class ClusterOptions {
                 + EtcdctlVariables.AS_OPTION);
   }
 
-  /** What is allowed on the members of {@code --endpoints}. */
   SafetyOptions safety() {
     return safety;
   }

@@ -10,7 +10,7 @@ import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.run.RunListener;
 
 /**
- * Passes the runner's reports to the parts of a command that print them.
+ * Forwards the runner's events to a command's progress output.
  *
  * @param say prints a line of progress
  * @param byPlan one listener for each plan
@@ -35,7 +35,7 @@ record CommandListener(
     this(say, leftovers, byPlan, searches, events, (before, total) -> {});
   }
 
-  /** For a command that neither searches nor disturbs. */
+  /** Ignores capacity and disturb events. */
   CommandListener(Consumer<String> say, Leftovers leftovers, List<? extends RunListener> byPlan) {
     this(say, leftovers, byPlan, new CapacityListener() {}, new DisturbListener() {});
   }

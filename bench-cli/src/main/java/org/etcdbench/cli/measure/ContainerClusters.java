@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prepares clusters in containers, if that optional module is installed.
  *
- * @param image that {@code --image} names
- * @param version that {@code --etcd-version} names
+ * @param image the value of {@code --image}
+ * @param version the value of {@code --etcd-version}
  */
 record ContainerClusters(
     Optional<String> image, Optional<String> version, Surroundings surroundings)

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Changes or hurts a cluster under load, and says what clients notice. */
+/** Applies faults or membership changes under load, and reports the impact on clients. */
 @Command(
     name = "disturb",
     mixinStandardHelpOptions = true,

@@ -19,9 +19,9 @@ final class DisturbDryRun {
   private DisturbDryRun() {}
 
   /**
-   * Prints the plan of a script.
+   * Prints the plan of an event script.
    *
-   * @param names of the compared configurations, one for each plan
+   * @param names the configuration name of each plan
    */
   static void printScript(
       RunPreview preview, List<String> names, boolean sizesStorage, PrintWriter out) {

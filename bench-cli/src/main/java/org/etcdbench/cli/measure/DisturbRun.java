@@ -46,9 +46,9 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
   }
 
   /**
-   * Runs it, and returns the exit code.
+   * Runs the experiment and returns the exit code.
    *
-   * @param names of the compared configurations, one for each plan
+   * @param names the configuration name of each plan
    */
   int run(Runner runner, List<String> names) throws ClusterException, InterruptedException {
     if (!runner.preview().plan().source().script().isEmpty() && !session.cluster().existing()) {
@@ -75,7 +75,9 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
     return outcomes.isEmpty() ? ExitCode.OK : finish(outcomes.get(0));
   }
 
-  /** A difference does not change the exit code. A lost write on any side decides it. */
+  /**
+   * Differences do not affect the exit code. A lost write in any configuration takes precedence.
+   */
   private int finishComparison(List<String> names, List<RunOutcome> outcomes) {
     printComparison(
         new DisturbComparison(

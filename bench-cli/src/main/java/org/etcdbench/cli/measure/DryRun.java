@@ -36,7 +36,7 @@ final class DryRun {
           "measurement",
           "time per run");
 
-  /** Columns of numbers, and those that stand before one. */
+  /** The numeric columns, which are right-aligned. */
   private static final Set<Integer> FLUSH_RIGHT = Set.of(0, 5, 6, 7);
 
   private DryRun() {}

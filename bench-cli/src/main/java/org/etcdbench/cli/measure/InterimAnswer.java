@@ -7,10 +7,7 @@ import java.io.UncheckedIOException;
 import org.etcdbench.report.format.TextSummary;
 import org.etcdbench.report.summary.Summary;
 
-/**
- * The answer so far, on a terminal, while a benchmark goes on: each repetition's takes the place of
- * the one before, and the final one that of the last.
- */
+/** Shows a provisional summary on the terminal, which is replaced after each repetition. */
 final class InterimAnswer {
   private static final String ERASE_BELOW = "\r\u001b[J";
 
@@ -25,7 +22,6 @@ final class InterimAnswer {
     this.colours = colours;
   }
 
-  /** Prints it below what is there. */
   void print(Summary summary) {
     StringWriter text = new StringWriter();
     try {
@@ -39,7 +35,7 @@ final class InterimAnswer {
     terminal.flush();
   }
 
-  /** Takes it away, if the cursor still stands right below it. */
+  /** Erases the summary, unless other output has followed it. */
   void erase() {
     if (lines > 0) {
       terminal.print("\u001b[" + lines + "A" + ERASE_BELOW);
@@ -48,7 +44,7 @@ final class InterimAnswer {
     }
   }
 
-  /** Lets it stand, as something else is about to be printed below it. */
+  /** Prevents erasing the summary. Call before printing other output. */
   void stays() {
     lines = 0;
   }

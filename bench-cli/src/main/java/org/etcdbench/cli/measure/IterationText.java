@@ -9,12 +9,12 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
-/** What an iteration measured, in a line. */
+/** Formats an iteration's result as one line. */
 final class IterationText {
 
   private IterationText() {}
 
-  /** Rate, mean and p99 of the response time, and whatever is not as it should be. */
+  /** Returns the rate, the mean and p99 response time, and any delayed or failed requests. */
   static String of(IterationResult iteration) {
     Measured measured = Measured.of(iteration);
     String offered =

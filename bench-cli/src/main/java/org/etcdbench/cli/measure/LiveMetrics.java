@@ -31,10 +31,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
-/**
- * Serves a run's requests to Prometheus while it lasts; {@code docs/guides/prometheus.md} lists the
- * metrics.
- */
+/** Exposes live request metrics to Prometheus; see {@code docs/guides/prometheus.md}. */
 final class LiveMetrics implements RunListener, AutoCloseable {
   static final String OPTION = "--prometheus";
 
@@ -42,7 +39,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
   private static final int LAST_PORT = 65_535;
   private static final List<String> PHASES = List.of("preparing", "warmup", "measurement", "done");
 
-  /** Prometheus' own interval between scrapes, and a little. */
+  /** Slightly longer than Prometheus's default scrape interval. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(65);
 
   private final Time time;
@@ -77,7 +74,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
   private volatile String phase = "preparing";
   private volatile Scrapes scrapes = new Scrapes(0, 0, LONGEST_WAIT.toNanos());
 
-  /** How many there were, when the last one was, and how long after it the next is overdue. */
+  /** The scrape count, the time of the last scrape, and the timeout for the next one. */
   private record Scrapes(long count, long lastNs, long patienceNs) {
     Scrapes and(long nowNs) {
       return new Scrapes(
@@ -88,9 +85,9 @@ final class LiveMetrics implements RunListener, AutoCloseable {
   }
 
   /**
-   * Begins to serve.
+   * Starts the HTTP server.
    *
-   * @throws UsageException if it cannot listen there
+   * @throws UsageException if the address cannot be bound
    */
   LiveMetrics(InetSocketAddress address, Time time, Consumer<String> say) {
     this.time = time;
@@ -115,7 +112,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
     say.accept("Serving /metrics on port " + server.getPort());
   }
 
-  /** What the option says; without a host all addresses, as other exporters have it. */
+  /** Parses {@code [HOST]:PORT}. As in other exporters, no host means all interfaces. */
   static InetSocketAddress address(String text) {
     Matcher parts = ADDRESS.matcher(text.strip());
     if (!parts.matches() || Integer.parseInt(parts.group(2)) > LAST_PORT) {
@@ -141,7 +138,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
   @Override
   public void runStarted(Scenario scenario, int run, int position, int total) {
     progress.set((position - 1.0) / total);
-    // increase() knows nothing of what a series had when it was first read
+    // create the series at zero, because increase() ignores a series' first value
     Stream.of(IterationResult.Kind.values()).forEach(kind -> requests(scenario, kind));
   }
 
@@ -181,10 +178,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * Waits until whoever scrapes has the last counts, or is overdue; an interruption ends the wait
-   * alone.
-   */
+  /** Waits, with a timeout, for a scrape of the final values. An interrupt ends only the wait. */
   void awaitLastScrape() {
     progress.set(1);
     phase = "done";
@@ -198,7 +192,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
           && time.nanoTime() - before.lastNs() < before.patienceNs()) {
         time.sleep(Duration.ofMillis(50));
       }
-      // its answer is still being written
+      // let the server finish sending the response
       time.sleep(Duration.ofMillis(500));
     } catch (InterruptedException e) {
       say.accept("Interrupted before the final scrape");

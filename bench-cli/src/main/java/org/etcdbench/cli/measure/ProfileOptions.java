@@ -7,7 +7,7 @@ import org.etcdbench.cli.options.ResultFolder;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of every command that carries out a profile. */
+/** Options shared by all commands that run a profile. */
 final class ProfileOptions {
   @Mixin private ResultFolder folder;
 
@@ -18,12 +18,10 @@ final class ProfileOptions {
           "Override a profile key, as in -p members=3,5. Hyphens and underscores in names are interchangeable. May be repeated.")
   private List<String> overrides = new ArrayList<>();
 
-  /** Where results go. */
   Path out() {
     return folder.path();
   }
 
-  /** What {@code -p} says. */
   List<String> overrides() {
     return overrides;
   }

@@ -35,10 +35,10 @@ final class Progress implements RunListener {
   }
 
   /**
-   * Of a benchmark that is about to begin.
+   * Creates the listener before the benchmark starts.
    *
-   * @param existing whether others use the members, too
-   * @param repetitionsBefore that other processes have carried out
+   * @param existing whether the target is an existing cluster
+   * @param repetitionsBefore the number of repetitions completed by other processes
    */
   Progress(PrintWriter err, Time time, Plan plan, boolean existing, int repetitionsBefore) {
     this.err = err;
@@ -56,7 +56,7 @@ final class Progress implements RunListener {
 
   @Override
   public void generatorWarmup(Duration duration) {
-    // each driver is given the whole time
+    // each driver warms up for the full duration
     String each = drivers == 1 ? "" : " for each of " + drivers + " drivers";
     String where = existing ? "; no requests are sent to the cluster" : "";
     String length =
@@ -114,7 +114,7 @@ final class Progress implements RunListener {
     err.flush();
   }
 
-  /** What is worth a line before the first iteration of its kind. */
+  /** Announces a steady-state warm-up or a phased measurement before its first iteration. */
   private void announce(Scenario scenario, IterationResult.Kind kind, int index) {
     if (index > 1) {
       return;

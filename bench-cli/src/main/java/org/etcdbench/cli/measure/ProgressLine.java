@@ -26,8 +26,8 @@ import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports in one line how a benchmark gets on: on a terminal the line rewrites itself, elsewhere
- * each run has one when it is over.
+ * Reports progress in one line that updates in place on a terminal. Without a terminal, prints one
+ * line after each run.
  */
 final class ProgressLine implements RunListener {
   private static final String ERASE = "\r\u001b[K";
@@ -43,25 +43,19 @@ final class ProgressLine implements RunListener {
   private final @Nullable InterimAnswer interim;
   private String run = "";
 
-  /** Of a benchmark that is about to begin. */
   ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan) {
     this(err, screen, time, plan, 0);
   }
 
-  /**
-   * Of the part of one that this process carries out.
-   *
-   * @param repetitionsBefore that others have
-   */
+  /** Reports progress after other processes completed {@code repetitionsBefore} repetitions. */
   ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan, int repetitionsBefore) {
     this(err, screen, new TimeLeft(time, plan, repetitionsBefore), plan, "", 1);
   }
 
   /**
-   * Of one that takes turns with others.
+   * Reports progress for one of several interleaved variants.
    *
-   * @param name tells it from them
-   * @param turns how many there are with it
+   * @param turns the total number of variants
    */
   ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan, String name, int turns) {
     this(err, screen, new TimeLeft(time, plan, 0), plan, name, turns);
@@ -76,7 +70,7 @@ final class ProgressLine implements RunListener {
     this.width = screen.width();
     this.timeLeft = timeLeft;
 
-    // several would take each other's lines away, and a process of its own knows but one repetition
+    // variants would erase each other's summaries, and a fork sees only one repetition
     this.interim =
         live == null || turns > 1 || plan.forked()
             ? null
@@ -84,7 +78,7 @@ final class ProgressLine implements RunListener {
     this.words = RowWords.of(plan.scenarios().stream().map(ProgressLine::row).toList(), Set.of());
   }
 
-  /** A scenario of which nothing is measured yet. */
+  /** Wraps a scenario in an empty result. */
   private static ScenarioResult row(Scenario scenario) {
     return new ScenarioResult(scenario, List.of(), new Verdict(List.of()), null, null);
   }
@@ -94,7 +88,7 @@ final class ProgressLine implements RunListener {
     timeLeft.expect(before, total);
   }
 
-  /** Prints a line that stays. */
+  /** Prints a permanent line. */
   void say(String line) {
     say(line, err);
   }
@@ -108,7 +102,7 @@ final class ProgressLine implements RunListener {
     to.flush();
   }
 
-  /** Takes away what rewrites itself: the line, and the answer so far. */
+  /** Erases the progress line and the provisional summary. */
   void erase() {
     eraseLine();
     if (interim != null) {
@@ -144,7 +138,7 @@ final class ProgressLine implements RunListener {
   @Override
   public void runStarted(Scenario scenario, int number, int position, int total) {
     timeLeft.runStarted(position);
-    // the others' time is in what its own runs took so far, but for the first
+    // after the first run, the measured pace already includes the other variants' time
     Duration left = position == 1 ? timeLeft.get().multipliedBy(turns) : timeLeft.get();
     run =
         name

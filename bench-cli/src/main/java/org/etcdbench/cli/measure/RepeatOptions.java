@@ -41,7 +41,7 @@ final class RepeatOptions {
           "Finish an interrupted result, or add runs to it with --runs (the new total), --precision or --max-time. Saves a new result and leaves the original unchanged.")
   private @Nullable Path resume;
 
-  /** Reads the options, and the result that they name. */
+  /** Parses the options and loads the result to resume, if any. */
   Experiment.Run experiment() {
     return new Experiment.Run(goal(), Optional.ofNullable(resume).map(Resumption::of));
   }

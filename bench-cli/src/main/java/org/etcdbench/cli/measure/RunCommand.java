@@ -206,7 +206,7 @@ public final class RunCommand implements Callable<Integer> {
     return session.prepare(profile(overrides), experiment, cluster.etcd(), gentle);
   }
 
-  /** Versions that stand in the profile as a list take turns as if they had been given here. */
+  /** Treats a list of etcd versions in the profile as a {@code -p} override, to compare them. */
   private void takeVersionsOfProfile() {
     List<String> versions = Profiles.versionsInTurn(file());
     if (versions.isEmpty() || overrides.stream().anyMatch(o -> o.startsWith(TurnOptions.VERSION))) {
@@ -231,7 +231,7 @@ public final class RunCommand implements Callable<Integer> {
         && overrides.stream().noneMatch(override -> override.startsWith("runs="));
   }
 
-  /** The drivers that the command line names, be it with {@code -p}. */
+  /** The drivers given with {@code --driver} or {@code -p}. */
   private List<DriverKind> given() {
     try {
       List<DriverKind> kinds =
@@ -373,7 +373,7 @@ public final class RunCommand implements Callable<Integer> {
                     + ResultCommand.quoted(saved.toString())));
   }
 
-  /** What a result comes to. */
+  /** Maps a result to its exit code. */
   static int code(BenchResult result) {
     return switch (result.status()) {
       case INTERRUPTED -> ExitCode.INTERRUPTED;

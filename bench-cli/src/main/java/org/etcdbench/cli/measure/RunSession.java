@@ -31,8 +31,8 @@ record RunSession(
   /**
    * Plans an experiment.
    *
-   * @param etcd that managed members run
-   * @param gentle whether an existing cluster gets a gentle load in place of the profile's
+   * @param etcd selects the binary for managed members
+   * @param gentle whether to reduce the profile's load on an existing cluster
    */
   Runner prepare(RunProfile profile, Experiment experiment, EtcdOptions etcd, boolean gentle)
       throws ClusterException, InterruptedException {
@@ -57,7 +57,7 @@ record RunSession(
     return runner;
   }
 
-  /** The same Java, with the same options and arguments. */
+  /** Returns the command line that relaunches this JVM with the same options and arguments. */
   private List<String> thisCommand() {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
@@ -108,7 +108,7 @@ record RunSession(
     }
   }
 
-  /** Prints what went wrong, and returns the exit code in view of files that were not written. */
+  /** Prints any errors and returns the exit code, adjusted for files that could not be saved. */
   int end(RunOutcome outcome, int code) {
     outcome.saveErrors().forEach(err()::println);
     outcome.failure().ifPresent(err()::println);

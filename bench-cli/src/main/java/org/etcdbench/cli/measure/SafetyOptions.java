@@ -16,7 +16,7 @@ import org.etcdbench.core.scenario.ByteSizes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What whoever runs the members of {@code --endpoints} allows us to do. */
+/** Options that limit or permit actions on an existing cluster. */
 @Heading(Heading.Group.EXISTING)
 final class SafetyOptions {
 
@@ -91,7 +91,7 @@ final class SafetyOptions {
           "With --endpoints: if a run fills a database, disarm the NOSPACE alarm, provided that no database is still above 95%% of its quota and no other alarm is active.")
   private boolean disarm;
 
-  /** Checks what picocli cannot. */
+  /** Validates option values and combinations. */
   void check(boolean existing, boolean onHosts) {
     hashUpToBytes();
     checkLoad(existing);
@@ -136,12 +136,12 @@ final class SafetyOptions {
     }
   }
 
-  /** Whether a shipped profile runs as it is written. */
+  /** Whether a built-in profile runs at its full load. */
   boolean saturate() {
     return saturate;
   }
 
-  /** When to stop for the sake of other clients; empty if that is left to the profile. */
+  /** The stop rules that protect other clients; empty if the profile's rules apply. */
   List<String> stopIf() {
     return List.copyOf(stopIf);
   }
@@ -170,7 +170,7 @@ final class SafetyOptions {
     return allowed;
   }
 
-  /** Size of a database beyond which members are not asked for hashes over it. */
+  /** The largest database size for which data hashes are compared. */
   long hashUpToBytes() {
     if (hashUpTo == null) {
       return ExistingSettings.DEFAULT_HASH_UP_TO_BYTES;

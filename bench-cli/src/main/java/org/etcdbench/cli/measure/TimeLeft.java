@@ -6,9 +6,9 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
-/** How far a benchmark is, and how long it still takes by its plan and by its runs so far. */
+/** Estimates a benchmark's remaining time from its plan and the pace of completed runs. */
 final class TimeLeft {
-  /** The pace counts once this fraction, as 1 in so many, of the expected time is done. */
+  /** The measured pace is used once 1/8 of the expected work is done. */
   private static final int PACE_KNOWN_AFTER = 8;
 
   private final Time time;
@@ -21,11 +21,7 @@ final class TimeLeft {
   private Duration expectedOfReplaced = Duration.ZERO;
   private Duration expectedOfDone = Duration.ZERO;
 
-  /**
-   * Of a process that is about to begin its part.
-   *
-   * @param repetitionsBefore that other processes have carried out
-   */
+  /** Starts after other processes completed {@code repetitionsBefore} repetitions. */
   TimeLeft(Time time, Plan plan, int repetitionsBefore) {
     this.time = time;
     this.plan = plan;
@@ -38,48 +34,45 @@ final class TimeLeft {
     this.runsBefore = before * plan.scenarios().size();
     int own = total - before;
     Duration ofRuns = Estimate.ofRuns(plan).dividedBy(plan.runs()).multipliedBy(own);
-    // each further process is warmed up anew
+    // each later fork repeats the generator warm-up
     this.expectedOfRuns =
         plan.forked()
             ? ofRuns.plus(Estimate.ofGeneratorWarmup(plan).multipliedBy(own - 1L))
             : ofRuns;
   }
 
-  /** How many runs of the whole have been begun with this one of the process. */
+  /** Converts a run's position in this process to its position in the whole benchmark. */
   int position(int ofProcess) {
     return runsBefore + ofProcess;
   }
 
-  /** How many there are in all. */
+  /** The total number of runs, including replacements. */
   int total() {
     return repetitions * plan.scenarios().size() + replaced;
   }
 
-  /** How many repetitions are expected in all. */
   int repetitions() {
     return repetitions;
   }
 
-  /** A run begins. */
   void runStarted(int position) {
     if (position == 1) {
       firstRunNs = time.nanoTime();
     }
   }
 
-  /** A run of this scenario is over. */
   void runEnded(Scenario scenario) {
     expectedOfDone = expectedOfDone.plus(Estimate.ofRun(plan, scenario));
   }
 
-  /** A run of this scenario is over, and will be measured again. */
+  /** Records a finished run that will be measured again. */
   void runReplaced(Scenario scenario) {
     replaced++;
     expectedOfReplaced = expectedOfReplaced.plus(Estimate.ofRun(plan, scenario));
     runEnded(scenario);
   }
 
-  /** What the plan expects of the runs left, as much longer as those that are over took. */
+  /** Returns the planned time of the remaining runs, scaled by the measured pace. */
   Duration get() {
     Duration left = expectedOfRuns.plus(expectedOfReplaced).minus(expectedOfDone);
     if (left.isNegative()) {

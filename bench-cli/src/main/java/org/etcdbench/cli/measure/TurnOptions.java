@@ -8,12 +8,12 @@ import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.Heading;
 import picocli.CommandLine.Option;
 
-/** What clusters of one run may differ in, besides their size, so that they take turns. */
+/** Options that define the variants of an interleaved comparison. */
 @Heading(Heading.Group.MANAGED)
 final class TurnOptions {
   private static final String AGAINST = "--against";
 
-  /** The beginning of an override that names the version, or several that take turns. */
+  /** The prefix of the override that sets one or more etcd versions. */
   static final String VERSION = "etcd.version=";
 
   @Option(
@@ -24,10 +24,10 @@ final class TurnOptions {
   private List<String> against = new ArrayList<>();
 
   /**
-   * The clusters that take turns; a single one if nothing asks for more.
+   * Returns the variants to compare, or a single variant if no comparison was requested.
    *
-   * @param overrides of the profile, as {@code -p} has them
-   * @throws UsageException if more than one thing differs
+   * @param overrides the values of {@code -p}
+   * @throws UsageException if the variants differ in more than one dimension
    */
   List<Variant> variants(List<String> overrides, EtcdOptions etcd) {
     List<Variant> variants = new ArrayList<>();
@@ -71,7 +71,7 @@ final class TurnOptions {
     }
   }
 
-  /** A key that is changed no longer has the value that it was given for all. */
+  /** Appends {@code changes} to the overrides, replacing those with the same key. */
   private static List<String> changed(List<String> overrides, List<String> changes) {
     List<String> keys =
         changes.stream().map(change -> change.substring(0, change.indexOf('=') + 1)).toList();

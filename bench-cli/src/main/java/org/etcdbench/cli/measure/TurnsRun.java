@@ -38,8 +38,8 @@ import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 
 /**
- * Runs a profile on several clusters that take turns, keeps a result of each, and says whether the
- * others are worse than the first.
+ * Runs a profile on interleaved variants, saves a result for each, and reports regressions against
+ * the first.
  */
 final class TurnsRun {
   private final RunSession session;
@@ -50,7 +50,7 @@ final class TurnsRun {
   private final PrintWriter err;
 
   /**
-   * A comparison that has not started.
+   * Prepares the comparison.
    *
    * @param json whether the decision is printed for scripts
    * @param full whether to print the full comparison instead of the summary
@@ -65,7 +65,7 @@ final class TurnsRun {
   }
 
   /**
-   * Runs it, and returns the exit code.
+   * Runs the comparison and returns the exit code.
    *
    * @param profiles reads the profile with a variant's overrides
    */
@@ -214,7 +214,7 @@ final class TurnsRun {
     out.flush();
   }
 
-  /** Says what the letters stand for; a variant that is named after its version needs no line. */
+  /** Explains the variants' letters. A variant named after its version needs no explanation. */
   private static List<String> legend(Variant base, Variant other, boolean withBase) {
     if (!base.etcd().etcd().equals(other.etcd().etcd())) {
       return (withBase ? Stream.of(base, other) : Stream.of(other))

@@ -5,11 +5,10 @@ import java.util.Objects;
 import org.etcdbench.cli.options.EtcdOptions;
 
 /**
- * One of several clusters that take turns in a run.
+ * One configuration in an interleaved comparison.
  *
- * @param suffix tells its result's directory from the others'; empty if there is only one
- * @param overrides of the profile, as {@code -p} has them
- * @param etcd that its members run
+ * @param suffix the suffix of the result directory; empty if there is only one variant
+ * @param overrides profile overrides, in {@code -p} syntax
  */
 record Variant(String suffix, List<String> overrides, EtcdOptions etcd) {
   Variant {

@@ -27,12 +27,12 @@ public final class WorkerOptions {
   private static final Pattern SEAT = Pattern.compile("(auto|\\d{1,9})(?:\\s*/\\s*(\\d{1,9}))?");
 
   /**
-   * In which variables an engine says the number, from 0, and how many there are; a Job tells the
-   * first alone.
+   * The environment variables in which a scheduler passes the zero-based worker index and the
+   * worker count. Kubernetes itself sets only the index.
    */
   private record Engine(String index, String count) {}
 
-  /** mpirun within a job of Slurm has both. */
+  /** Open MPI comes first, because mpirun inside a Slurm job has both sets of variables. */
   private static final List<Engine> ENGINES =
       List.of(
           new Engine("OMPI_COMM_WORLD_RANK", "OMPI_COMM_WORLD_SIZE"),
@@ -73,9 +73,9 @@ public final class WorkerOptions {
   }
 
   /**
-   * Which of how many this process is; empty if it is alone.
+   * Returns the worker index and count; empty without {@code --worker}.
    *
-   * @throws UsageException if that cannot be
+   * @throws UsageException if the worker options are invalid
    */
   public Optional<WorkerShare> seat(Map<String, String> environment) {
     if (seat == null) {
@@ -109,7 +109,7 @@ public final class WorkerOptions {
     return Optional.of(new WorkerShare(number - 1, count));
   }
 
-  /** The place of this process among the workers; empty if it is alone. */
+  /** Returns this worker's settings; empty without {@code --worker}. */
   Optional<WorkerSeat> worker(Map<String, String> environment) {
     return seat(environment)
         .map(
@@ -122,7 +122,7 @@ public final class WorkerOptions {
                     new Version().getVersion()[0]));
   }
 
-  /** Whether this process is a worker, and not the first. */
+  /** Whether this process is a worker other than the first. */
   boolean further(Map<String, String> environment) {
     return seat(environment).filter(own -> own.index() > 0).isPresent();
   }
@@ -147,7 +147,7 @@ public final class WorkerOptions {
     return Integer.parseInt(value);
   }
 
-  /** Empty for the members that are measured. */
+  /** The coordination cluster's URLs; empty to coordinate through the measured cluster. */
   List<URI> rendezvous() {
     try {
       return rendezvous.stream().map(url -> ClientUrls.parse(url, false)).toList();

@@ -11,7 +11,7 @@ import org.etcdbench.report.operator.OperatorTables;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows alarms, and takes them back. */
+/** Lists or disarms alarms. */
 @Command(
     name = "alarms",
     mixinStandardHelpOptions = true,

@@ -129,7 +129,7 @@ public final class CaptureCommand implements Callable<Integer> {
     return parsed;
   }
 
-  /** Networks are measured in decimal units, and people write them so. */
+  /** Also accepts MB and GB, because network traffic is usually given in decimal units. */
   private static long bytes(String text) {
     Matcher decimal = DECIMAL.matcher(text.strip());
     long bytes =

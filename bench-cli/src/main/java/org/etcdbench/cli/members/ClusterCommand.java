@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The commands for clusters as such; nothing is measured. */
+/** Groups the subcommands that manage and inspect clusters. */
 @Command(
     name = "cluster",
     mixinStandardHelpOptions = true,

@@ -45,7 +45,7 @@ public final class DefragCommand extends MemberCommand {
     return new Outcome(OperatorTables.defrag(report), report.complete());
   }
 
-  /** Tells how it goes on: an interruption leaves no table. */
+  /** Prints each step immediately, because an interrupted command prints no table. */
   private final class Told implements DefragListener {
     @Override
     public void begins(String endpoint, boolean leader, long sizeBytes) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Ends a cluster that was started to play with. */
+/** Stops a cluster started by {@code cluster up}. */
 @Command(
     name = "down",
     mixinStandardHelpOptions = true,

@@ -8,7 +8,7 @@ import org.etcdbench.core.result.member.MemberHealth;
 import org.etcdbench.report.operator.OperatorTables;
 import picocli.CommandLine.Command;
 
-/** Shows whether members serve. */
+/** Checks the health of each member. */
 @Command(
     name = "health",
     mixinStandardHelpOptions = true,

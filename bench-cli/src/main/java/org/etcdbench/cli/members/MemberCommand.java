@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command that asks members something and shows their answers. */
+/** A command that queries members and prints their responses. */
 abstract class MemberCommand implements Callable<Integer> {
   private final Surroundings surroundings;
 
@@ -23,12 +23,7 @@ abstract class MemberCommand implements Callable<Integer> {
     this.surroundings = surroundings;
   }
 
-  /**
-   * What the members answered.
-   *
-   * @param listing to be shown
-   * @param good whether all is well
-   */
+  /** The listing to print, and whether the command should exit successfully. */
   record Outcome(Listing<?> listing, boolean good) {}
 
   /** Whether the command leaves the cluster unchanged. */
@@ -36,12 +31,11 @@ abstract class MemberCommand implements Callable<Integer> {
     return true;
   }
 
-  /** Asks them. */
   abstract Outcome ask(Operator operator) throws ClusterException, InterruptedException;
 
   @Override
   public final Integer call() throws ClusterException, InterruptedException {
-    // a wrong format is told before anything is asked
+    // reject an invalid format before contacting the cluster
     output.format();
     Target target = members.target(readOnly(), surroundings, err());
     Outcome outcome = ask(target);

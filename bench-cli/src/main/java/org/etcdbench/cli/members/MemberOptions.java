@@ -11,9 +11,9 @@ import org.etcdbench.core.cluster.ClusterException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of a command that must have members to ask. */
+/** Endpoint options for commands that require a cluster. */
 final class MemberOptions {
-  /** Where etcd listens if nobody tells it otherwise. */
+  /** The default client address of etcd. */
   private static final String USUAL = "127.0.0.1:2379";
 
   @Mixin private TargetOptions options = new TargetOptions();
@@ -27,7 +27,7 @@ final class MemberOptions {
           "Client URLs of the members. Default: the cluster started by 'cluster up', then ETCDCTL_ENDPOINTS unless the command changes the cluster, then http://127.0.0.1:2379.")
   private List<String> endpoints = new ArrayList<>();
 
-  /** The members that are to be asked; those of them that cannot be are named on stderr. */
+  /** Resolves the members to query, and reports skipped members on stderr. */
   Target target(boolean readOnly, Surroundings surroundings, PrintWriter err)
       throws ClusterException, InterruptedException {
     Consumer<String> tell = sentence -> err.println("# " + sentence);

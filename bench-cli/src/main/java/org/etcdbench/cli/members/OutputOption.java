@@ -9,7 +9,7 @@ import org.etcdbench.report.operator.Listing;
 import org.etcdbench.report.operator.OperatorFormat;
 import picocli.CommandLine.Option;
 
-/** How an answer is shown. */
+/** The output format option of the cluster commands. */
 @Heading(Heading.Group.OUTPUT)
 final class OutputOption {
   @Option(

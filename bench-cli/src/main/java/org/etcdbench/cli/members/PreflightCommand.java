@@ -45,7 +45,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Tells whether cluster, disk, network and generator are fit to be measured. */
+/** Checks that the cluster, disk, network and load generator are ready for a benchmark. */
 @Command(
     name = "preflight",
     mixinStandardHelpOptions = true,
@@ -59,7 +59,6 @@ import picocli.CommandLine.Spec;
       "  etcd-bench preflight --hosts @hosts.txt"
     })
 public final class PreflightCommand implements Callable<Integer> {
-  /** Longer than anybody would wait for a table. */
   private static final Duration LONGEST_WATCH = Duration.ofHours(1);
 
   private static final int MOST_CONNS = 100_000;
@@ -116,7 +115,7 @@ public final class PreflightCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws ClusterException, InterruptedException {
-    // what is wrong is told before anything is asked
+    // validate the options before contacting the cluster
     output.format();
     Duration watched = watched();
     if (conns < 1 || conns > MOST_CONNS) {
@@ -186,7 +185,7 @@ public final class PreflightCommand implements Callable<Integer> {
   private List<Check> checks(Duration watched) throws ClusterException, InterruptedException {
     Optional<Target> target = target();
     List<Check> checks = new ArrayList<>();
-    // while nothing else of ours runs
+    // check the machine first, while this process is otherwise idle
     tell("checking this machine");
     MachineChecks machine = new MachineChecks(surroundings.time());
     checks.add(machine.cpu());

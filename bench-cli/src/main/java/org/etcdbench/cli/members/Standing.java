@@ -13,7 +13,6 @@ import org.etcdbench.core.cluster.ssh.StandingHosts;
 
 /** The clusters that {@code cluster up} started on this machine. */
 final class Standing {
-  /** What a cluster is called whose name nobody gave. */
   static final String DEFAULT_NAME = "default";
 
   private Standing() {}
@@ -25,7 +24,7 @@ final class Standing {
         StandingHosts.remover(surroundings.environment(), surroundings.time()));
   }
 
-  /** Whether all these URLs are of members that we started and that run. */
+  /** Whether every URL belongs to a fully running cluster started by {@code cluster up}. */
   static boolean ownsAll(Surroundings surroundings, List<URI> urls) throws ClusterException {
     Set<URI> ours = new HashSet<>();
     for (StandingCluster cluster : of(surroundings).all()) {

@@ -8,7 +8,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.report.operator.OperatorTables;
 import picocli.CommandLine.Command;
 
-/** Shows what members say of themselves. */
+/** Prints the status of each member. */
 @Command(
     name = "status",
     mixinStandardHelpOptions = true,

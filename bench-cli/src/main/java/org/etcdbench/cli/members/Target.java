@@ -16,12 +16,9 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom to ask, and how they let us in.
+ * The members to query, and the credentials to use.
  *
- * @param members where the members are, and who is meant
- * @param access how they let us in
- * @param time for waiting
- * @param leftOut members that should be asked too and cannot, a sentence for each
+ * @param leftOut an explanation for each member that cannot be queried
  */
 record Target(List<MemberAddress> members, Access access, Time time, List<String> leftOut) {
   Target {
@@ -29,22 +26,20 @@ record Target(List<MemberAddress> members, Access access, Time time, List<String
     leftOut = List.copyOf(leftOut);
   }
 
-  /** Whoever answers at these URLs. */
+  /** Targets URLs without checking which member responds. */
   private static Target of(List<URI> urls, Access access, Time time) {
     return new Target(urls.stream().map(MemberAddress::of).toList(), access, time, List.of());
   }
 
-  /** The members' client URLs. */
   List<URI> urls() {
     return members.stream().map(MemberAddress::url).toList();
   }
 
-  /** A connection to each of them. */
   Operator open() throws ClusterException {
     return Operator.openAt(members, access, time);
   }
 
-  /** The same, but all members that the member list has. */
+  /** Expands this target to the cluster's full member list. */
   Target ofAllMembers() throws ClusterException, InterruptedException {
     try (Operator operator = open()) {
       MemberAddresses all = operator.allMembers();
@@ -56,12 +51,11 @@ record Target(List<MemberAddress> members, Access access, Time time, List<String
   }
 
   /**
-   * The members of these endpoints, or else of the cluster that {@code cluster up} started; empty
-   * if there is neither.
+   * Targets the endpoints if there are any, otherwise the cluster started by {@code cluster up};
+   * empty if there is neither.
    *
-   * @param endpoints as they were given; none if they were not
-   * @param name the cluster's name; null if it was not given
-   * @throws UsageException if both are given, or there is no cluster of that name
+   * @param name the value of {@code --name}, or null
+   * @throws UsageException if both endpoints and a name are given, or the name is unknown
    */
   static Optional<Target> find(
       List<String> endpoints,
@@ -85,7 +79,7 @@ record Target(List<MemberAddress> members, Access access, Time time, List<String
         : Optional.empty();
   }
 
-  /** These endpoints, with the access that the options and etcdctl's variables specify. */
+  /** Targets the endpoints, with credentials from the options and etcdctl's variables. */
   static Target given(List<String> endpoints, AccessOptions access, Surroundings surroundings) {
     List<URI> urls = access.urls(endpoints, surroundings);
     return of(urls, access.access(urls, surroundings), surroundings.time());

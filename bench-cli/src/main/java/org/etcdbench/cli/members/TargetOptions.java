@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that, with {@code --endpoints}, say which members are asked, and who asks. */
+/** Options that, together with {@code --endpoints}, select members and credentials. */
 final class TargetOptions {
   @Mixin private AccessOptions access = new AccessOptions();
 
@@ -29,12 +29,11 @@ final class TargetOptions {
   private @Nullable String name;
 
   /**
-   * The members of these endpoints, or else of the cluster that {@code cluster up} started, or else
-   * of {@code ETCDCTL_ENDPOINTS}; empty if there are none.
+   * Resolves the target from the endpoints, then {@code cluster up}, then {@code
+   * ETCDCTL_ENDPOINTS}.
    *
-   * @param readOnly false if the command changes or loads the cluster, which the environment alone
-   *     must not select
-   * @param tell gets a sentence for each member that cannot be asked
+   * @param readOnly false if the command changes or loads the cluster; the variable is then ignored
+   * @param tell receives notices, such as skipped members
    */
   Optional<Target> find(
       List<String> endpoints, boolean readOnly, Surroundings surroundings, Consumer<String> tell)
@@ -66,7 +65,7 @@ final class TargetOptions {
     return Target.given(endpoints, access, surroundings);
   }
 
-  /** The member at this address, which nobody named. */
+  /** Targets the fallback address, and announces that choice. */
   Target at(String address, Surroundings surroundings, Consumer<String> tell)
       throws ClusterException, InterruptedException {
     URI url = access.urls(List.of(address), surroundings).get(0);
@@ -81,7 +80,7 @@ final class TargetOptions {
     return target;
   }
 
-  /** One of these options that was given, and is for members only. */
+  /** Returns the name of a given option that requires a cluster, if any. */
   Optional<String> given() {
     return clusterMembers ? Optional.of("--cluster-members") : access.given();
   }

@@ -41,7 +41,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Starts a cluster to play with. */
+/** Starts a test cluster. */
 @Command(
     name = "up",
     mixinStandardHelpOptions = true,
@@ -51,10 +51,9 @@ import picocli.CommandLine.Spec;
 public final class UpCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /** Of waiting for another command to end the cluster, which deletes its data. */
+  /** Limits the wait for a concurrent {@code cluster down} to delete the data. */
   private static final int MOST_POLLS = 20;
 
-  /** As many as etcd's own documents advise at most. */
   private static final int MAX_MEMBERS = 9;
 
   private final Surroundings surroundings;
@@ -191,7 +190,7 @@ public final class UpCommand implements Callable<Integer> {
     progress("WARNING: " + line);
   }
 
-  /** Its directory is the cluster's, which is not there yet. */
+  /** The path is a placeholder, because the cluster's directory does not exist yet. */
   private @Nullable LocalSecurity security(boolean withTls) {
     return withTls || auth ? new LocalSecurity(withTls, auth, Path.of("access")) : null;
   }
@@ -221,7 +220,7 @@ public final class UpCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** The options that let a command in, by name. */
+  /** Returns the TLS and authentication options needed to connect, by option name. */
   private static Map<String, String> access(StandingCluster cluster) {
     Map<String, String> options = new LinkedHashMap<>();
     cluster
@@ -259,7 +258,7 @@ public final class UpCommand implements Callable<Integer> {
     return name.equals(Standing.DEFAULT_NAME) ? "" : " --name " + name;
   }
 
-  /** What the user can type: the launcher beside our profiles. */
+  /** Returns the launcher's path for suggested commands. */
   private String launcher() {
     Path home = surroundings.home().toAbsolutePath().normalize();
     return home.equals(Path.of("").toAbsolutePath())
@@ -275,12 +274,12 @@ public final class UpCommand implements Callable<Integer> {
       while (running.getAsBoolean()) {
         surroundings.time().sleep(POLL);
       }
-      // whoever ended them is removing the rest, and must not be disturbed
+      // let a concurrent 'cluster down' finish its cleanup
       for (int i = 0; i < MOST_POLLS && clusters.find(name).isPresent(); i++) {
         surroundings.time().sleep(POLL);
       }
     } catch (InterruptedException e) {
-      // this is how it is told to end
+      // Ctrl-C is the normal way to stop
       told = true;
     } finally {
       told |= clusters.find(name).isEmpty() || clusters.down(name).isEmpty();

@@ -74,12 +74,12 @@ public final class AccessOptions {
   private AccessSettings ofProfile = AccessSettings.NONE;
   private @Nullable Access read;
 
-  /** Has the profile say what no option says. */
+  /** Uses the profile's settings as defaults for options that were not given. */
   public void fallBackOn(AccessSettings profile) {
     ofProfile = profile;
   }
 
-  /** Whether anything is said about TLS: endpoints without a scheme are then https. */
+  /** Whether any TLS setting is present. Endpoints without a scheme then use https. */
   public boolean secured() {
     return tlsOption().isPresent() || !ofProfile.tls().equals(Tls.DEFAULT);
   }
@@ -110,7 +110,7 @@ public final class AccessOptions {
         .findFirst();
   }
 
-  /** Checks what can be checked without reading a file or asking anybody. */
+  /** Validates the options without reading files or prompting. */
   public void check(List<URI> urls) {
     settings(EtcdctlAccess.none());
     requireHttps(urls);
@@ -130,7 +130,7 @@ public final class AccessOptions {
   private AccessSettings settings(EtcdctlAccess etcdctl) {
     Tls below = ofProfile.tls();
     try {
-      // a certificate and its key, a user and the password, come from one place
+      // take the certificate and key from the same source, and likewise the user and password
       boolean ownCert = cert != null || key != null;
       Tls tls =
           new Tls(
@@ -150,9 +150,9 @@ public final class AccessOptions {
   }
 
   /**
-   * Reads all files, and asks for the password if need be, but once.
+   * Loads the credentials, prompting for the password if needed. The result is cached.
    *
-   * @throws UsageException if a file is of no use, or there is no password
+   * @throws UsageException if a file is invalid or the password is missing
    */
   public Access access(Surroundings surroundings) {
     Access known = read;
@@ -164,8 +164,8 @@ public final class AccessOptions {
   }
 
   /**
-   * The same for these endpoints, with etcdctl's variables for what no option says. The variables
-   * that are used are announced once.
+   * Loads the credentials for the endpoints, with etcdctl's variables as defaults. Announces once
+   * which variables were used.
    */
   public Access access(List<URI> urls, Surroundings surroundings) {
     requireHttps(urls);
@@ -175,7 +175,7 @@ public final class AccessOptions {
     EtcdctlAccess etcdctl =
         new EtcdctlAccess(new EtcdctlVariables(surroundings.environment()), urls);
     Access access = read(etcdctl, surroundings);
-    // etcdctl works with a user on a cluster without authentication, so its variables must too
+    // like etcdctl, ignore ETCDCTL_USER if the cluster has authentication disabled
     if (etcdctl.usesUser() && authDisabled(urls, access, surroundings)) {
       etcdctl.dropUser();
       access = new Access(access.tls(), null);
@@ -210,7 +210,7 @@ public final class AccessOptions {
     }
   }
 
-  /** The variable that belongs with the source of the user's name comes first. */
+  /** Prefers etcdctl's password only if the user name also came from etcdctl's variables. */
   private static Optional<String> password(
       String name, EtcdctlAccess etcdctl, Surroundings surroundings) {
     Optional<String> own = Optional.ofNullable(surroundings.environment().get(PASSWORD));

@@ -9,15 +9,15 @@ public final class ClientUrls {
 
   private ClientUrls() {}
 
-  /** A client URL; without a scheme it is a secured or a plain one, as told. */
+  /** Parses a client URL. The default scheme is https if {@code secured}, otherwise http. */
   public static URI parse(String text, boolean secured) {
     return parse("--endpoints", text, secured);
   }
 
   /**
-   * The same for a URL from elsewhere.
+   * Parses a client URL from any source.
    *
-   * @param source the option or variable that an error names
+   * @param source the option or variable to name in error messages
    */
   public static URI parse(String source, String text, boolean secured) {
     String plain = text.strip();

@@ -2,7 +2,7 @@ package org.etcdbench.cli.options;
 
 import picocli.CommandLine.Option;
 
-/** How much a command prints: the answer, or all that it rests on. */
+/** The {@code --full} option, which selects the full report instead of the summary. */
 @Heading(Heading.Group.OUTPUT)
 public final class Detail {
   @Option(

@@ -11,7 +11,7 @@ import org.etcdbench.cli.console.UsageException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say which etcd local members run, and where. */
+/** Options for the etcd binary and data directory of managed members. */
 @Heading(Heading.Group.MANAGED)
 public final class EtcdOptions {
   private static final String COMMA = ",";
@@ -37,12 +37,12 @@ public final class EtcdOptions {
           "Directory for the data of managed members; with --hosts, an existing directory on each host. Set it to benchmark another disk. Default: below ~/.cache/etcd-bench.")
   private @Nullable Path workDir;
 
-  /** Whether any of them is given. */
+  /** Whether any of these options was given. */
   public boolean given() {
     return binaryGiven() || workDir != null;
   }
 
-  /** Whether one of those is given that say which etcd it is. */
+  /** Whether {@code --etcd} or {@code --etcd-version} was given. */
   public boolean binaryGiven() {
     return etcd != null || etcdVersion != null;
   }
@@ -52,7 +52,7 @@ public final class EtcdOptions {
   }
 
   public Optional<String> etcdVersion() {
-    // releases are named with a v
+    // accept release tags such as v3.5.16
     return Optional.ofNullable(etcdVersion).map(version -> version.strip().replaceFirst("^v", ""));
   }
 
@@ -60,7 +60,7 @@ public final class EtcdOptions {
     return Optional.ofNullable(workDir);
   }
 
-  /** The one etcd that local members run. */
+  /** Returns the selected etcd, and rejects a list of binaries or versions. */
   public LocalEtcd local() {
     if (each().size() > 1) {
       throw new UsageException(
@@ -69,7 +69,7 @@ public final class EtcdOptions {
     return new LocalEtcd(etcd, etcdVersion().orElse(null), workDir);
   }
 
-  /** Each binary that is named, or each version; these alone if there is one at most. */
+  /** Splits a list of binaries or versions into one set of options for each. */
   public List<EtcdOptions> each() {
     List<EtcdOptions> each = new ArrayList<>();
     paths().forEach(path -> each.add(with(path, etcdVersion)));
@@ -83,7 +83,7 @@ public final class EtcdOptions {
         : List.of(this);
   }
 
-  /** A comma may be part of a path. */
+  /** Splits {@code --etcd} at commas, unless the whole value is an existing path. */
   private List<Path> paths() {
     if (etcd == null) {
       return List.of();
@@ -101,7 +101,7 @@ public final class EtcdOptions {
     return one;
   }
 
-  /** What tells it from others, in a few characters; empty if nothing is given. */
+  /** Returns the version or path as a short label; empty if neither was given. */
   public String label() {
     return etcdVersion != null ? etcdVersion : etcd == null ? "" : etcd.toString();
   }

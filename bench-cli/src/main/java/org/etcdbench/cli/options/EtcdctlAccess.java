@@ -19,7 +19,7 @@ final class EtcdctlAccess {
   private final boolean https;
   private final boolean onlyHttps;
 
-  /** How each used variable is shown, by its name. No value is a secret. */
+  /** The display text of each variable used, by name. Contains no secrets. */
   private final Map<String, String> used = new LinkedHashMap<>();
 
   private final List<String> ignored = new ArrayList<>();
@@ -36,7 +36,7 @@ final class EtcdctlAccess {
     return new EtcdctlAccess(new EtcdctlVariables(Map.of()), List.of());
   }
 
-  /** The settings of the options and the profile, with the variables for what they leave out. */
+  /** Fills in missing TLS settings from the variables. */
   Tls complete(Tls given) {
     if (!https) {
       return given;

@@ -15,7 +15,7 @@ public final class EtcdctlVariables {
   /** The variable that lists client URLs. */
   public static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
 
-  /** The option that makes a command use that variable. */
+  /** The option that makes a command use {@link #ENDPOINTS}. */
   public static final String AS_OPTION = "--endpoints \"$" + ENDPOINTS + "\"";
 
   static final String CACERT = "ETCDCTL_CACERT";
@@ -35,7 +35,6 @@ public final class EtcdctlVariables {
 
   private final Map<String, String> environment;
 
-  /** Reads them from this environment. */
   public EtcdctlVariables(Map<String, String> environment) {
     this.environment = Map.copyOf(environment);
   }

@@ -4,13 +4,14 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 /**
- * Under which heading help lists an option, or all of a class; without it among the common ones.
+ * Sets the help heading of an option, or of all options in a class. The default is {@link
+ * Group#COMMON}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Heading {
   Group value();
 
-  /** In the order of the help. */
+  /** The headings, in display order. */
   enum Group {
     COMMON("Options"),
     OUTPUT("Output"),

@@ -57,12 +57,10 @@ public final class HostOptions {
           "With --hosts: also use hosts on which another etcd is running. The benchmark will slow it down.")
   private boolean allowOtherEtcd;
 
-  /** A pipe can be read only once. */
+  /** Cached, because the host file may be a pipe that can be read only once. */
   private @Nullable HostList list;
 
-  /**
-   * Joins {@code --hosts @FILE} into one word, which picocli does not take for an argument file.
-   */
+  /** Rewrites {@code --hosts @FILE} as one argument, so that picocli does not expand the file. */
   public static String[] keepingFileNames(String... args) {
     List<String> words = new ArrayList<>();
     for (String arg : args) {
@@ -87,7 +85,7 @@ public final class HostOptions {
   }
 
   /**
-   * Checks what picocli cannot.
+   * Validates option values and combinations.
    *
    * @param tlsAsked whether the command has {@code --tls}
    */
@@ -112,10 +110,10 @@ public final class HostOptions {
   }
 
   /**
-   * Reads the hosts.
+   * Builds the SSH settings.
    *
-   * @param directory for hosts that name none
-   * @param warnings receives, once, the settings that have no effect
+   * @param directory the default data directory on the hosts
+   * @param warnings receives one warning for each setting that has no effect
    */
   public SshSettings settings(
       HostSetup.Order order, Optional<Path> directory, Consumer<String> warnings) {

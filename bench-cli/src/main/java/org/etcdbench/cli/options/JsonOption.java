@@ -6,7 +6,7 @@ import java.util.Map;
 import org.etcdbench.report.text.JsonText;
 import picocli.CommandLine.Option;
 
-/** Whether an answer is for people or for scripts. */
+/** Options that select text or JSON output. */
 @Heading(Heading.Group.OUTPUT)
 public final class JsonOption {
   @Option(
@@ -18,7 +18,7 @@ public final class JsonOption {
   @Option(names = "--json", description = "Same as -o json.")
   private boolean json;
 
-  /** What the option takes. */
+  /** The values of {@code --output}. */
   public enum Format {
     TEXT,
     JSON;

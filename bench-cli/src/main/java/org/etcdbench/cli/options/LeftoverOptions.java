@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 import org.etcdbench.core.cluster.existing.LeftoverCheck;
 import picocli.CommandLine.Option;
 
-/** What is done about keys that earlier runs left in members that we did not start. */
+/** The option that removes keys left in an existing cluster by earlier runs. */
 @Heading(Heading.Group.EXISTING)
 public final class LeftoverOptions {
   public static final String REMOVE = "--remove-leftovers";
@@ -19,7 +19,7 @@ public final class LeftoverOptions {
     return remove;
   }
 
-  /** Finds them, says so, and deletes them if that is asked for. */
+  /** Returns a check that reports leftover keys and, if requested, deletes them. */
   public LeftoverCheck check(Consumer<String> tell) {
     return new LeftoverCheck(remove, tell);
   }

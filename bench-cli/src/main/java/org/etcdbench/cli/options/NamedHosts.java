@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import org.etcdbench.cli.console.UsageException;
 
 /**
- * Hosts whose names have a {@code _}, as containers' do: no URL of Java's has such a host, so its
- * address takes its place.
+ * Resolves host names that contain {@code _}, as container names often do, because {@link URI} does
+ * not support them.
  */
 final class NamedHosts {
   private static final Pattern AUTHORITY =
@@ -18,9 +18,10 @@ final class NamedHosts {
   private NamedHosts() {}
 
   /**
-   * A URL with a host; over TLS, the member's certificate must name its address.
+   * Replaces a host name that contains {@code _} with its IP address. With TLS, the member's
+   * certificate must list that address.
    *
-   * @throws UsageException if the host's name has no address
+   * @throws UsageException if the name cannot be resolved
    */
   static URI reachable(URI url) {
     Matcher named = AUTHORITY.matcher(url.getAuthority() == null ? "" : url.getAuthority());

@@ -3,17 +3,17 @@ package org.etcdbench.cli.options;
 import java.util.function.Supplier;
 import org.etcdbench.cli.console.UsageException;
 
-/** Reads what options say. */
+/** Helpers for parsing option values. */
 public final class Options {
-  /** What parts the values of an option; blanks around it do not count. */
+  /** The separator pattern for list options: a comma with optional whitespace. */
   public static final String COMMA = "\\s*,\\s*";
 
   private Options() {}
 
   /**
-   * What an option asks for.
+   * Parses an option's value.
    *
-   * @throws UsageException saying what is wrong with it, by its name
+   * @throws UsageException prefixed with the option's name, if the value is invalid
    */
   public static <T> T read(String option, Supplier<T> of) {
     try {

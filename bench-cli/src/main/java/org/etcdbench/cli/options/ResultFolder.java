@@ -3,7 +3,7 @@ package org.etcdbench.cli.options;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** The option of every command that keeps a result. */
+/** The {@code --out} option of commands that save a result. */
 @Heading(Heading.Group.OUTPUT)
 public final class ResultFolder {
   @Option(

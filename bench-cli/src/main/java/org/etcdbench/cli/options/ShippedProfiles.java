@@ -10,32 +10,26 @@ import java.util.TreeSet;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.text.BuiltInProfiles;
 
-/** Tells the profiles that come with etcd-bench from those that somebody has changed. */
+/** Locates built-in profiles and detects whether they were modified. */
 public final class ShippedProfiles {
-  /** Of profiles. */
   static final String EXTENSION = ".yaml";
 
   private final Path directory;
 
-  /**
-   * The profiles of an installation.
-   *
-   * @param home where etcd-bench is installed
-   */
+  /** Uses the profiles under the installation directory {@code home}. */
   public ShippedProfiles(Path home) {
     this.directory = home.resolve("profiles");
   }
 
-  /** The file of the shipped profile with this name, whether there is one or not. */
+  /** Returns the installed path for a profile name. The file may not exist. */
   Path file(String name) {
     return directory.resolve(name + EXTENSION);
   }
 
   /**
-   * The file that a profile's name means: a plain name that is no file is one of the profiles that
-   * come with us, or lacks its end.
+   * Resolves a profile argument: an existing path, a built-in name or a path without extension.
    *
-   * @throws UsageException naming the built-in profiles, if there is none
+   * @throws UsageException listing the built-in profiles, if nothing matches
    */
   public Path find(Path profile) {
     boolean hidesBuiltIn =
@@ -62,7 +56,7 @@ public final class ShippedProfiles {
             + String.join(", ", new TreeSet<>(BuiltInProfiles.names())));
   }
 
-  /** For shells to complete. */
+  /** The built-in profile names, for shell completion. */
   public static final class Names implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
@@ -70,7 +64,7 @@ public final class ShippedProfiles {
     }
   }
 
-  /** Whether this is the file of a shipped profile, and says what it said when it came. */
+  /** Whether the file is an unmodified built-in profile. */
   public boolean isUnchanged(Path file) {
     String name = String.valueOf(file.getFileName()).replace(EXTENSION, "");
     Optional<Path> builtIn = BuiltInProfiles.file(name);
@@ -79,12 +73,12 @@ public final class ShippedProfiles {
           && (builtIn.get().equals(file)
               || (Files.isSameFile(file(name), file) && said(file).equals(said(builtIn.get()))));
     } catch (IOException e) {
-      // whoever reads it as a profile says what is wrong with it
+      // the profile reader reports this error later
       return false;
     }
   }
 
-  /** Without comments, blank lines and the kind of line ends. */
+  /** Reads the lines, ignoring comments, blank lines and line endings. */
   private static List<String> said(Path file) throws IOException {
     return Files.readAllLines(file).stream()
         .map(line -> line.replaceFirst("(^|\\s)#.*", "").stripTrailing())

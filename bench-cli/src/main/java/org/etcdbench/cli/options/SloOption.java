@@ -8,7 +8,7 @@ import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Objective.Verdict;
 import org.etcdbench.report.summary.Summary;
 
-/** The user's own targets. */
+/** The {@code --slo} option, which sets service level objectives. */
 public final class SloOption {
   public static final String NAME = "--slo";
   public static final String LABEL = "TARGET";
@@ -18,7 +18,7 @@ public final class SloOption {
   private SloOption() {}
 
   /**
-   * Reads targets, each text with one or several.
+   * Parses comma-separated lists of targets.
    *
    * @throws org.etcdbench.cli.console.UsageException if a target is invalid
    */
@@ -28,12 +28,12 @@ public final class SloOption {
         () -> texts.stream().flatMap(text -> Stream.of(text.split(","))).map(Slo::parse).toList());
   }
 
-  /** The exit code of a result by its targets. */
+  /** Returns the exit code for whether a result met its targets. */
   public static int code(Summary summary) {
     return code(List.of(summary));
   }
 
-  /** The exit code of several results by their targets. */
+  /** Returns the exit code for whether all results met their targets. */
   public static int code(List<Summary> summaries) {
     List<Objective> objectives =
         summaries.stream().flatMap(summary -> summary.objectives().stream()).toList();

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Compares the scenarios of kept results. */
+/** Compares the scenarios of saved results. */
 @Command(
     name = "compare",
     mixinStandardHelpOptions = true,
@@ -100,7 +100,7 @@ public final class CompareCommand implements Callable<Integer> {
         by == null
             && results.size() > 1
             && results.stream().noneMatch(result -> result.searches().isEmpty());
-    // searches try other rates each time, and these are no tests to be compared
+    // capacity searches try different rates each time, so they need not share a test
     List<String> nothingShared = capacities ? List.of() : comparability.nothingShared();
     if (refused(
             "not comparable: the results have no test in common",
@@ -148,7 +148,7 @@ public final class CompareCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** Of several results, what only one of them has is no part of the answer. */
+  /** With several results, the summary omits tests that appear in only one. */
   private void summarize(Comparison comparison, List<BenchResult> results) {
     boolean several = results.size() > 1;
     PrintWriter out = spec.commandLine().getOut();
@@ -220,7 +220,7 @@ public final class CompareCommand implements Callable<Integer> {
         "Use --by with the key that differs, or --ignore-fingerprint to compare anyway.");
   }
 
-  /** Whether there is a reason not to compare; if so it is said, and what to do about it. */
+  /** Prints the reasons for refusing the comparison, and returns whether there are any. */
   private boolean refused(String what, List<String> reasons, String advice) {
     if (reasons.isEmpty()) {
       return false;

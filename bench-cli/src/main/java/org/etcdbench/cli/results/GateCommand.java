@@ -168,7 +168,7 @@ public final class GateCommand implements Callable<Integer> {
     return code(report, failOnInconclusive);
   }
 
-  /** What a decision comes to. */
+  /** Maps a gate verdict to its exit code. */
   public static int code(GateReport report, boolean failOnInconclusive) {
     return switch (report.verdict()) {
       case PASS, IMPROVEMENT -> ExitCode.OK;
@@ -178,9 +178,7 @@ public final class GateCommand implements Callable<Integer> {
     };
   }
 
-  /**
-   * Of two decisions the code that matters more: that something is worse, then that nobody knows.
-   */
+  /** Returns the more severe exit code: regression, then inconclusive, then success. */
   public static int worse(int one, int other) {
     return one == ExitCode.REGRESSION || other == ExitCode.OK ? one : other;
   }

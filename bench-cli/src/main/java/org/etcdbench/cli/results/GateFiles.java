@@ -15,7 +15,7 @@ import org.etcdbench.report.gate.GateReport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The files that other tools read a decision from, or why there is none. */
+/** Writes the gate's decision or refusal to files for CI tools. */
 @Heading(Heading.Group.OUTPUT)
 final class GateFiles {
   private static final String JUNIT = "--junit";
@@ -44,9 +44,9 @@ final class GateFiles {
   private @Nullable Path benchmarkAction;
 
   /**
-   * Whether all of them can be where they are wanted.
+   * Validates the output paths.
    *
-   * @throws UsageException naming the option, if one cannot
+   * @throws UsageException naming the option whose path is invalid
    */
   void check() {
     SideFiles.checkFile(JUNIT, junit);
@@ -54,7 +54,6 @@ final class GateFiles {
     SideFiles.checkDirectory(BENCHMARK_ACTION, benchmarkAction);
   }
 
-  /** Writes a decision on a result. */
   void write(GateReport report, BenchResult result, SideFiles files) {
     write(
         files,
@@ -70,7 +69,7 @@ final class GateFiles {
     }
   }
 
-  /** Writes why nothing is decided, so that nobody takes an older decision for that. */
+  /** Writes a refusal, so that CI does not publish a stale decision. */
   void write(GateRefusal refusal, Instant at, SideFiles files) {
     write(files, out -> GateJUnit.write(refusal, at, out), out -> GateMarkdown.write(refusal, out));
   }

@@ -11,7 +11,7 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import picocli.CommandLine.Option;
 
-/** What is gated, and how strictly. */
+/** Options for the gated metrics and their tolerances. */
 final class GateRuleOptions {
   private static final Pattern SHARE = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,6})?)\\s?%");
   private static final double PERCENT = 100;
@@ -39,9 +39,9 @@ final class GateRuleOptions {
   private String maxErrorRate = "0.1%";
 
   /**
-   * What they say.
+   * Parses the options.
    *
-   * @throws UsageException naming the option that says something wrong
+   * @throws UsageException naming the invalid option
    */
   GateRules rules() {
     List<Metric> chosen =

@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes a result of what another tool wrote. */
+/** Converts another tool's output into a result. */
 @Command(
     name = "import",
     mixinStandardHelpOptions = true,
@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
     description = "Import results from another tool or from a table.",
     footer = {"", "Examples:", "  etcd-bench import table.md -p key_size=8,value_size=256"})
 public final class ImportCommand implements Callable<Integer> {
-  /** The text is kept in the result, and no table or output of one run comes near it. */
+  /** Bounds the input, which is stored in the result. Real inputs are far smaller. */
   private static final int MAX_BYTES = 16 << 20;
 
   private final Surroundings surroundings;
@@ -144,7 +144,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  /** A setting that a blank parted from those before it. */
+  /** Returns a hint if a stray space made a {@code -p} setting look like a file name. */
   private static String hint(Path file) {
     return file.toString().matches("\\w+=.*")
         ? "; if this is a setting, remove the space before it or repeat -p"

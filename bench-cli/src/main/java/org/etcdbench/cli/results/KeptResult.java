@@ -10,10 +10,9 @@ import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.store.ResultStore;
 
 /**
- * A result as it was read.
+ * A result loaded from disk.
  *
- * @param result everything but its time series
- * @param series empty if there are none, or they were not requested
+ * @param series the time series; empty if absent or not requested
  */
 record KeptResult(BenchResult result, List<SeriesEntry> series) {
 

@@ -115,7 +115,7 @@ public final class LogsCommand implements Callable<Integer> {
     return writeFiles(logs);
   }
 
-  /** Checks everything first, because reading may take minutes. */
+  /** Validates all paths first, because reading the logs may take minutes. */
   private void check(List<Path> inputs) throws IOException {
     SideFiles.checkFile(HTML, html);
     SideFiles.checkFile(PROFILE, profile);

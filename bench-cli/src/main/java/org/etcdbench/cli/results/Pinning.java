@@ -12,11 +12,10 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.Baselines;
 
 /**
- * Gives results a name, by which others are held against them.
+ * Saves results as a named baseline.
  *
- * @param name that they get
- * @param paths their directories, or the {@code run.json} in them
- * @param tell gets a line of what came of it
+ * @param paths result directories or {@code run.json} files
+ * @param tell receives status and error messages
  */
 record Pinning(String name, List<Path> paths, Consumer<String> tell) {
   Pinning {
@@ -24,10 +23,10 @@ record Pinning(String name, List<Path> paths, Consumer<String> tell) {
   }
 
   /**
-   * Does so.
+   * Saves the baseline and returns the exit code.
    *
-   * @return the exit code
-   * @throws UsageException if the name is none, or a result is where nobody would find it again
+   * @throws UsageException if the name is invalid, or a result could not be found again by its
+   *     directory name
    */
   int pin() {
     List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();

@@ -144,7 +144,7 @@ public final class PredictCommand implements Callable<Integer> {
             times(SYNC, sync, added),
             times(ROUND_TRIP, roundTrip, added),
             cpus == null ? OptionalDouble.empty() : OptionalDouble.of(cpus));
-    // an unsuitable result is refused before any login
+    // reject an unsuitable result before connecting to any host
     Forecast forecast = predict(result, sizes, given);
     return print(
         hosts.given() ? predict(result, sizes, given.on(measure(result, added))) : forecast);

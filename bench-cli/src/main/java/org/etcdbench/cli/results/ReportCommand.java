@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints kept results, or writes them in other formats. */
+/** Prints saved results, or converts them to other formats. */
 @Command(
     name = "report",
     mixinStandardHelpOptions = true,
@@ -105,7 +105,7 @@ public final class ReportCommand implements Callable<Integer> {
                 .distinct()
                 .map(format -> title.isBlank() ? format : format.titled(title))
                 .toList();
-    // all are read before the first is written: a broken one leaves nothing behind
+    // load all results first, so that a corrupt one leaves no partial output
     boolean series = chosen.stream().anyMatch(ReportFormat::showsSeries);
     List<KeptResult> loaded =
         results.stream()
@@ -124,7 +124,7 @@ public final class ReportCommand implements Callable<Integer> {
         : SloOption.code(loaded.stream().map(kept -> Summary.of(kept.result())).toList());
   }
 
-  /** All are read before the first is printed, here too. */
+  /** Loads all results before printing, so that a corrupt one leaves no partial output. */
   private int summarize(List<Slo> slos) {
     List<BenchResult> loaded =
         results.stream().map(path -> with(slos, ResultFiles.load(path))).toList();
@@ -149,7 +149,7 @@ public final class ReportCommand implements Callable<Integer> {
     return slos.isEmpty() ? ExitCode.OK : SloOption.code(summaries);
   }
 
-  /** The same result with other targets, if there are any. */
+  /** Replaces the result's targets, unless {@code slos} is empty. */
   private static BenchResult with(List<Slo> slos, BenchResult result) {
     return slos.isEmpty() ? result : result.withObjectives(slos);
   }

@@ -19,12 +19,9 @@ import org.etcdbench.core.result.store.AtomicFile;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.text.internal.Printable;
 
-/**
- * Reports as files. All of them exist in memory before the first is written, and each appears as a
- * whole.
- */
+/** Renders all reports in memory, then writes each file atomically. */
 final class ReportFiles {
-  /** What names a directory of ours, and leads to no other. */
+  /** Result IDs that are safe as directory names: no path traversal. */
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
 
   private final Map<Path, String> contents;
@@ -34,10 +31,10 @@ final class ReportFiles {
   }
 
   /**
-   * The files of one result, or those of each of several in a directory of its id.
+   * Renders the reports. With several results, each gets a subdirectory named after its ID.
    *
-   * @param directory need not be there
-   * @throws UsageException if the directory cannot be one, or two results want the same files
+   * @param directory need not exist
+   * @throws UsageException if {@code directory} is a file, or two results have the same ID
    */
   static ReportFiles of(Path directory, List<KeptResult> results, List<ReportFormat> formats) {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
@@ -67,7 +64,7 @@ final class ReportFiles {
     return id;
   }
 
-  /** What is in the directory, or will be. */
+  /** Returns the names of the existing and planned files in the directory. */
   private static Set<String> beside(List<ReportFormat> formats, Path directory) {
     Set<String> names = new TreeSet<>();
     formats.forEach(format -> names.add(format.fileName()));
@@ -96,7 +93,7 @@ final class ReportFiles {
     return contents.keySet();
   }
 
-  /** Writes them, replacing those that are there. */
+  /** Writes the files, replacing existing ones. */
   void write() {
     try {
       for (Map.Entry<Path, String> file : contents.entrySet()) {

@@ -7,18 +7,13 @@ import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 
 /**
- * Where a result is.
+ * The location of a saved result.
  *
- * @param file its {@code run.json}, under whatever name
- * @param directory of the file
+ * @param file the {@code run.json} file, which may have been renamed
  */
 record ResultPlace(Path file, Path directory) {
 
-  /**
-   * That of a result.
-   *
-   * @param path its directory, or its {@code run.json}
-   */
+  /** Accepts a result directory or its {@code run.json}. */
   static ResultPlace of(Path path) {
     Path absolute = itself(path.toAbsolutePath().normalize());
     return Files.isDirectory(absolute)
@@ -26,7 +21,7 @@ record ResultPlace(Path file, Path directory) {
         : new ResultPlace(absolute, absolute.resolveSibling(""));
   }
 
-  /** The link to the latest result will point to another one tomorrow. */
+  /** Resolves the {@code latest} link, whose target changes with every run. */
   private static Path itself(Path path) {
     try {
       return LatestLink.is(path) ? path.toRealPath() : path;
@@ -35,17 +30,17 @@ record ResultPlace(Path file, Path directory) {
     }
   }
 
-  /** Whether it is found again by the directory alone. */
+  /** Whether the file is named {@code run.json}, so that the directory identifies the result. */
   boolean isWhereItIsLookedFor() {
     return file.endsWith(ResultStore.RUN_JSON);
   }
 
-  /** The directory's name, which is not the result's id where somebody gave it another. */
+  /** The directory name, which differs from the result ID if the directory was renamed. */
   String name() {
     return String.valueOf(directory.getFileName());
   }
 
-  /** The folder that the directory is in. */
+  /** The parent of the result directory. */
   Path folder() {
     Path parent = directory.getParent();
     return parent == null ? directory : parent;

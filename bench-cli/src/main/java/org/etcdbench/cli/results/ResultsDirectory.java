@@ -21,14 +21,14 @@ import org.etcdbench.core.result.store.ResumedResults;
 import org.etcdbench.core.result.store.Summaries;
 
 /**
- * The results in a directory. What cannot be used there is passed over, and said in a line each.
+ * The usable results in a directory.
  *
- * @param results those that are complete, in the order of their directories' names
- * @param problems what was passed over and why
+ * @param results the complete results, sorted by directory name
+ * @param problems one message for each skipped entry
  */
 record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
 
-  /** What became of one directory: a result, or why there is none; nothing if it holds nothing. */
+  /** A subdirectory's result or the reason to skip it; both are empty for unrelated directories. */
   private record Entry(Optional<ResultSummary> result, Optional<String> problem) {
     static final Entry NOTHING = new Entry(Optional.empty(), Optional.empty());
 
@@ -40,7 +40,7 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
   /**
    * Reads all results in a directory.
    *
-   * @throws UsageException if there is no such directory, or no result in it that can be used
+   * @throws UsageException if the directory is missing or has no usable result
    */
   static ResultsDirectory read(Path directory, Summaries summaries) {
     if (!Files.isDirectory(directory)) {
@@ -51,7 +51,7 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
           directory + ": this is a single result; specify the directory that contains the results");
     }
 
-    // reading is the CPU's work mostly, so it is shared among them
+    // parsing is CPU-bound, so read in parallel
     List<Entry> entries =
         list(directory).parallelStream().map(path -> entry(path, summaries)).toList();
     List<ResultSummary> results = new ArrayList<>();

@@ -6,9 +6,8 @@ import org.etcdbench.cli.options.Options;
 import org.etcdbench.report.compare.RowPattern;
 import picocli.CommandLine.Option;
 
-/** Which rows are looked at. */
+/** The {@code --rows} option, which filters tests by label. */
 final class RowChoice {
-  /** Its name, for messages. */
   static final String ROWS = "--rows";
 
   @Option(
@@ -19,9 +18,9 @@ final class RowChoice {
   private List<String> rows = new ArrayList<>();
 
   /**
-   * What a row's label must match one of; empty if all rows are wanted.
+   * Returns the label patterns; empty to include all rows.
    *
-   * @throws UsageException if one is no pattern
+   * @throws UsageException if a pattern is invalid
    */
   List<RowPattern> patterns() {
     return Options.read(ROWS, () -> rows.stream().map(RowPattern::new).toList());

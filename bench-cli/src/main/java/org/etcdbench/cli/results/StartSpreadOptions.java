@@ -9,7 +9,7 @@ import org.etcdbench.report.gate.StartSpreads;
 import org.etcdbench.report.stats.StartSpread;
 import picocli.CommandLine.Option;
 
-/** How much results differ although nothing has changed, and how many of them tell that. */
+/** Options that set or estimate the normal variation between results. */
 final class StartSpreadOptions {
   private static final String SPREAD = "--start-spread";
   private static final String LAST = "--last";
@@ -29,18 +29,18 @@ final class StartSpreadOptions {
   private int last = GateRunner.DEFAULT_LAST;
 
   /**
-   * What is said of them.
+   * Parses {@code --start-spread}.
    *
-   * @throws UsageException if it is no share
+   * @throws UsageException if a value is not a percentage
    */
   StartSpreads spreads() {
     return Options.read(SPREAD, () -> StartSpreads.parse(spreads));
   }
 
   /**
-   * How many results of a folder are taken.
+   * Returns the maximum number of baseline results.
    *
-   * @throws UsageException if that were too few to tell anything
+   * @throws UsageException if that is too few to estimate the variation
    */
   int last() {
     if (last < StartSpread.LEAST_RESULTS) {

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Looks for changes over the results of many nights. */
+/** Detects performance changes in a series of results. */
 @Command(
     name = "trend",
     mixinStandardHelpOptions = true,

@@ -25,10 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Containers on a real engine whose members let in users with a certificate only. What that cannot
- * change is seen without.
- */
+/** Tests members in containers with TLS and authentication; see also {@link DockerClustersIT}. */
 @SystemTest
 class DockerClustersSecuredIT {
   private static Engine engine;
@@ -90,7 +87,7 @@ class DockerClustersSecuredIT {
       Access known = cluster.access();
       try (RawEtcd nameless =
           new RawEtcd(cluster.endpoints().get(0), new Access(known.tls(), null))) {
-        // for etcd the certificate's common name is a user's then, one that may do nothing
+        // etcd then uses the certificate's common name as the user, which has no permissions
         assertThatThrownBy(nameless::count).hasMessageContaining("permission denied");
       }
       Tls anonymous = new Tls(known.tls().files().caCert(), null, null, false, null);

@@ -21,10 +21,7 @@ import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.tier.Components;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The engine that tests run on, and images made there from the etcd that all tests run: none is
- * pulled.
- */
+/** Provides the Docker engine and builds test images from the local etcd, without pulling. */
 public final class EngineForTests {
   private static final String REPOSITORY = "etcd-bench-test";
   private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
@@ -73,12 +70,12 @@ public final class EngineForTests {
     return name;
   }
 
-  /** All that goes into the image, and how: no other image is needed. */
+  /** Creates a build context that needs no base image. */
   private static byte[] context(@Nullable Path etcd) throws Exception {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
       put(tar, "Dockerfile", ascii("FROM scratch\nCOPY root/ /\n"), PLAIN);
-      // Go asks it whether names of other members may come from DNS
+      // Go's resolver reads this file to decide whether to use DNS for peer names
       put(tar, "root/etc/nsswitch.conf", ascii("hosts: files dns\n"), PLAIN);
       if (etcd != null) {
         put(tar, "root/usr/local/bin/etcd", Files.readAllBytes(etcd), EXECUTABLE);
@@ -104,7 +101,7 @@ public final class EngineForTests {
     tar.closeArchiveEntry();
   }
 
-  /** What the dynamic linker loads for it; nothing for a static binary. */
+  /** Returns a binary's shared libraries; empty for a static binary. */
   private static List<Path> libraries(Path binary) throws IOException, InterruptedException {
     Process ldd = new ProcessBuilder("ldd", binary.toString()).redirectErrorStream(true).start();
     String output = new String(ldd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is said of an engine, or of none. */
+/** Tests Docker error messages and image names, without an engine. */
 class EngineTest {
   @TempDir private Path directory;
 

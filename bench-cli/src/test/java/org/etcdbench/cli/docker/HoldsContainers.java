@@ -17,7 +17,7 @@ final class HoldsContainers {
 
   private HoldsContainers() {}
 
-  /** Kills such a process once its members are there. */
+  /** Starts the process and kills it once its members are ready. */
   static void startAndKill(String image, Path workRoot) throws Exception {
     Process process =
         ChildOutput.start(

@@ -23,7 +23,6 @@ import picocli.CommandLine.Mixin;
 class AccessOptionsTest {
   private final List<String> asked = new ArrayList<>();
 
-  /** Any command with the options. */
   @Command(name = "any")
   static final class Any {
     @Mixin AccessOptions access;

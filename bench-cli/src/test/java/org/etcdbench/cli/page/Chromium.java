@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A headless Chromium with one tab, spoken to by its DevTools protocol. It can reach nothing but
- * loopback.
+ * Controls one tab of a headless Chromium through the DevTools protocol. Its network access is
+ * limited to loopback.
  */
 final class Chromium implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Chromium.class);
@@ -55,9 +55,9 @@ final class Chromium implements AutoCloseable {
   }
 
   /**
-   * Starts one; see {@link Components#missing} for a machine without one.
+   * Starts the browser; see {@link Components#missing} if it is not installed.
    *
-   * @param directory for its profile
+   * @param directory the browser's profile directory
    */
   static Chromium start(Path directory) throws Exception {
     Process process =
@@ -125,7 +125,7 @@ final class Chromium implements AutoCloseable {
     throw new IOException("Chromium ended: " + said);
   }
 
-  /** A full pipe would stop it. */
+  /** Drains the browser's output, because a full pipe would block it. */
   private static void drain(BufferedReader lines) {
     Thread thread =
         new Thread(
@@ -148,7 +148,7 @@ final class Chromium implements AutoCloseable {
     throw new IOException("Chromium has no tab: " + tabs);
   }
 
-  /** Collects whole messages. */
+  /** Reassembles fragmented WebSocket messages. */
   private static final class Listener implements WebSocket.Listener {
     private final BlockingQueue<JsonNode> messages;
     private final StringBuilder text = new StringBuilder();
@@ -172,7 +172,7 @@ final class Chromium implements AutoCloseable {
     }
   }
 
-  /** Carries out a command of the protocol, and returns its result. */
+  /** Sends a DevTools command and returns its result. */
   JsonNode call(String method, String params) throws Exception {
     int id = ++lastId;
     ObjectNode message = JSON.createObjectNode();
@@ -202,7 +202,7 @@ final class Chromium implements AutoCloseable {
     }
   }
 
-  /** Loads a page; what happened before is forgotten. */
+  /** Clears the recorded events and loads a page. */
   void open(String url) throws Exception {
     events.clear();
     ObjectNode params = JSON.createObjectNode().put("url", url);
@@ -216,7 +216,7 @@ final class Chromium implements AutoCloseable {
     return events.stream().anyMatch(event -> event.path("method").asText().equals(method));
   }
 
-  /** The value of an expression of JavaScript, or what it promises. */
+  /** Evaluates a JavaScript expression, awaiting it if it is a promise. */
   JsonNode evaluate(String expression) throws Exception {
     ObjectNode params = JSON.createObjectNode();
     params.put("expression", expression);
@@ -229,7 +229,7 @@ final class Chromium implements AutoCloseable {
     return result.path("result").path("value");
   }
 
-  /** Clicks on an element as a reader does, without which a page may not copy. */
+  /** Clicks with real mouse events, because clipboard access requires a user gesture. */
   void click(String id) throws Exception {
     JsonNode box =
         evaluate("document.getElementById('%s').getBoundingClientRect().toJSON()".formatted(id));
@@ -242,7 +242,7 @@ final class Chromium implements AutoCloseable {
     }
   }
 
-  /** What the page asked for since it was opened, itself first. */
+  /** Returns the requested URLs, starting with the page's own. */
   List<String> requests() {
     return events.stream()
         .filter(event -> event.path("method").asText().equals("Network.requestWillBeSent"))
@@ -250,7 +250,7 @@ final class Chromium implements AutoCloseable {
         .toList();
   }
 
-  /** What went wrong since the page was opened, in the browser's words. */
+  /** Returns the browser's errors since the page was opened. */
   List<String> complaints() {
     return events.stream()
         .filter(
@@ -269,7 +269,7 @@ final class Chromium implements AutoCloseable {
     call("Emulation.setDeviceMetricsOverride", params.toString());
   }
 
-  /** Sets what the reader prefers: {@code light} or {@code dark}. */
+  /** Sets the preferred color scheme: {@code light} or {@code dark}. */
   void prefer(String scheme) throws Exception {
     call(
         "Emulation.setEmulatedMedia",

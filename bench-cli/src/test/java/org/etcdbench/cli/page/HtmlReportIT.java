@@ -29,11 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The page in a real browser: what it shows, what it asks for, and what is left of it. */
+/** Tests the HTML report's rendering and network requests in a real browser. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SystemTest
 class HtmlReportIT {
-  /** What Jenkins serves artifacts with. */
+  /** The Content-Security-Policy that Jenkins applies to artifacts. */
   private static final String JENKINS =
       "sandbox; default-src 'none'; img-src 'self'; style-src 'self';";
 
@@ -82,7 +82,7 @@ class HtmlReportIT {
     assertThat(browser.complaints()).isEmpty();
   }
 
-  /** Titles of drawings without an area. */
+  /** Returns the titles of charts that render with zero area. */
   private static String emptyCharts() throws Exception {
     openAll();
     assertThat(browser.evaluate("document.querySelectorAll('.chart').length").asInt()).isPositive();
@@ -115,7 +115,6 @@ class HtmlReportIT {
         .isLessThanOrEqualTo(width);
   }
 
-  /** In which a reader finds the answer, and the figures that it is made of. */
   @Test
   void theAnswerIsOnTheFirstScreen() throws Exception {
     browser.resize(1366, 768);
@@ -147,7 +146,7 @@ class HtmlReportIT {
     return (colours.get(0).asInt() + colours.get(1).asInt() + colours.get(2).asInt()) / 3;
   }
 
-  /** Charts are drawn for a white ground then: the browser must not make it a dark one. */
+  /** Unstyled charts assume a white background, even if the user prefers dark mode. */
   @ParameterizedTest
   @ValueSource(strings = {"light", "dark"})
   void isLaidOutWithoutScriptsAndStyles(String preferred) throws Exception {
@@ -157,7 +156,7 @@ class HtmlReportIT {
     try {
       browser.open("http://127.0.0.1:" + server.getAddress().getPort() + "/report.html");
 
-      // the script would have shown it, the style would have made the heading another one
+      // confirm that both the script and the style sheet were blocked
       assertThat(browser.evaluate("document.getElementById('copy-figures').hidden").asBoolean())
           .isTrue();
       assertThat(browser.evaluate("getComputedStyle(document.body).marginTop").asText())
@@ -167,7 +166,7 @@ class HtmlReportIT {
       assertThat(emptyCharts()).isEmpty();
       assertThat(coloursOfLines()).hasSizeGreaterThan(2);
       assertThat(cellsThatCanBeRead()).isGreaterThan(30);
-      // browsers ask for an icon of a site by themselves, and not every time
+      // browsers sometimes request a favicon on their own
       assertThat(asked)
           .filteredOn(path -> !path.equals("/favicon.ico"))
           .containsExactly("/report.html");
@@ -226,7 +225,7 @@ class HtmlReportIT {
     return text.split("/Type /Page\\b", -1).length - 1;
   }
 
-  /** The canvas of a picture that a browser does not trust cannot be read. */
+  /** Copying the picture would fail if the image tainted the canvas. */
   @ParameterizedTest
   @ValueSource(strings = {"copy-figures", "copy-picture"})
   void givesFiguresAndPictureToTheReader(String button) throws Exception {
