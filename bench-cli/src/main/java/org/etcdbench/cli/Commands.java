@@ -71,14 +71,15 @@ final class Commands {
         new Entry(ImportCommand.class, () -> new ImportCommand(with)),
         new Entry(LogsCommand.class, () -> new LogsCommand(with)),
         new Entry(
-            ClusterCommand.class, () -> above(new ClusterCommand(), ofClusters(with), needed)),
+            ClusterCommand.class,
+            () -> withSubcommands(new ClusterCommand(), clusterEntries(with), needed)),
         new Entry(PreflightCommand.class, () -> new PreflightCommand(with)),
         new Entry(ProfilesCommand.class, () -> new ProfilesCommand(with)),
         new Entry(CompletionCommand.class, () -> new CompletionCommand(with)),
         new Entry(HelpCommand.class, () -> new HelpCommand()));
   }
 
-  private static List<Entry> ofClusters(Surroundings with) {
+  private static List<Entry> clusterEntries(Surroundings with) {
     return List.of(
         new Entry(UpCommand.class, () -> new UpCommand(with)),
         new Entry(DownCommand.class, () -> new DownCommand(with)),
@@ -110,24 +111,24 @@ final class Commands {
   }
 
   private static CommandLine of(Surroundings surroundings, Predicate<String> needed) {
-    CommandLine root = above(new RootCommand(), entries(surroundings, needed), needed);
+    CommandLine root = withSubcommands(new RootCommand(), entries(surroundings, needed), needed);
     Verbosity.addTo(root.getCommandSpec());
     GroupedHelp.addTo(root);
     return root.setCaseInsensitiveEnumValuesAllowed(true);
   }
 
-  private static CommandLine above(Object command, List<Entry> below, Predicate<String> needed) {
+  private static CommandLine withSubcommands(
+      Object command, List<Entry> subcommands, Predicate<String> needed) {
     CommandLine line = new CommandLine(command);
-    for (Entry entry : below) {
+    for (Entry entry : subcommands) {
       Command declared = Objects.requireNonNull(entry.type().getAnnotation(Command.class));
       line.addSubcommand(
-          declared.name(),
-          needed.test(declared.name()) ? entry.command().get() : described(declared));
+          declared.name(), needed.test(declared.name()) ? entry.command().get() : stub(declared));
     }
     return line;
   }
 
-  private static CommandSpec described(Command declared) {
+  private static CommandSpec stub(Command declared) {
     CommandSpec spec = CommandSpec.create().name(declared.name());
     spec.usageMessage().description(declared.description());
     return spec;

@@ -18,9 +18,9 @@ final class Interruption {
   static final Duration LIMIT = Duration.ofSeconds(60);
 
   /** Timeout for printing the exit message, since stderr may be blocked. */
-  private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+  private static final Duration PRINT_TIMEOUT = Duration.ofSeconds(1);
 
-  private final CountDownLatch over = new CountDownLatch(1);
+  private final CountDownLatch finished = new CountDownLatch(1);
   private final AtomicInteger code = new AtomicInteger(ExitCode.INTERRUPTED);
   private final Leftovers leftovers;
   private final PrintWriter err;
@@ -53,13 +53,13 @@ final class Interruption {
   }
 
   /** Records that the command has finished. */
-  void over(int exitCode) {
+  void finished(int exitCode) {
     code.set(exitCode);
-    over.countDown();
+    finished.countDown();
   }
 
   private void end(Thread command) {
-    if (over.getCount() == 0) {
+    if (finished.getCount() == 0) {
       return;
     }
     if (!cleanupRequired && leftovers.sentence().isEmpty()) {
@@ -68,10 +68,10 @@ final class Interruption {
     }
     command.interrupt();
     try {
-      if (over.await(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (finished.await(limit.toMillis(), TimeUnit.MILLISECONDS)) {
         Runtime.getRuntime().halt(code.get());
       }
-      sayWhatIsLeft();
+      printLeftovers();
     } catch (InterruptedException e) {
       // stop waiting and exit
     }
@@ -79,21 +79,21 @@ final class Interruption {
   }
 
   /** Prints on a separate thread, so that a full pipe cannot block the exit. */
-  private void sayWhatIsLeft() throws InterruptedException {
+  private void printLeftovers() throws InterruptedException {
     String left =
         "forced exit: the command did not stop within "
             + limit.toSeconds()
             + " s"
             + leftovers.sentence().map(sentence -> "; " + sentence).orElse("");
-    Thread saying =
+    Thread printer =
         new Thread(
             () -> {
               err.println(left);
               err.flush();
             },
             "last words");
-    saying.setDaemon(true);
-    saying.start();
-    saying.join(LAST_WORDS.toMillis());
+    printer.setDaemon(true);
+    printer.start();
+    printer.join(PRINT_TIMEOUT.toMillis());
   }
 }

@@ -34,7 +34,7 @@ record KubernetesJob(
     @Nullable String secret,
     @Nullable String claim) {
   /** Leaves room in a pod's host name for the ID and the index. */
-  private static final int LONGEST_NAME = 40;
+  private static final int MAX_NAME_LENGTH = 40;
 
   /**
    * Returns the YAML for {@code kubectl apply}.
@@ -44,7 +44,9 @@ record KubernetesJob(
   String manifest(Function<String, List<String>> arguments) {
     String full = "etcd-bench-" + profile.toLowerCase(Locale.ROOT).replace('_', '-');
     String name =
-        full.substring(0, Math.min(full.length(), LONGEST_NAME)).replaceFirst("-+$", "") + "-" + id;
+        full.substring(0, Math.min(full.length(), MAX_NAME_LENGTH)).replaceFirst("-+$", "")
+            + "-"
+            + id;
     List<String> args = new ArrayList<>();
     // escape $, because Kubernetes expands $(NAME)
     arguments

@@ -24,7 +24,7 @@ public final class Main {
 
   /** Runs a command and exits with its exit code. */
   public static void main(String[] args) {
-    shortenStart();
+    speedUpStartup();
     // by default, Java does not send the credentials in https_proxy to the proxy
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     StandardStreams streams = StandardStreams.ofProcess(args);
@@ -49,13 +49,13 @@ public final class Main {
       code = streams.end(new Cli(surroundings, streams).run(interruption::requireCleanup, args));
     } finally {
       // also after an Error, so that the shutdown hook does not wait for a dead command
-      interruption.over(code);
+      interruption.finished(code);
     }
     System.exit(code);
   }
 
   /** Disables unused library features to speed up startup, unless the user configured them. */
-  private static void shortenStart() {
+  private static void speedUpStartup() {
     System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     System.getProperties().putIfAbsent("picocli.disable.closures", "true");
     System.getProperties().putIfAbsent("picocli.converters.excludes", "java.sql.*");

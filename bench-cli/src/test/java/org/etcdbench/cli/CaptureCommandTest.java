@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the validation that {@code capture} does before contacting a member. */
 class CaptureCommandTest {
   /** A closed port. */
-  private static final String NOBODY = "http://127.0.0.1:1";
+  private static final String UNREACHABLE = "http://127.0.0.1:1";
 
   @TempDir private Path directory;
 
@@ -21,7 +21,7 @@ class CaptureCommandTest {
     String[] all = new String[args.length + 3];
     all[0] = "capture";
     all[1] = "--endpoints";
-    all[2] = NOBODY;
+    all[2] = UNREACHABLE;
     System.arraycopy(args, 0, all, 3, args.length);
     return CliRun.runWith(Map.of("ETCD_BENCH_CACHE", directory.toString()), all);
   }
@@ -53,10 +53,10 @@ class CaptureCommandTest {
 
   @ParameterizedTest
   @CsvSource({"100MB", "2GB", "64KiB", "5000"})
-  void takesSizesAsPeopleWriteThemAndSaysThatNobodyAnswers(String size) {
+  void acceptsCommonSizeUnitsAndReportsAnUnreachableCluster(String size) {
     CliRun run = capture("--max-bytes", size).endsWith(ExitCode.FAILED);
 
-    assertThat(run.err()).startsWith("no member is responding: " + NOBODY + ": ");
+    assertThat(run.err()).startsWith("no member is responding: " + UNREACHABLE + ": ");
     assertThat(run.out()).isEmpty();
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the {@code cluster} commands without a running cluster. */
 class ClusterCommandTest {
   /** A closed port. */
-  private static final String NOBODY = "http://127.0.0.1:1";
+  private static final String UNREACHABLE = "http://127.0.0.1:1";
 
   @TempDir private Path cache;
 
@@ -51,7 +51,7 @@ class ClusterCommandTest {
   void refusesWhatItCannotAsk(String command) {
     refuses(cluster(command, "-w", "xml"), "-w must be one of table, json, simple, got: 'xml'");
     refuses(
-        cluster(command, "--endpoints", NOBODY, "--name", "mine"),
+        cluster(command, "--endpoints", UNREACHABLE, "--name", "mine"),
         "--endpoints and --name are mutually exclusive");
     refuses(cluster(command, "--name", "mine"), "--name: no cluster named mine was started");
     refuses(
@@ -77,7 +77,8 @@ class ClusterCommandTest {
   @Test
   void refusesToDefragmentMembersThatItDidNotStart() {
     refuses(
-        cluster("defrag", "--endpoints", NOBODY), "use --allow-defrag to defragment them anyway");
+        cluster("defrag", "--endpoints", UNREACHABLE),
+        "use --allow-defrag to defragment them anyway");
     refuses(cluster("defrag"), "use --allow-defrag to defragment them anyway");
   }
 
@@ -95,27 +96,27 @@ class ClusterCommandTest {
 
   @Test
   void showsThatAMemberDoesNotAnswerAndFails() {
-    CliRun status = cluster("status", "--endpoints", NOBODY).endsWith(ExitCode.FAILED);
-    assertThat(status.out()).contains("| " + NOBODY + " |", "Connection refused");
+    CliRun status = cluster("status", "--endpoints", UNREACHABLE).endsWith(ExitCode.FAILED);
+    assertThat(status.out()).contains("| " + UNREACHABLE + " |", "Connection refused");
     assertThat(status.err()).isEmpty();
 
     CliRun health =
-        cluster("health", "--endpoints", NOBODY, "-w", "simple").endsWith(ExitCode.FAILED);
-    assertThat(health.out()).startsWith(NOBODY + " is unhealthy: ").hasLineCount(1);
+        cluster("health", "--endpoints", UNREACHABLE, "-w", "simple").endsWith(ExitCode.FAILED);
+    assertThat(health.out()).startsWith(UNREACHABLE + " is unhealthy: ").hasLineCount(1);
 
-    CliRun hashes = cluster("hashkv", "--endpoints", NOBODY, "-w", "json");
+    CliRun hashes = cluster("hashkv", "--endpoints", UNREACHABLE, "-w", "json");
     assertThat(hashes.endsWith(ExitCode.FAILED).out()).contains("\"verdict\": \"unknown\"");
 
-    CliRun members = cluster("members", "--endpoints", NOBODY).endsWith(ExitCode.FAILED);
+    CliRun members = cluster("members", "--endpoints", UNREACHABLE).endsWith(ExitCode.FAILED);
     assertThat(members.out()).isEmpty();
-    assertThat(members.err()).contains("cannot list the members through " + NOBODY);
+    assertThat(members.err()).contains("cannot list the members through " + UNREACHABLE);
   }
 
   @Test
   void defragmentsNothingWhereAMemberIsDown() {
-    CliRun run = cluster("defrag", "--endpoints", NOBODY, "--allow-defrag");
+    CliRun run = cluster("defrag", "--endpoints", UNREACHABLE, "--allow-defrag");
 
     assertThat(run.endsWith(ExitCode.FAILED).out())
-        .contains("not done", "stopped: " + NOBODY + " is not healthy");
+        .contains("not done", "stopped: " + UNREACHABLE + " is not healthy");
   }
 }

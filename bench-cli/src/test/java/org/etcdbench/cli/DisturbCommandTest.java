@@ -41,7 +41,7 @@ class DisturbCommandTest {
         "disturb failures --etcd-version 3.4,3.5 --against rate=10 | compare one thing at a time",
         "disturb none | No profile or file \"none\""
       })
-  void refusesWhatCannotBeAndStartsNothing(String line, String why) {
+  void rejectsInvalidOptionsAndStartsNothing(String line, String why) {
     CliRun run = refused(line);
 
     assertThat(run.err()).contains(why);
@@ -50,7 +50,7 @@ class DisturbCommandTest {
   }
 
   @Test
-  void runSendsWhoeverHasEventsToDisturb() {
+  void runSuggestsDisturbForAProfileWithEvents() {
     assertThat(refused("run failures").err()).contains("replace run with disturb");
   }
 }

@@ -50,7 +50,7 @@ class GateCommandTest {
   }
 
   @Test
-  void whatCannotBeToldEndsWithElevenOnDemandOnly() throws IOException {
+  void anInconclusiveGateExitsWithElevenOnlyOnRequest() throws IOException {
     Path before = keep(1, put(5, 1.6));
     Path after = keep(2, put(5, 1.66));
 
@@ -70,7 +70,7 @@ class GateCommandTest {
   }
 
   @Test
-  void twoResultsAreHeldAgainstHowOthersBesideThemDiffer() throws IOException {
+  void estimatesTheSpreadFromSiblingResults() throws IOException {
     Path first = keep(1, put(5, 1.6));
     for (int day = 2; day <= 6; day++) {
       keep(day, put(5, 1.6 + 0.01 * day));
@@ -219,7 +219,7 @@ class GateCommandTest {
   }
 
   @Test
-  void holdsAgainstTheResultThatWasPinned() throws IOException {
+  void comparesWithThePinnedResult() throws IOException {
     Path first = keep(1, put(5, 1.6));
     keep(2, put(5, 2));
     Path third = keep(3, put(5, 2));
@@ -344,7 +344,7 @@ class GateCommandTest {
   }
 
   @Test
-  void refusesFilesThatCannotBeBeforeItDecides() throws IOException {
+  void rejectsInvalidOutputPathsBeforeDeciding() throws IOException {
     Path before = keep(1, put(5, 1.6));
     Path after = keep(2, put(5, 2));
     String file = before.resolve("run.json").toString();

@@ -22,8 +22,8 @@ class InterruptionIT {
   @TempDir private Path directory;
 
   private Child start(String... leftovers) throws Exception {
-    Child child = Child.start(StaysWhenInterrupted.class, directory, Map.of(), leftovers);
-    Await.until("it", () -> child.err().contains(StaysWhenInterrupted.READY), LIMIT);
+    Child child = Child.start(IgnoresInterrupts.class, directory, Map.of(), leftovers);
+    Await.until("it", () -> child.err().contains(IgnoresInterrupts.READY), LIMIT);
     return child;
   }
 
@@ -44,7 +44,7 @@ class InterruptionIT {
 
   @Test
   @SystemTest
-  void givesUpACommandThatLeavesNothingToo() throws Exception {
+  void forcesAnExitEvenWithoutLeftovers() throws Exception {
     try (Child child = start()) {
       child.signal("TERM");
 

@@ -132,7 +132,7 @@ class LauncherIT {
   private void triesAnewWhenAJarIsNewer() throws Exception {
     FileTime before = Files.getLastModifiedTime(made().get(0));
     Files.setLastModifiedTime(jar, FileTime.from(before.toInstant().plus(Duration.ofMillis(10))));
-    leaveNothingToLearnFrom();
+    breakTheTrainingRun();
 
     assertThat(start().err()).isEqualTo(PREPARING);
 
@@ -141,7 +141,7 @@ class LauncherIT {
   }
 
   /** Removes the YAML parser, so that the archive's training run fails. */
-  private void leaveNothingToLearnFrom() throws IOException {
+  private void breakTheTrainingRun() throws IOException {
     for (Path library : Repo.list(jar.resolveSibling("lib"))) {
       if (library.toString().contains("snakeyaml")) {
         Files.delete(library);
@@ -199,7 +199,7 @@ class LauncherIT {
   @Test
   @SystemTest
   void triesOnceOnlyWhenJavaCannotMakeOne() throws Exception {
-    leaveNothingToLearnFrom();
+    breakTheTrainingRun();
     assertThat(start().err()).isEqualTo(PREPARING);
 
     Started second = start();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code preflight} without a running cluster. */
 class PreflightCommandTest {
   /** A closed port. */
-  private static final String NOBODY = "http://127.0.0.1:1";
+  private static final String UNREACHABLE = "http://127.0.0.1:1";
 
   @TempDir private Path directory;
 
@@ -38,7 +38,7 @@ class PreflightCommandTest {
     refuses(preflight("--conns", "0"), "--conns must be >= 1 and <= 100000, got: 0");
     refuses(preflight("--endpoints", "ftp://x"), "--endpoints must be URLs", "'ftp://x'");
     refuses(
-        preflight("--endpoints", NOBODY, "--name", "mine"),
+        preflight("--endpoints", UNREACHABLE, "--name", "mine"),
         "--endpoints and --name are mutually exclusive");
     refuses(preflight("--name", "mine"), "--name: no cluster named mine was started");
     refuses(preflight("--cluster-members"), "--cluster-members requires a cluster");
@@ -70,7 +70,7 @@ class PreflightCommandTest {
 
   @Test
   void failsWhereAMemberDoesNotAnswerAndMeasuresNoDiskInItsPlace() {
-    CliRun run = preflight("--endpoints", NOBODY, "-w", "json").endsWith(ExitCode.FAILED);
+    CliRun run = preflight("--endpoints", UNREACHABLE, "-w", "json").endsWith(ExitCode.FAILED);
 
     assertThat(run.out())
         .startsWith("{\n  \"fit\": false,\n")

@@ -149,7 +149,7 @@ class RunCommandTest {
   }
 
   @Test
-  void refusesATargetThatIsNone() {
+  void rejectsAnInvalidTarget() {
     refusedRun(loopback("--slo", "put.p99>50ms"), "slo: p99 needs an upper limit", "<50ms");
   }
 
@@ -575,7 +575,7 @@ class RunCommandTest {
         "arrival=poisson                | arrival applies only to an open load",
         "warmup.gate=warm               | warmup.gate must be time, requests or steady, got: 'warm'"
       })
-  void refusesLoadsThatCannotBe(String overrides, String words) {
+  void rejectsInvalidLoads(String overrides, String words) {
     List<String> args = new ArrayList<>();
     for (String override : overrides.split(" ", -1)) {
       args.addAll(List.of("-p", override));

@@ -87,7 +87,7 @@ class StandardStreamsTest {
   }
 
   @Test
-  void saysNothingWhereAReaderHasSeenEnough(@TempDir Path directory) throws Exception {
+  void ignoresAClosedPipe(@TempDir Path directory) throws Exception {
     Path err = directory.resolve("err");
     // the pipe's reader exits before anything is written
     String script = "{ \"$@\"; echo $? >\"$0\"; } | true";
@@ -102,7 +102,7 @@ class StandardStreamsTest {
   }
 
   @Test
-  void letsNothingPlayWithATerminal() {
+  void replacesTerminalControlCharacters() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     StandardStreams streams = new StandardStreams(out, err);

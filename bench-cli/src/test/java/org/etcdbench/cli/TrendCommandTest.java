@@ -109,7 +109,7 @@ class TrendCommandTest {
   }
 
   @Test
-  void namesWhatItPassesOver() throws IOException {
+  void namesSkippedResults() throws IOException {
     nights(10, 1000);
     Path broken = Files.createDirectory(directory.resolve("broken"));
     Files.writeString(broken.resolve("run.json"), template.substring(0, 5000));

@@ -62,7 +62,7 @@ class TroubleIT {
   }
 
   @AfterEach
-  void endWhatWasDoneBeside() {
+  void stopBackgroundTasks() {
     beside.shutdownNow();
   }
 
@@ -70,7 +70,7 @@ class TroubleIT {
   void namesADatabaseThatBecameFull() throws Exception {
     Path profile = profile(1, SMALL_QUOTA, "requests: 20000", 20_000, "load: 3/6");
 
-    Said said = run(() -> null, args(profile, "3.5"));
+    Output said = run(() -> null, args(profile, "3.5"));
 
     assertThat(said.code()).isEqualTo(ExitCode.INVALID);
     assertThat(said.out())
@@ -85,7 +85,7 @@ class TroubleIT {
   void namesALeaderThatWasPausedWithWhatMembersLogged(String version) throws Exception {
     Path profile = profile(3, "", "time: 8s", 256, "load: 3/6");
 
-    Said said = run(this::pauseTheLeader, args(profile, version));
+    Output said = run(this::pauseTheLeader, args(profile, version));
 
     assertThat(said.code()).isEqualTo(ExitCode.INVALID);
     assertThat(said.out())
@@ -131,7 +131,7 @@ class TroubleIT {
     // lower the threshold: these ranges exceed the default 100 ms only on slow machines
     Path profile = profile(1, "--experimental-warning-apply-duration=10ms", "time: 7s", 256, SOME);
 
-    Said said = run(this::readLargeRanges, args(profile, version));
+    Output said = run(this::readLargeRanges, args(profile, version));
 
     assertThat(said.out())
         .contains("Member logs during measurement")
@@ -227,10 +227,10 @@ class TroubleIT {
     return args;
   }
 
-  private record Said(int code, String out, String err) {}
+  private record Output(int code, String out, String err) {}
 
   /** Runs the command, and starts {@code action} concurrently when measurement begins. */
-  private Said run(Callable<Void> action, List<String> args) throws Exception {
+  private Output run(Callable<Void> action, List<String> args) throws Exception {
     StringWriter out = new StringWriter();
     Watcher err = new Watcher(action);
     int code =
@@ -239,7 +239,7 @@ class TroubleIT {
                 new PrintWriter(out),
                 new PrintWriter(err))
             .run(args.toArray(String[]::new));
-    Said said = new Said(code, out.toString(), err.toString());
+    Output said = new Output(code, out.toString(), err.toString());
     assertThat(err.acted).as(said.err()).isNotNull();
     err.acted.get();
     return said;

@@ -41,7 +41,7 @@ class VersionsInTurnTest {
   }
 
   @Test
-  void areExplainedWhereTheyAreNone() throws IOException {
+  void areRejectedIfInvalid() throws IOException {
     assertThat(dryRun("[]").endsWith(ExitCode.USAGE).err()).contains("etcd.version needs a value");
   }
 }

@@ -85,7 +85,7 @@ class WorkersIT {
   }
 
   @Test
-  void mixesWatchersAndClientsAreSharedOutAndWhatCannotBeIsSaid() throws IOException {
+  void splitsLoadsAcrossWorkersAndReportsThoseThatCannotBeSplit() throws IOException {
     List<CliRun> ends =
         together(
             "run",
@@ -153,7 +153,7 @@ class WorkersIT {
   }
 
   @Test
-  void thoseThatDoNotComeAreNamed() throws IOException {
+  void missingWorkersAreNamed() throws IOException {
     assertThat(
             together("run --wait 1s", "{ operation: put }", "2/3")
                 .get(0)

@@ -26,7 +26,7 @@ public record Screen(
   public static final Screen NONE = new Screen(TextSummary.USUAL_WIDTH, null, null, IN_CHECKOUT);
 
   /** Tables do not fit in fewer columns. */
-  private static final int NARROWEST = 60;
+  private static final int MIN_WIDTH = 60;
 
   public Screen(int width, @Nullable PrintWriter coloured, @Nullable PrintWriter live) {
     this(width, coloured, live, IN_CHECKOUT);
@@ -44,7 +44,7 @@ public record Screen(
     boolean dumb = environment.getOrDefault("TERM", "").equals("dumb");
     boolean colours = !dumb && environment.getOrDefault("NO_COLOR", "").isEmpty();
     return new Screen(
-        words.contains("out") ? Math.max(width, NARROWEST) : TextSummary.USUAL_WIDTH,
+        words.contains("out") ? Math.max(width, MIN_WIDTH) : TextSummary.USUAL_WIDTH,
         words.contains("out") && colours ? streams.styledOut() : null,
         words.contains("err") && !dumb ? streams.styledErr() : null,
         environment.getOrDefault("ETCD_BENCH_PROGRAM", IN_CHECKOUT));

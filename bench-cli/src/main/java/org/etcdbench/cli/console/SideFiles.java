@@ -77,12 +77,12 @@ public final class SideFiles {
 
   /** Replaces a file atomically, creating its directory if needed. */
   public void replace(String option, Path file, Content content) {
-    tell(option, () -> AtomicFile.replace(file, bytes(content)));
+    tryWrite(option, () -> AtomicFile.replace(file, bytes(content)));
   }
 
   /** Appends to a file, creating the file and its directory if needed. */
   public void append(String option, Path file, Content content) {
-    tell(
+    tryWrite(
         option,
         () -> {
           try {
@@ -109,7 +109,7 @@ public final class SideFiles {
     void run() throws IOException;
   }
 
-  private void tell(String option, Writing writing) {
+  private void tryWrite(String option, Writing writing) {
     try {
       writing.run();
     } catch (IOException e) {

@@ -32,7 +32,7 @@ public final class DockerClusters implements ClusterProvider {
   private static final Logger log = LoggerFactory.getLogger(DockerClusters.class);
 
   /** Another process may bind a chosen port before the container does. */
-  private static final int TRIES = 3;
+  private static final int MAX_ATTEMPTS = 3;
 
   /** Ryuk, the Testcontainers reaper, is used only if this variable is explicitly false. */
   private static final String RYUK_DISABLED = "TESTCONTAINERS_RYUK_DISABLED";
@@ -106,7 +106,7 @@ public final class DockerClusters implements ClusterProvider {
         LocalAccess access = LocalAccess.of(settings.secured(), MemberSpec.names(), time);
         DockerClusters clusters =
             new DockerClusters(settings, time, ports, engine, image, work, access, cpus);
-        clusters.haveRyukWatchIfAsked(environment);
+        clusters.registerWithRyukIfEnabled(environment);
         ready = true;
         return clusters;
       } finally {
@@ -124,13 +124,13 @@ public final class DockerClusters implements ClusterProvider {
   private static WorkDirectory workDirectory(Path root, DockerClient client)
       throws ClusterException {
     try {
-      return WorkDirectory.create(root, directory -> removeEstate(directory, client));
+      return WorkDirectory.create(root, directory -> removeOrphans(directory, client));
     } catch (IOException e) {
       throw new ClusterException("cannot use the directory " + root + ": " + e.getMessage(), e);
     }
   }
 
-  private static void removeEstate(Path directory, DockerClient client) throws IOException {
+  private static void removeOrphans(Path directory, DockerClient client) throws IOException {
     try {
       Ownership.of(directory).removeAll(client);
     } catch (ClusterException e) {
@@ -138,7 +138,7 @@ public final class DockerClusters implements ClusterProvider {
     }
   }
 
-  private void haveRyukWatchIfAsked(Map<String, String> environment) throws ClusterException {
+  private void registerWithRyukIfEnabled(Map<String, String> environment) throws ClusterException {
     if (!"false".equalsIgnoreCase(environment.get(RYUK_DISABLED))) {
       return;
     }
@@ -212,7 +212,7 @@ public final class DockerClusters implements ClusterProvider {
                 ports.pick(members))
             .start();
       } catch (PortTakenException e) {
-        if (attempt == TRIES) {
+        if (attempt == MAX_ATTEMPTS) {
           throw e;
         }
       } catch (IOException e) {

@@ -45,7 +45,7 @@ final class Engine implements AutoCloseable {
       String unreachable = named.unreachable().orElse("");
       // otherwise Testcontainers would silently fall back to another engine
       if (!unreachable.isEmpty()) {
-        throw silent(named, unreachable, null);
+        throw connectionFailure(named, unreachable, null);
       }
     }
     try {
@@ -54,13 +54,13 @@ final class Engine implements AutoCloseable {
       DockerClient client = DockerClientProviderStrategy.getClientForConfig(transport);
       return new Engine(transport.getDockerHost(), client, client.infoCmd().exec());
     } catch (RuntimeException e) {
-      EngineAddress tried = named == null ? EngineAddress.usual() : named;
+      EngineAddress tried = named == null ? EngineAddress.defaultAddress() : named;
       String reason = tried.unreachable().orElse(EngineFailures.message(e));
-      throw silent(tried, reason, e);
+      throw connectionFailure(tried, reason, e);
     }
   }
 
-  private static ClusterException silent(
+  private static ClusterException connectionFailure(
       EngineAddress where, String reason, @Nullable Exception cause) {
     String message = "cannot connect to the Docker engine at " + where + ": " + reason;
     return cause == null ? new ClusterException(message) : new ClusterException(message, cause);

@@ -33,7 +33,7 @@ record EngineAddress(URI uri) {
   }
 
   /** Returns Docker's default socket. */
-  static EngineAddress usual() {
+  static EngineAddress defaultAddress() {
     return DEFAULT;
   }
 

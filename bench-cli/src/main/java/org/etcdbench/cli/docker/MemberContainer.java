@@ -17,7 +17,7 @@ final class MemberContainer implements OwnMember, AutoCloseable {
   private final DockerClient client;
   private final Endpoint endpoint;
   private final String id;
-  private final Ending ending;
+  private final ContainerExitWatcher exitWatcher;
   private final LogFile log;
 
   /** Attaches to a newly started container and streams its log to {@code log}. */
@@ -25,7 +25,7 @@ final class MemberContainer implements OwnMember, AutoCloseable {
     this.client = client;
     this.endpoint = endpoint;
     this.id = id;
-    this.ending = Ending.of(client, id);
+    this.exitWatcher = ContainerExitWatcher.of(client, id);
     this.log = LogFile.follow(client, id, log);
   }
 
@@ -42,17 +42,17 @@ final class MemberContainer implements OwnMember, AutoCloseable {
 
   @Override
   public Optional<String> gone() {
-    return ending.how();
+    return exitWatcher.exitReason();
   }
 
   /** Empty if the engine's PID does not identify the container here, as with an engine in a VM. */
   @Override
   public OptionalLong processId() {
     try {
-      Long told = client.inspectContainerCmd(id).exec().getState().getPidLong();
+      Long pid = client.inspectContainerCmd(id).exec().getState().getPidLong();
       boolean here =
-          told != null && Files.readString(Path.of("/proc/" + told + "/cgroup")).contains(id);
-      return here ? OptionalLong.of(told) : OptionalLong.empty();
+          pid != null && Files.readString(Path.of("/proc/" + pid + "/cgroup")).contains(id);
+      return here ? OptionalLong.of(pid) : OptionalLong.empty();
     } catch (IOException | RuntimeException e) {
       return OptionalLong.empty();
     }
@@ -73,7 +73,7 @@ final class MemberContainer implements OwnMember, AutoCloseable {
     if (gone().isEmpty()) {
       order("kill", () -> client.killContainerCmd(id).exec());
       try {
-        ending.await();
+        exitWatcher.await();
       } catch (TimeoutException e) {
         throw new ClusterException(
             "member " + endpoint.member() + " is still running after it was killed", e);
@@ -104,7 +104,7 @@ final class MemberContainer implements OwnMember, AutoCloseable {
   @Override
   public void close() {
     try (log) {
-      ending.close();
+      exitWatcher.close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

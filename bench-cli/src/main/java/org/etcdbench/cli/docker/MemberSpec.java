@@ -63,7 +63,7 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
   }
 
   /** The etcd command with all its arguments. */
-  List<String> command(List<String> further) {
+  List<String> command(List<String> extraArgs) {
     Map<String, String> peerUrls =
         IntStream.rangeClosed(1, members)
             .boxed()
@@ -81,7 +81,7 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
                 token)
             .list());
     command.addAll(access.memberArgs(TLS));
-    command.addAll(further);
+    command.addAll(extraArgs);
     return command;
   }
 
@@ -91,7 +91,7 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
       client
           .copyArchiveToContainerCmd(id)
           .withRemotePath("/")
-          .withTarInputStream(RootsFiles.tar(TLS, access.memberFiles()))
+          .withTarInputStream(RootOwnedArchive.tar(TLS, access.memberFiles()))
           .exec();
     }
   }
@@ -110,7 +110,7 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
       String network,
       Ownership ownership,
       Optional<ContainerCpus.Quota> quota,
-      List<String> further) {
+      List<String> extraArgs) {
     ExposedPort port = ExposedPort.tcp(CLIENT_PORT);
     Ports.Binding loopback = Ports.Binding.bindIpAndPort("127.0.0.1", clientPort);
     HostConfig host =
@@ -124,7 +124,7 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
         .createContainerCmd(image)
         .withName(containerName)
         .withLabels(ownership.labels())
-        .withCmd(command(further))
+        .withCmd(command(extraArgs))
         // the volume is owned by root
         .withUser("0")
         .withVolumes(new Volume(DATA))

@@ -63,7 +63,7 @@ record Ownership(Map<String, String> labels) {
   }
 
   private static void remove(DockerClient client, Container container) {
-    ifThere(
+    ignoreNotFound(
         () ->
             client
                 .removeContainerCmd(container.getId())
@@ -76,11 +76,11 @@ record Ownership(Map<String, String> labels) {
     List<String> filter =
         labels.entrySet().stream().map(label -> label.getKey() + "=" + label.getValue()).toList();
     for (Network network : client.listNetworksCmd().withFilter("label", filter).exec()) {
-      ifThere(() -> client.removeNetworkCmd(network.getId()).exec());
+      ignoreNotFound(() -> client.removeNetworkCmd(network.getId()).exec());
     }
   }
 
-  private static void ifThere(Runnable removal) {
+  private static void ignoreNotFound(Runnable removal) {
     try {
       removal.run();
     } catch (NotFoundException e) {

@@ -119,7 +119,7 @@ public final class CapacityCommand implements Callable<Integer> {
         searches
             + (searches == 1 ? " search" : " searches")
             + (search.atLeastPerSec() != null ? ", about " : ", at most ")
-            + Clock.text(runner.preview().expected())
+            + DurationText.text(runner.preview().expected())
             + " in total");
     session.confirm(runner);
     CapacityProgress progress = new CapacityProgress(session.err());

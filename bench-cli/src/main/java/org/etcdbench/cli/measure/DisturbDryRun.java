@@ -42,7 +42,7 @@ final class DisturbDryRun {
             + " on "
             + Units.count(plan.sizes().get(0), "member")
             + ", about "
-            + Clock.text(preview.expected()));
+            + DurationText.text(preview.expected()));
     for (int i = 0; i < names.size(); i++) {
       printLoad(
           new DisturbPlan(preview.plans().get(i), disturb.script(), Map.of(), sizesStorage)
@@ -70,7 +70,7 @@ final class DisturbDryRun {
             + ": observe "
             + Units.count(preview.plan().sizes().get(0), "member")
             + " for "
-            + Clock.text(length)
+            + DurationText.text(length)
             + ", without events");
     printLoad(preview.plan(), "Load:", out);
   }

@@ -55,7 +55,7 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
       session.say(
           Units.count(runner.preview().plan().source().script().size(), "event")
               + ", about "
-              + Clock.text(runner.preview().expected())
+              + DurationText.text(runner.preview().expected())
               + " in total");
     }
     session.confirm(runner);

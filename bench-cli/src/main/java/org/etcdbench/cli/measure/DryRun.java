@@ -37,7 +37,7 @@ final class DryRun {
           "time per run");
 
   /** The numeric columns, which are right-aligned. */
-  private static final Set<Integer> FLUSH_RIGHT = Set.of(0, 5, 6, 7);
+  private static final Set<Integer> RIGHT_ALIGNED = Set.of(0, 5, 6, 7);
 
   private DryRun() {}
 
@@ -49,7 +49,7 @@ final class DryRun {
         Units.count(plan.scenarios().size(), "test"),
         Units.count(plan.runs(), "run"),
         Units.count((long) plan.scenarios().size() * plan.runs(), "run"),
-        Clock.text(expected));
+        DurationText.text(expected));
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));
     printAligned(rows, out);
@@ -70,7 +70,7 @@ final class DryRun {
         scenario.data().valueSizes(),
         text(scenario.warmup()),
         measurement(scenario),
-        Clock.text(Estimate.ofRun(plan, scenario)));
+        DurationText.text(Estimate.ofRun(plan, scenario)));
   }
 
   private static String text(Iterations iterations) {
@@ -99,7 +99,7 @@ final class DryRun {
       List<String> cells = new ArrayList<>();
       for (int column = 0; column < widths.length; column++) {
         String blanks = " ".repeat(widths[column] - row.get(column).length());
-        boolean right = FLUSH_RIGHT.contains(column);
+        boolean right = RIGHT_ALIGNED.contains(column);
         cells.add(right ? blanks + row.get(column) : row.get(column) + blanks);
       }
       out.println(String.join(GAP, cells).stripTrailing());
@@ -138,7 +138,8 @@ final class DryRun {
           "Replacing spoiled runs, at most "
               + plan.maxReplacements()
               + " per test, can add "
-              + Clock.text(Estimate.ofRuns(plan.withAllReplacements()).minus(Estimate.ofRuns(plan)))
+              + DurationText.text(
+                  Estimate.ofRuns(plan.withAllReplacements()).minus(Estimate.ofRuns(plan)))
               + ".");
     }
     if (plan.forked()) {

@@ -45,7 +45,7 @@ final class InterimAnswer {
   }
 
   /** Prevents erasing the summary. Call before printing other output. */
-  void stays() {
+  void retain() {
     lines = 0;
   }
 }

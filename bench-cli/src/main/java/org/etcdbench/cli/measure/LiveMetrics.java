@@ -36,11 +36,11 @@ final class LiveMetrics implements RunListener, AutoCloseable {
   static final String OPTION = "--prometheus";
 
   private static final Pattern ADDRESS = Pattern.compile("(?:(\\[.+]|[^:/]*):)?(\\d{1,5})");
-  private static final int LAST_PORT = 65_535;
+  private static final int MAX_PORT = 65_535;
   private static final List<String> PHASES = List.of("preparing", "warmup", "measurement", "done");
 
   /** Slightly longer than Prometheus's default scrape interval. */
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(65);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(65);
 
   private final Time time;
   private final Consumer<String> say;
@@ -72,15 +72,15 @@ final class LiveMetrics implements RunListener, AutoCloseable {
           .register(registry);
   private final HTTPServer server;
   private volatile String phase = "preparing";
-  private volatile Scrapes scrapes = new Scrapes(0, 0, LONGEST_WAIT.toNanos());
+  private volatile Scrapes scrapes = new Scrapes(0, 0, MAX_WAIT.toNanos());
 
   /** The scrape count, the time of the last scrape, and the timeout for the next one. */
-  private record Scrapes(long count, long lastNs, long patienceNs) {
+  private record Scrapes(long count, long lastNs, long timeoutNs) {
     Scrapes and(long nowNs) {
       return new Scrapes(
           count + 1,
           nowNs,
-          count == 0 ? patienceNs : Math.min(LONGEST_WAIT.toNanos(), 3 * (nowNs - lastNs)));
+          count == 0 ? timeoutNs : Math.min(MAX_WAIT.toNanos(), 3 * (nowNs - lastNs)));
     }
   }
 
@@ -115,7 +115,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
   /** Parses {@code [HOST]:PORT}. As in other exporters, no host means all interfaces. */
   static InetSocketAddress address(String text) {
     Matcher parts = ADDRESS.matcher(text.strip());
-    if (!parts.matches() || Integer.parseInt(parts.group(2)) > LAST_PORT) {
+    if (!parts.matches() || Integer.parseInt(parts.group(2)) > MAX_PORT) {
       throw new UsageException(
           OPTION + " must be an address such as :9464 or 127.0.0.1:9464, got: '" + text + "'");
     }
@@ -189,7 +189,7 @@ final class LiveMetrics implements RunListener, AutoCloseable {
     say.accept("Waiting for Prometheus to scrape the final values");
     try {
       while (scrapes.count() == before.count()
-          && time.nanoTime() - before.lastNs() < before.patienceNs()) {
+          && time.nanoTime() - before.lastNs() < before.timeoutNs()) {
         time.sleep(Duration.ofMillis(50));
       }
       // let the server finish sending the response

@@ -61,8 +61,8 @@ final class Progress implements RunListener {
     String where = existing ? "; no requests are sent to the cluster" : "";
     String length =
         plan.warmUntilSteady()
-            ? " until steady, at most " + Clock.text(duration)
-            : ", " + Clock.text(duration);
+            ? " until steady, at most " + DurationText.text(duration)
+            : ", " + DurationText.text(duration);
     err.println("# Warming up the generator" + length + each + where);
   }
 
@@ -75,7 +75,7 @@ final class Progress implements RunListener {
         Locale.ROOT,
         "# Run progress: %.2f%% complete, ETA %s%n",
         100.0 * (timeLeft.position(position) - 1) / timeLeft.total(),
-        Clock.text(timeLeft.get()));
+        DurationText.text(timeLeft.get()));
     err.println("# Benchmark: etcd." + scenario.operation().label());
     err.println("# Parameters: (" + parameters(scenario) + ")");
     err.println("# Run: " + run + " of " + timeLeft.repetitions());

@@ -38,7 +38,7 @@ final class ProgressLine implements RunListener {
   private final TimeLeft timeLeft;
   private final RowWords words;
   private final String name;
-  private final int turns;
+  private final int variants;
 
   private final @Nullable InterimAnswer interim;
   private String run = "";
@@ -55,16 +55,16 @@ final class ProgressLine implements RunListener {
   /**
    * Reports progress for one of several interleaved variants.
    *
-   * @param turns the total number of variants
+   * @param variants the total number of variants
    */
-  ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan, String name, int turns) {
-    this(err, screen, new TimeLeft(time, plan, 0), plan, name, turns);
+  ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan, String name, int variants) {
+    this(err, screen, new TimeLeft(time, plan, 0), plan, name, variants);
   }
 
   private ProgressLine(
-      PrintWriter err, Screen screen, TimeLeft timeLeft, Plan plan, String name, int turns) {
+      PrintWriter err, Screen screen, TimeLeft timeLeft, Plan plan, String name, int variants) {
     this.name = name.isEmpty() ? "" : name + " ";
-    this.turns = turns;
+    this.variants = variants;
     this.err = err;
     this.live = screen.live();
     this.width = screen.width();
@@ -72,7 +72,7 @@ final class ProgressLine implements RunListener {
 
     // variants would erase each other's summaries, and a fork sees only one repetition
     this.interim =
-        live == null || turns > 1 || plan.forked()
+        live == null || variants > 1 || plan.forked()
             ? null
             : new InterimAnswer(live, width, screen.coloured() != null);
     this.words = RowWords.of(plan.scenarios().stream().map(ProgressLine::row).toList(), Set.of());
@@ -96,7 +96,7 @@ final class ProgressLine implements RunListener {
   private void say(String line, PrintWriter to) {
     eraseLine();
     if (interim != null) {
-      interim.stays();
+      interim.retain();
     }
     to.println("# " + line);
     to.flush();
@@ -127,7 +127,7 @@ final class ProgressLine implements RunListener {
 
   @Override
   public void generatorWarmup(Duration duration) {
-    String what = "Warming up the load generator, " + Clock.text(duration);
+    String what = "Warming up the load generator, " + DurationText.text(duration);
     if (live == null) {
       say(what);
     } else {
@@ -139,14 +139,14 @@ final class ProgressLine implements RunListener {
   public void runStarted(Scenario scenario, int number, int position, int total) {
     timeLeft.runStarted(position);
     // after the first run, the measured pace already includes the other variants' time
-    Duration left = position == 1 ? timeLeft.get().multipliedBy(turns) : timeLeft.get();
+    Duration left = position == 1 ? timeLeft.get().multipliedBy(variants) : timeLeft.get();
     run =
         name
             + timeLeft.position(position)
             + "/"
             + timeLeft.total()
             + ", "
-            + Clock.text(left)
+            + DurationText.text(left)
             + " left: "
             + name(scenario);
     show(run + ": starting");

@@ -75,7 +75,7 @@ public final class RunCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ProfileOptions options;
   @Mixin private ClusterOptions cluster;
-  @Mixin private TurnOptions turns;
+  @Mixin private VariantOptions variantOptions;
   @Mixin private RepeatOptions repeat;
   @Mixin private Detail detail;
 
@@ -149,7 +149,7 @@ public final class RunCommand implements Callable<Integer> {
     if (experiment.resumed().isEmpty()) {
       takeVersionsOfProfile();
     }
-    List<Variant> variants = turns.variants(overrides, cluster.etcd());
+    List<Variant> variants = variantOptions.variants(overrides, cluster.etcd());
     Optional<InetSocketAddress> served = Optional.ofNullable(prometheus).map(LiveMetrics::address);
     RunSession session = new RunSession(surroundings, cluster, spec, resultsFolder());
     if (variants.size() > 1) {
@@ -162,7 +162,7 @@ public final class RunCommand implements Callable<Integer> {
             LiveMetrics.OPTION
                 + " and --worker cannot be used when comparing etcd versions or settings");
       }
-      return new TurnsRun(session, json.asked(), detail.full())
+      return new InterleavedRun(session, json.asked(), detail.full())
           .run(variants, this::profile, dryRun);
     }
     Runner runner = prepare(session);
@@ -209,12 +209,14 @@ public final class RunCommand implements Callable<Integer> {
   /** Treats a list of etcd versions in the profile as a {@code -p} override, to compare them. */
   private void takeVersionsOfProfile() {
     List<String> versions = Profiles.versionsInTurn(file());
-    if (versions.isEmpty() || overrides.stream().anyMatch(o -> o.startsWith(TurnOptions.VERSION))) {
+    if (versions.isEmpty()
+        || overrides.stream().anyMatch(o -> o.startsWith(VariantOptions.VERSION))) {
       return;
     }
     boolean others = cluster.etcd().binaryGiven();
     String chosen = others ? versions.get(0) : String.join(",", versions);
-    overrides = Stream.concat(overrides.stream(), Stream.of(TurnOptions.VERSION + chosen)).toList();
+    overrides =
+        Stream.concat(overrides.stream(), Stream.of(VariantOptions.VERSION + chosen)).toList();
   }
 
   /**
@@ -291,7 +293,9 @@ public final class RunCommand implements Callable<Integer> {
         new Progress(session.err(), surroundings.time(), plan, cluster.existing(), before);
     RunListener progress = verbose ? steps : line;
     boolean measuresHere =
-        plan.forked() ? fork.isPresent() : !cluster.workers().further(surroundings.environment());
+        plan.forked()
+            ? fork.isPresent()
+            : !cluster.workers().isSecondary(surroundings.environment());
     List<RunOutcome> outcomes;
     if (served.isPresent() && measuresHere) {
       try (LiveMetrics live = new LiveMetrics(served.get(), surroundings.time(), line::say)) {

@@ -30,14 +30,14 @@ public final class WorkerOptions {
    * The environment variables in which a scheduler passes the zero-based worker index and the
    * worker count. Kubernetes itself sets only the index.
    */
-  private record Engine(String index, String count) {}
+  private record Scheduler(String index, String count) {}
 
   /** Open MPI comes first, because mpirun inside a Slurm job has both sets of variables. */
-  private static final List<Engine> ENGINES =
+  private static final List<Scheduler> SCHEDULERS =
       List.of(
-          new Engine("OMPI_COMM_WORLD_RANK", "OMPI_COMM_WORLD_SIZE"),
-          new Engine("SLURM_PROCID", "SLURM_NTASKS"),
-          new Engine("JOB_COMPLETION_INDEX", "ETCD_BENCH_WORKERS"));
+          new Scheduler("OMPI_COMM_WORLD_RANK", "OMPI_COMM_WORLD_SIZE"),
+          new Scheduler("SLURM_PROCID", "SLURM_NTASKS"),
+          new Scheduler("JOB_COMPLETION_INDEX", "ETCD_BENCH_WORKERS"));
 
   @Option(
       names = "--worker",
@@ -66,7 +66,7 @@ public final class WorkerOptions {
       names = "--wait",
       paramLabel = "DURATION",
       description = "How long each worker waits for the others to join. Default: 5m.")
-  private String patience = "5m";
+  private String joinTimeout = "5m";
 
   boolean given() {
     return seat != null;
@@ -91,11 +91,11 @@ public final class WorkerOptions {
     }
     int number =
         parts.group(1).equals("auto")
-            ? variable(environment, Engine::index) + 1
+            ? variable(environment, Scheduler::index) + 1
             : Integer.parseInt(parts.group(1));
     int count =
         parts.group(2) == null
-            ? variable(environment, Engine::count)
+            ? variable(environment, Scheduler::count)
             : Integer.parseInt(parts.group(2));
     if (number < 1 || number > count || count > Crew.MOST) {
       throw new UsageException(
@@ -118,26 +118,26 @@ public final class WorkerOptions {
                     share,
                     rendezvous(),
                     name(environment),
-                    patience(),
+                    joinTimeout(),
                     new Version().getVersion()[0]));
   }
 
   /** Whether this process is a worker other than the first. */
-  boolean further(Map<String, String> environment) {
+  boolean isSecondary(Map<String, String> environment) {
     return seat(environment).filter(own -> own.index() > 0).isPresent();
   }
 
-  private static int variable(Map<String, String> environment, Function<Engine, String> which) {
+  private static int variable(Map<String, String> environment, Function<Scheduler, String> which) {
     String variable =
-        ENGINES.stream()
-            .filter(engine -> environment.containsKey(engine.index()))
+        SCHEDULERS.stream()
+            .filter(scheduler -> environment.containsKey(scheduler.index()))
             .map(which)
             .findFirst()
             .orElseThrow(
                 () ->
                     new UsageException(
                         "--worker auto: none of "
-                            + ENGINES.stream().map(Engine::index).toList()
+                            + SCHEDULERS.stream().map(Scheduler::index).toList()
                             + " is set; specify the worker explicitly, such as --worker 2/4"));
     String value = environment.getOrDefault(variable, "");
     if (!value.matches("\\d{1,9}")) {
@@ -169,7 +169,7 @@ public final class WorkerOptions {
     return Optional.of(name);
   }
 
-  Duration patience() {
-    return Options.read("--wait", () -> Durations.parse(patience));
+  Duration joinTimeout() {
+    return Options.read("--wait", () -> Durations.parse(joinTimeout));
   }
 }

@@ -48,8 +48,8 @@ import picocli.CommandLine.Spec;
 public final class CaptureCommand implements Callable<Integer> {
   private static final String OUT = "--out";
   private static final String TIME = "--time";
-  private static final Duration SHORTEST = Duration.ofSeconds(1);
-  private static final Duration LONGEST = Duration.ofHours(24);
+  private static final Duration MIN_TIME = Duration.ofSeconds(1);
+  private static final Duration MAX_TIME = Duration.ofHours(24);
   private static final Pattern DECIMAL = Pattern.compile("(\\d{1,9})\\s?([MG])B");
   private static final long MB = 1_000_000;
   private static final long GB = 1000 * MB;
@@ -108,9 +108,9 @@ public final class CaptureCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     Target target = members.target(true, surroundings, err);
     Captured captured =
-        new Capture(target.members(), target.access(), target.time(), this::tell).run(settings);
+        new Capture(target.members(), target.access(), target.time(), this::progress).run(settings);
     if (file != null || captured.profile().isEmpty()) {
-      captured.summary().forEach(this::tell);
+      captured.summary().forEach(this::progress);
     }
     if (json.asked()) {
       JsonOption.print(
@@ -123,7 +123,7 @@ public final class CaptureCommand implements Callable<Integer> {
 
   private Duration length() {
     Duration parsed = Durations.parse(length);
-    if (parsed.compareTo(SHORTEST) < 0 || parsed.compareTo(LONGEST) > 0) {
+    if (parsed.compareTo(MIN_TIME) < 0 || parsed.compareTo(MAX_TIME) > 0) {
       throw new IllegalArgumentException("must be 1s..24h, got: " + length);
     }
     return parsed;
@@ -151,7 +151,7 @@ public final class CaptureCommand implements Callable<Integer> {
     files.replace(OUT, file, out -> out.append(profile));
     int code = files.code(ExitCode.OK);
     if (code == ExitCode.OK) {
-      tell(
+      progress(
           "profile written to "
               + file
               + "; preview it with: etcd-bench run "
@@ -165,7 +165,8 @@ public final class CaptureCommand implements Callable<Integer> {
 
   private int noLoad(Captured captured) {
     captured.keys().forEach(line -> print(line + "\n"));
-    tell("no load was observed, so no profile was written; capture for longer or at a busier time");
+    progress(
+        "no load was observed, so no profile was written; capture for longer or at a busier time");
     return ExitCode.FAILED;
   }
 
@@ -177,7 +178,7 @@ public final class CaptureCommand implements Callable<Integer> {
     spec.commandLine().getOut().flush();
   }
 
-  private void tell(String what) {
+  private void progress(String what) {
     PrintWriter err = spec.commandLine().getErr();
     err.println("# " + what);
     err.flush();

@@ -37,16 +37,16 @@ public final class DefragCommand extends MemberCommand {
 
   @Override
   Outcome ask(Operator operator) throws ClusterException, InterruptedException {
-    if (!allowed && !Standing.ownsAll(surroundings(), operator.urls())) {
+    if (!allowed && !TestClusters.ownsAll(surroundings(), operator.urls())) {
       throw new UsageException(
           "members do not serve requests during defragmentation, and not all of these are running members started by 'cluster up'; use --allow-defrag to defragment them anyway");
     }
-    DefragReport report = operator.defragment(new Told());
+    DefragReport report = operator.defragment(new DefragProgress());
     return new Outcome(OperatorTables.defrag(report), report.complete());
   }
 
   /** Prints each step immediately, because an interrupted command prints no table. */
-  private final class Told implements DefragListener {
+  private final class DefragProgress implements DefragListener {
     @Override
     public void begins(String endpoint, boolean leader, long sizeBytes) {
       err().println("# defragmenting " + endpoint + (leader ? " (leader)" : " (not the leader)"));

@@ -32,9 +32,9 @@ public final class DownCommand implements Callable<Integer> {
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      defaultValue = Standing.DEFAULT_NAME,
+      defaultValue = TestClusters.DEFAULT_NAME,
       description = "Name of the cluster to stop. Default: ${DEFAULT-VALUE}.")
-  private String name = Standing.DEFAULT_NAME;
+  private String name = TestClusters.DEFAULT_NAME;
 
   public DownCommand(Surroundings surroundings) {
     this.surroundings = surroundings;
@@ -43,7 +43,7 @@ public final class DownCommand implements Callable<Integer> {
   @Override
   public Integer call() throws ClusterException, InterruptedException {
     try {
-      Optional<StandingCluster> ended = Standing.of(surroundings).down(name);
+      Optional<StandingCluster> ended = TestClusters.of(surroundings).down(name);
       if (json.asked()) {
         JsonOption.print(
             Map.of("name", name, "stopped", ended.isPresent()), spec.commandLine().getOut());

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** Endpoint options for commands that require a cluster. */
 final class MemberOptions {
   /** The default client address of etcd. */
-  private static final String USUAL = "127.0.0.1:2379";
+  private static final String DEFAULT_ENDPOINT = "127.0.0.1:2379";
 
   @Mixin private TargetOptions options = new TargetOptions();
 
@@ -30,8 +30,8 @@ final class MemberOptions {
   /** Resolves the members to query, and reports skipped members on stderr. */
   Target target(boolean readOnly, Surroundings surroundings, PrintWriter err)
       throws ClusterException, InterruptedException {
-    Consumer<String> tell = sentence -> err.println("# " + sentence);
-    Optional<Target> found = options.find(endpoints, readOnly, surroundings, tell);
-    return found.isPresent() ? found.get() : options.at(USUAL, surroundings, tell);
+    Consumer<String> progress = sentence -> err.println("# " + sentence);
+    Optional<Target> found = options.find(endpoints, readOnly, surroundings, progress);
+    return found.isPresent() ? found.get() : options.at(DEFAULT_ENDPOINT, surroundings, progress);
   }
 }

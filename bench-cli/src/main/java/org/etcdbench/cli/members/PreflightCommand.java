@@ -59,9 +59,9 @@ import picocli.CommandLine.Spec;
       "  etcd-bench preflight --hosts @hosts.txt"
     })
 public final class PreflightCommand implements Callable<Integer> {
-  private static final Duration LONGEST_WATCH = Duration.ofHours(1);
+  private static final Duration MAX_WATCH = Duration.ofHours(1);
 
-  private static final int MOST_CONNS = 100_000;
+  private static final int MAX_CONNS = 100_000;
 
   private final Surroundings surroundings;
 
@@ -118,8 +118,8 @@ public final class PreflightCommand implements Callable<Integer> {
     // validate the options before contacting the cluster
     output.format();
     Duration watched = watched();
-    if (conns < 1 || conns > MOST_CONNS) {
-      throw new UsageException("--conns must be >= 1 and <= " + MOST_CONNS + ", got: " + conns);
+    if (conns < 1 || conns > MAX_CONNS) {
+      throw new UsageException("--conns must be >= 1 and <= " + MAX_CONNS + ", got: " + conns);
     }
     hosts.check(false);
     if (hosts.given()) {
@@ -149,7 +149,7 @@ public final class PreflightCommand implements Callable<Integer> {
       throw new UsageException(
           "--hosts checks hosts without a cluster, so it cannot be used with " + other.get());
     }
-    Consumer<String> warnings = line -> tell("WARNING: " + line);
+    Consumer<String> warnings = line -> progress("WARNING: " + line);
     SshSettings settings =
         hosts.settings(HostSetup.Order.FIXED, Optional.ofNullable(directory), warnings);
     HostSetup setup =
@@ -157,7 +157,7 @@ public final class PreflightCommand implements Callable<Integer> {
             settings,
             hosts.tls(),
             new SshClusters.Context(
-                surroundings.environment(), surroundings.time(), this::tell, warnings));
+                surroundings.environment(), surroundings.time(), this::progress, warnings));
     try {
       if (output.format() == OperatorFormat.TABLE) {
         PlainTableText.write(HostTables.of(setup), spec.commandLine().getOut());
@@ -173,7 +173,7 @@ public final class PreflightCommand implements Callable<Integer> {
   private Duration watched() {
     try {
       Duration duration = Durations.parse(watch);
-      if (duration.compareTo(LONGEST_WATCH) <= 0) {
+      if (duration.compareTo(MAX_WATCH) <= 0) {
         return duration;
       }
     } catch (IllegalArgumentException e) {
@@ -186,22 +186,22 @@ public final class PreflightCommand implements Callable<Integer> {
     Optional<Target> target = target();
     List<Check> checks = new ArrayList<>();
     // check the machine first, while this process is otherwise idle
-    tell("checking this machine");
+    progress("checking this machine");
     MachineChecks machine = new MachineChecks(surroundings.time());
     checks.add(machine.cpu());
     checks.add(machine.openFiles(conns));
     fsync(machine, target).ifPresent(checks::add);
     if (target.isPresent()) {
       Target cluster = target.get();
-      tell("looking for keys left by other runs");
+      progress("looking for keys left by other runs");
       checks.add(
           0,
           LeftoversCheck.of(
-              cluster.urls(), cluster.access(), cluster.time(), leftovers.check(this::tell)));
+              cluster.urls(), cluster.access(), cluster.time(), leftovers.check(this::progress)));
       checks.addAll(
           0,
           new ClusterChecks(cluster.urls(), cluster.access(), cluster.time())
-              .run(watched, conns, this::tell));
+              .run(watched, conns, this::progress));
     }
     if (forJoin) {
       checks.add(0, join(target.orElseThrow()));
@@ -210,13 +210,13 @@ public final class PreflightCommand implements Callable<Integer> {
   }
 
   private Check join(Target cluster) throws InterruptedException {
-    tell("downloading a snapshot, from a follower if the endpoints include one");
+    progress("downloading a snapshot, from a follower if the endpoints include one");
     return JoinCheck.of(cluster.urls(), cluster.access(), cluster.time());
   }
 
   private Optional<Target> target() throws ClusterException, InterruptedException {
     boolean readOnly = !forJoin && !leftovers.remove();
-    Optional<Target> target = options.find(endpoints, readOnly, surroundings, this::tell);
+    Optional<Target> target = options.find(endpoints, readOnly, surroundings, this::progress);
     if (target.isPresent()) {
       return target;
     }
@@ -229,7 +229,7 @@ public final class PreflightCommand implements Callable<Integer> {
       throw new UsageException(
           given.get() + " requires a cluster; specify --endpoints, or start one with 'cluster up'");
     }
-    tell(
+    progress(
         "no --endpoints specified and no cluster started by 'cluster up' is running; only the load generator is checked");
     return target;
   }
@@ -237,16 +237,16 @@ public final class PreflightCommand implements Callable<Integer> {
   private Optional<Check> fsync(MachineChecks machine, Optional<Target> target)
       throws InterruptedException {
     if (directory != null) {
-      tell("measuring fsync latency in " + directory);
+      progress("measuring fsync latency in " + directory);
       return Optional.of(machine.fsync(directory));
     }
-    return target.isPresent() && target.get().urls().stream().anyMatch(PreflightCommand::isHere)
+    return target.isPresent() && target.get().urls().stream().anyMatch(PreflightCommand::isLocal)
         ? Optional.of(MachineChecks.fsyncNotMeasured())
         : Optional.empty();
   }
 
   /** Whether a member, and so its disk, is on this machine. */
-  private static boolean isHere(URI url) {
+  private static boolean isLocal(URI url) {
     try {
       InetAddress address = InetAddress.getByName(url.getHost());
       return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
@@ -255,7 +255,7 @@ public final class PreflightCommand implements Callable<Integer> {
     }
   }
 
-  private void tell(String what) {
+  private void progress(String what) {
     PrintWriter err = spec.commandLine().getErr();
     err.println("# " + what);
     err.flush();

@@ -70,12 +70,12 @@ record Target(List<MemberAddress> members, Access access, Time time, List<String
       return Optional.of(given(endpoints, access, surroundings));
     }
     Optional<StandingCluster> standing =
-        standing(surroundings, name == null ? Standing.DEFAULT_NAME : name);
+        standing(surroundings, name == null ? TestClusters.DEFAULT_NAME : name);
     if (standing.isEmpty() && name != null) {
       throw new UsageException("--name: no cluster named " + name + " was started");
     }
     return standing.isPresent()
-        ? Optional.of(ours(standing.get(), access, surroundings))
+        ? Optional.of(managed(standing.get(), access, surroundings))
         : Optional.empty();
   }
 
@@ -85,7 +85,7 @@ record Target(List<MemberAddress> members, Access access, Time time, List<String
     return of(urls, access.access(urls, surroundings), surroundings.time());
   }
 
-  private static Target ours(
+  private static Target managed(
       StandingCluster cluster, AccessOptions access, Surroundings surroundings)
       throws ClusterException {
     if (access.given().isPresent()) {
@@ -98,7 +98,7 @@ record Target(List<MemberAddress> members, Access access, Time time, List<String
   private static Optional<StandingCluster> standing(Surroundings surroundings, String name)
       throws ClusterException {
     try {
-      return Standing.of(surroundings).find(name);
+      return TestClusters.of(surroundings).find(name);
     } catch (IllegalArgumentException e) {
       throw new UsageException("--" + e.getMessage());
     }

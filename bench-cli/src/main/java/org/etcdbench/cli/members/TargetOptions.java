@@ -33,18 +33,21 @@ final class TargetOptions {
    * ETCDCTL_ENDPOINTS}.
    *
    * @param readOnly false if the command changes or loads the cluster; the variable is then ignored
-   * @param tell receives notices, such as skipped members
+   * @param progress receives notices, such as skipped members
    */
   Optional<Target> find(
-      List<String> endpoints, boolean readOnly, Surroundings surroundings, Consumer<String> tell)
+      List<String> endpoints,
+      boolean readOnly,
+      Surroundings surroundings,
+      Consumer<String> progress)
       throws ClusterException, InterruptedException {
     Optional<Target> found = Target.find(endpoints, name, access, surroundings);
     List<String> ofEtcdctl = new EtcdctlVariables(surroundings.environment()).endpoints();
     if (endpoints.isEmpty() && name == null && !ofEtcdctl.isEmpty()) {
       if (found.isEmpty() && readOnly) {
-        found = Optional.of(ofEtcdctl(ofEtcdctl, surroundings, tell));
+        found = Optional.of(ofEtcdctl(ofEtcdctl, surroundings, progress));
       } else {
-        tell.accept(
+        progress.accept(
             "WARNING: ETCDCTL_ENDPOINTS is ignored, because "
                 + (found.isPresent()
                     ? "'cluster up' started a cluster"
@@ -53,30 +56,30 @@ final class TargetOptions {
                 + EtcdctlVariables.AS_OPTION);
       }
     }
-    return found.isPresent() ? Optional.of(whole(found.get(), tell)) : found;
+    return found.isPresent() ? Optional.of(whole(found.get(), progress)) : found;
   }
 
   private Target ofEtcdctl(
-      List<String> endpoints, Surroundings surroundings, Consumer<String> tell) {
+      List<String> endpoints, Surroundings surroundings, Consumer<String> progress) {
     for (String endpoint : endpoints) {
       ClientUrls.parse(EtcdctlVariables.ENDPOINTS, endpoint, false);
     }
-    tell.accept("Using " + EtcdctlVariables.ENDPOINTS + "=" + String.join(",", endpoints));
+    progress.accept("Using " + EtcdctlVariables.ENDPOINTS + "=" + String.join(",", endpoints));
     return Target.given(endpoints, access, surroundings);
   }
 
   /** Targets the fallback address, and announces that choice. */
-  Target at(String address, Surroundings surroundings, Consumer<String> tell)
+  Target at(String address, Surroundings surroundings, Consumer<String> progress)
       throws ClusterException, InterruptedException {
     URI url = access.urls(List.of(address), surroundings).get(0);
-    tell.accept("no cluster was started with 'cluster up'; using " + url);
-    return whole(Target.given(List.of(address), access, surroundings), tell);
+    progress.accept("no cluster was started with 'cluster up'; using " + url);
+    return whole(Target.given(List.of(address), access, surroundings), progress);
   }
 
-  private Target whole(Target named, Consumer<String> tell)
+  private Target whole(Target named, Consumer<String> progress)
       throws ClusterException, InterruptedException {
     Target target = clusterMembers ? named.ofAllMembers() : named;
-    target.leftOut().forEach(tell);
+    target.leftOut().forEach(progress);
     return target;
   }
 

@@ -52,7 +52,7 @@ public final class UpCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(500);
 
   /** Limits the wait for a concurrent {@code cluster down} to delete the data. */
-  private static final int MOST_POLLS = 20;
+  private static final int MAX_POLLS = 20;
 
   private static final int MAX_MEMBERS = 9;
 
@@ -73,9 +73,9 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      defaultValue = Standing.DEFAULT_NAME,
+      defaultValue = TestClusters.DEFAULT_NAME,
       description = "Name of the cluster. Default: ${DEFAULT-VALUE}.")
-  private String name = Standing.DEFAULT_NAME;
+  private String name = TestClusters.DEFAULT_NAME;
 
   @Option(
       names = "--etcd-arg",
@@ -111,7 +111,7 @@ public final class UpCommand implements Callable<Integer> {
           "--members must be >= 1 and <= " + MAX_MEMBERS + ", got: " + members);
     }
     hosts.check(tls);
-    StandingClusters clusters = Standing.of(surroundings);
+    StandingClusters clusters = TestClusters.of(surroundings);
     try {
       requireNew(clusters);
       return hosts.given() ? upOnHosts(clusters) : upHere(clusters);
@@ -141,7 +141,9 @@ public final class UpCommand implements Callable<Integer> {
     EtcdBinary etcd = local.find("", surroundings.environment(), this::progress);
     progress("starting " + members + " members");
     StandingCluster cluster = clusters.up(name, members, settings(etcd, local, tls), life());
-    return foreground ? stay(clusters, cluster, () -> cluster.running() > 0) : tell(cluster);
+    return foreground
+        ? runInForeground(clusters, cluster, () -> cluster.running() > 0)
+        : printConnectionInfo(cluster);
   }
 
   private int upOnHosts(StandingClusters clusters) throws ClusterException, InterruptedException {
@@ -166,7 +168,9 @@ public final class UpCommand implements Callable<Integer> {
       // --work-dir names a directory on the hosts
       StandingCluster cluster =
           clusters.up(name, settings(etcd, LocalEtcd.ANY, hosts.tls()), life(), starter);
-      return foreground ? stay(clusters, cluster, starter::running) : tell(cluster);
+      return foreground
+          ? runInForeground(clusters, cluster, starter::running)
+          : printConnectionInfo(cluster);
     }
   }
 
@@ -201,7 +205,8 @@ public final class UpCommand implements Callable<Integer> {
     err.flush();
   }
 
-  private int tell(StandingCluster cluster) throws ClusterException, InterruptedException {
+  private int printConnectionInfo(StandingCluster cluster)
+      throws ClusterException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     boolean forPeople = output.format() == OperatorFormat.TABLE;
     List<String> urls = cluster.urls().stream().map(String::valueOf).toList();
@@ -255,7 +260,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private String nameOption() {
-    return name.equals(Standing.DEFAULT_NAME) ? "" : " --name " + name;
+    return name.equals(TestClusters.DEFAULT_NAME) ? "" : " --name " + name;
   }
 
   /** Returns the launcher's path for suggested commands. */
@@ -266,25 +271,26 @@ public final class UpCommand implements Callable<Integer> {
         : ResultCommand.quoted(home.resolve("etcd-bench").toString());
   }
 
-  private int stay(StandingClusters clusters, StandingCluster cluster, BooleanSupplier running)
+  private int runInForeground(
+      StandingClusters clusters, StandingCluster cluster, BooleanSupplier running)
       throws ClusterException, InterruptedException {
-    boolean told = false;
+    boolean stopRequested = false;
     try {
-      tell(cluster);
+      printConnectionInfo(cluster);
       while (running.getAsBoolean()) {
         surroundings.time().sleep(POLL);
       }
       // let a concurrent 'cluster down' finish its cleanup
-      for (int i = 0; i < MOST_POLLS && clusters.find(name).isPresent(); i++) {
+      for (int i = 0; i < MAX_POLLS && clusters.find(name).isPresent(); i++) {
         surroundings.time().sleep(POLL);
       }
     } catch (InterruptedException e) {
       // Ctrl-C is the normal way to stop
-      told = true;
+      stopRequested = true;
     } finally {
-      told |= clusters.find(name).isEmpty() || clusters.down(name).isEmpty();
+      stopRequested |= clusters.find(name).isEmpty() || clusters.down(name).isEmpty();
     }
-    progress(told ? "cluster " + name + " stopped" : "all members have exited");
-    return told ? ExitCode.OK : ExitCode.FAILED;
+    progress(stopRequested ? "cluster " + name + " stopped" : "all members have exited");
+    return stopRequested ? ExitCode.OK : ExitCode.FAILED;
   }
 }

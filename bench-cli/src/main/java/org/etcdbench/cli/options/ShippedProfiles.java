@@ -71,7 +71,8 @@ public final class ShippedProfiles {
     try {
       return builtIn.isPresent()
           && (builtIn.get().equals(file)
-              || (Files.isSameFile(file(name), file) && said(file).equals(said(builtIn.get()))));
+              || (Files.isSameFile(file(name), file)
+                  && significantLines(file).equals(significantLines(builtIn.get()))));
     } catch (IOException e) {
       // the profile reader reports this error later
       return false;
@@ -79,7 +80,7 @@ public final class ShippedProfiles {
   }
 
   /** Reads the lines, ignoring comments, blank lines and line endings. */
-  private static List<String> said(Path file) throws IOException {
+  private static List<String> significantLines(Path file) throws IOException {
     return Files.readAllLines(file).stream()
         .map(line -> line.replaceFirst("(^|\\s)#.*", "").stripTrailing())
         .filter(line -> !line.isEmpty())

@@ -57,7 +57,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Mixin private JsonOption json;
-  @Mixin private RowChoice rows;
+  @Mixin private RowFilterOption rows;
   @Mixin private Detail detail;
 
   @Parameters(
@@ -94,7 +94,7 @@ public final class CompareCommand implements Callable<Integer> {
   public Integer call() {
     Optional<ComparedKey> asked = Optional.ofNullable(by).map(CompareCommand::key);
     List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();
-    Comparison comparison = comparison(asked.orElseGet(() -> telling(results)), results);
+    Comparison comparison = comparison(asked.orElseGet(() -> defaultKey(results)), results);
     Comparability comparability = new Comparability(results, comparison);
     boolean capacities =
         by == null
@@ -162,7 +162,7 @@ public final class CompareCommand implements Callable<Integer> {
     out.println("Details: run the same command with --full");
   }
 
-  private static ComparedKey telling(List<BenchResult> results) {
+  private static ComparedKey defaultKey(List<BenchResult> results) {
     if (results.size() == 1) {
       return new ComparedKey.OfScenario(Comparison.mostTelling(results.get(0)));
     }
@@ -189,7 +189,7 @@ public final class CompareCommand implements Callable<Integer> {
   private Comparison comparison(ComparedKey key, List<BenchResult> results) {
     List<RowPattern> patterns = rows.patterns();
     Comparison all = Options.read("--by", () -> Comparison.by(key, results));
-    Comparison chosen = Options.read(RowChoice.ROWS, () -> all.withRows(patterns));
+    Comparison chosen = Options.read(RowFilterOption.ROWS, () -> all.withRows(patterns));
     // the first result is the baseline, also after a cluster has shrunk
     boolean resized = by == null && results.size() > 1 && key.ofScenario().isPresent();
     String value =

@@ -55,7 +55,7 @@ public final class GateCommand implements Callable<Integer> {
   @Mixin private GateRuleOptions rules;
   @Mixin private StartSpreadOptions starts;
   @Mixin private GateFiles files;
-  @Mixin private RowChoice rows;
+  @Mixin private RowFilterOption rows;
   @Mixin private Detail detail;
 
   @Parameters(
@@ -110,7 +110,7 @@ public final class GateCommand implements Callable<Integer> {
     int last = starts.last();
     files.check();
     if (pin != null) {
-      return new Pinning(pin, paths, this::err).pin();
+      return new BaselinePin(pin, paths, this::err).pin();
     }
     if (paths.size() > 1) {
       throw new UsageException(
@@ -143,7 +143,7 @@ public final class GateCommand implements Callable<Integer> {
         runner.judge(
             result,
             String.valueOf(baseline),
-            ResultPlace.of(path).folder(),
+            ResultLocation.of(path).folder(),
             line -> err("# excluded from the baseline: " + line));
     if (answer instanceof GateRunner.Answer.Decided decided) {
       decided.warnings().forEach(this::warn);

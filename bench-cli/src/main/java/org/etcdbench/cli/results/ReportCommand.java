@@ -107,10 +107,10 @@ public final class ReportCommand implements Callable<Integer> {
                 .toList();
     // load all results first, so that a corrupt one leaves no partial output
     boolean series = chosen.stream().anyMatch(ReportFormat::showsSeries);
-    List<KeptResult> loaded =
+    List<LoadedResult> loaded =
         results.stream()
-            .map(path -> KeptResult.load(path, series))
-            .map(kept -> new KeptResult(with(slos, kept.result()), kept.series()))
+            .map(path -> LoadedResult.load(path, series))
+            .map(kept -> new LoadedResult(with(slos, kept.result()), kept.series()))
             .toList();
     if (directory != null) {
       ReportFiles files = ReportFiles.of(directory, loaded, chosen);
@@ -164,7 +164,7 @@ public final class ReportCommand implements Callable<Integer> {
     }
   }
 
-  private void print(ReportFormat format, KeptResult kept) {
+  private void print(ReportFormat format, LoadedResult kept) {
     try {
       format.write(kept.result(), kept.series(), spec.commandLine().getOut());
     } catch (IOException e) {

@@ -36,13 +36,13 @@ final class ReportFiles {
    * @param directory need not exist
    * @throws UsageException if {@code directory} is a file, or two results have the same ID
    */
-  static ReportFiles of(Path directory, List<KeptResult> results, List<ReportFormat> formats) {
+  static ReportFiles of(Path directory, List<LoadedResult> results, List<ReportFormat> formats) {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
       throw new UsageException("--out: must be a directory, but is a file: " + directory);
     }
     Map<Path, String> contents = new LinkedHashMap<>();
     Set<String> ids = new TreeSet<>();
-    for (KeptResult kept : results) {
+    for (LoadedResult kept : results) {
       BenchResult result = kept.result();
       if (!ids.add(result.id())) {
         throw new UsageException("--out: two of the results have the same id: " + result.id());
@@ -78,7 +78,7 @@ final class ReportFiles {
     return names;
   }
 
-  private static String text(ReportFormat format, KeptResult kept, Set<String> beside) {
+  private static String text(ReportFormat format, LoadedResult kept, Set<String> beside) {
     StringBuilder text = new StringBuilder();
     try {
       format.write(kept.result(), kept.series(), beside, text);

@@ -50,7 +50,7 @@ public final class TrendCommand implements Callable<Integer> {
   private static final String HTML = "--html";
 
   @Spec private CommandSpec spec;
-  @Mixin private RowChoice rows;
+  @Mixin private RowFilterOption rows;
   @Mixin private Detail detail;
 
   @Parameters(paramLabel = "DIR", description = "Directory that contains the result directories.")
@@ -128,7 +128,7 @@ public final class TrendCommand implements Callable<Integer> {
           directory
               + ": contains no tests measured by etcd-bench; imported results cannot be used for a trend");
     }
-    Trend trend = Options.read(RowChoice.ROWS, () -> Trend.of(results, settings));
+    Trend trend = Options.read(RowFilterOption.ROWS, () -> Trend.of(results, settings));
     print(trend);
     SideFiles side = new SideFiles(err);
     if (otava != null) {

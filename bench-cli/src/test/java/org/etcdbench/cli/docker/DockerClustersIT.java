@@ -207,7 +207,7 @@ class DockerClustersIT extends ClusterProviderContract {
   }
 
   @Test
-  void removesWhatAKilledOneLeftUnlessSomebodyHoldsIt() throws Exception {
+  void removesOrphanedContainersUnlessTheirDirectoryIsLocked() throws Exception {
     Path work = directory.resolve("work").toAbsolutePath();
     try (ClusterProvider living = provider();
         Cluster cluster = living.open(1, "living")) {

@@ -81,7 +81,7 @@ class DockerClustersSecuredIT {
   }
 
   @Test
-  void letsInNobodyWithoutACertificateAndAPassword() throws Exception {
+  void requiresACertificateAndAPassword() throws Exception {
     try (ClusterProvider clusters = provider();
         Cluster cluster = clusters.open(1, "closed")) {
       Access known = cluster.access();

@@ -33,14 +33,14 @@ class EngineTest {
   }
 
   @Test
-  void namesTheSocketThatNobodyListensOn() throws Exception {
+  void namesASocketWithoutAListener() throws Exception {
     String file = "unix://" + Files.createFile(directory.resolve("file.sock"));
 
     refused(file, "cannot connect to the Docker engine at " + file + ": connection refused");
   }
 
   @Test
-  void namesThePortThatNobodyListensOn() {
+  void namesAClosedPort() {
     refused(
         "tcp://127.0.0.1:1",
         "cannot connect to the Docker engine at tcp://127.0.0.1:1: connection refused");
@@ -66,7 +66,7 @@ class EngineTest {
         "Status 404:  { \"message\" : \"gone\" }               | gone",
         "Status 500: broken  pipe                              | broken pipe"
       })
-  void findsTheEnginesWords(String answer, String words) {
+  void extractsTheErrorMessage(String answer, String words) {
     assertThat(EngineFailures.message(new InternalServerErrorException(answer))).isEqualTo(words);
   }
 
@@ -83,8 +83,9 @@ class EngineTest {
 
   @Test
   void saysHowAContainerEnded() {
-    assertThat(Ending.sentence(2, false)).isEqualTo("its container ended with exit code 2");
-    assertThat(Ending.sentence(137, true))
+    assertThat(ContainerExitWatcher.sentence(2, false))
+        .isEqualTo("its container ended with exit code 2");
+    assertThat(ContainerExitWatcher.sentence(137, true))
         .isEqualTo("its container ended with exit code 137 (OOM-killed)");
   }
 

@@ -46,7 +46,7 @@ class ProgressLineTest {
   }
 
   @Test
-  void printsOneLineForARunWhereNobodyLooks() {
+  void printsOneLinePerRunWithoutATerminal() {
     run(Screen.NONE);
 
     assertThat(err.toString())
@@ -104,7 +104,7 @@ class ProgressLineTest {
   }
 
   @Test
-  void theLauncherSaysWhoLooks() {
+  void readsTerminalCapabilitiesFromTheLauncher() {
     StandardStreams streams =
         new StandardStreams(
             new java.io.ByteArrayOutputStream(), new java.io.ByteArrayOutputStream());

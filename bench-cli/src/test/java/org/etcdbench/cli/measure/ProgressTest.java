@@ -49,7 +49,7 @@ class ProgressTest {
     assertThat(err.toString().lines())
         .containsExactly(
             "",
-            "# Run progress: 0.00% complete, ETA " + Clock.text(Estimate.of(plan)),
+            "# Run progress: 0.00% complete, ETA " + DurationText.text(Estimate.of(plan)),
             "# Benchmark: etcd.put",
             "# Parameters: (clients = 1, conns = 1, driver = lean, key_size = 8, key_space = 10000,"
                 + " members = 3, target = leader, value_size = 256)",
@@ -66,7 +66,7 @@ class ProgressTest {
 
     progress.runStarted(put, 2, 2, 2);
 
-    String left = Clock.text(Estimate.ofRun(put));
+    String left = DurationText.text(Estimate.ofRun(put));
     assertThat(err.toString()).contains("# Run progress: 50.00% complete, ETA " + left + "\n");
   }
 
@@ -80,7 +80,7 @@ class ProgressTest {
 
     progress.runStarted(put, 2, 2, 2);
 
-    String left = Clock.text(expectedOfOne.multipliedBy(3));
+    String left = DurationText.text(expectedOfOne.multipliedBy(3));
     assertThat(err.toString()).contains("# Run progress: 50.00% complete, ETA " + left + "\n");
   }
 

@@ -72,7 +72,7 @@ class AccessOptionsTest {
   }
 
   @Test
-  void isNobodyWithoutAUserWhateverTheEnvironmentHolds() {
+  void ignoresThePasswordVariableWithoutAUser() {
     assertThat(read(Map.of("ETCD_BENCH_PASSWORD", "of env"))).isEqualTo(Access.OPEN);
   }
 }

@@ -63,7 +63,7 @@ class HtmlReportIT {
   }
 
   @BeforeEach
-  void beAsUsual() throws Exception {
+  void resetTheBrowser() throws Exception {
     browser.resize(1280, 900);
     browser.prefer("light");
   }

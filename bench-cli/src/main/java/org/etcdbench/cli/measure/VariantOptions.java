@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 
 /** Options that define the variants of an interleaved comparison. */
 @Heading(Heading.Group.MANAGED)
-final class TurnOptions {
+final class VariantOptions {
   private static final String AGAINST = "--against";
 
   /** The prefix of the override that sets one or more etcd versions. */

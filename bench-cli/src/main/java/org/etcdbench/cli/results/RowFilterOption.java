@@ -7,7 +7,7 @@ import org.etcdbench.report.compare.RowPattern;
 import picocli.CommandLine.Option;
 
 /** The {@code --rows} option, which filters tests by label. */
-final class RowChoice {
+final class RowFilterOption {
   static final String ROWS = "--rows";
 
   @Option(

@@ -12,10 +12,10 @@ import org.etcdbench.core.cluster.local.StandingClusters;
 import org.etcdbench.core.cluster.ssh.StandingHosts;
 
 /** The clusters that {@code cluster up} started on this machine. */
-final class Standing {
+final class TestClusters {
   static final String DEFAULT_NAME = "default";
 
-  private Standing() {}
+  private TestClusters() {}
 
   static StandingClusters of(Surroundings surroundings) {
     return new StandingClusters(
@@ -26,12 +26,12 @@ final class Standing {
 
   /** Whether every URL belongs to a fully running cluster started by {@code cluster up}. */
   static boolean ownsAll(Surroundings surroundings, List<URI> urls) throws ClusterException {
-    Set<URI> ours = new HashSet<>();
+    Set<URI> managed = new HashSet<>();
     for (StandingCluster cluster : of(surroundings).all()) {
       if (cluster.running() == cluster.members().size()) {
-        ours.addAll(cluster.urls());
+        managed.addAll(cluster.urls());
       }
     }
-    return ours.containsAll(urls);
+    return managed.containsAll(urls);
   }
 }

@@ -41,7 +41,7 @@ import org.etcdbench.report.summary.Summary;
  * Runs a profile on interleaved variants, saves a result for each, and reports regressions against
  * the first.
  */
-final class TurnsRun {
+final class InterleavedRun {
   private final RunSession session;
   private final Surroundings surroundings;
   private final boolean json;
@@ -55,7 +55,7 @@ final class TurnsRun {
    * @param json whether the decision is printed for scripts
    * @param full whether to print the full comparison instead of the summary
    */
-  TurnsRun(RunSession session, boolean json, boolean full) {
+  InterleavedRun(RunSession session, boolean json, boolean full) {
     this.session = session;
     this.surroundings = session.surroundings();
     this.json = json;
@@ -223,7 +223,7 @@ final class TurnsRun {
     }
     List<String> changes = new ArrayList<>(other.overrides());
     changes.removeAll(base.overrides());
-    changes.remove(TurnOptions.VERSION + other.suffix());
+    changes.remove(VariantOptions.VERSION + other.suffix());
     return changes.isEmpty()
         ? List.of()
         : List.of(

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Locale;
 
 /** Formats durations like JMH's progress line. */
-final class Clock {
-  private Clock() {}
+final class DurationText {
+  private DurationText() {}
 
   /** Hours, minutes and seconds: {@code 00:02:40}. */
   static String text(Duration duration) {

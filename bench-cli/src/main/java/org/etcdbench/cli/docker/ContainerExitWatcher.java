@@ -17,33 +17,33 @@ import org.slf4j.LoggerFactory;
  * Watches for a container's exit in the background, so that checks during a measurement need no
  * call to the engine.
  */
-final class Ending extends ResultCallback.Adapter<WaitResponse> {
-  private static final Logger log = LoggerFactory.getLogger(Ending.class);
+final class ContainerExitWatcher extends ResultCallback.Adapter<WaitResponse> {
+  private static final Logger log = LoggerFactory.getLogger(ContainerExitWatcher.class);
   private static final long LIMIT_SECONDS = 20;
 
   private final DockerClient client;
   private final String id;
-  private final CompletableFuture<String> how = new CompletableFuture<>();
+  private final CompletableFuture<String> exitReason = new CompletableFuture<>();
 
-  private Ending(DockerClient client, String id) {
+  private ContainerExitWatcher(DockerClient client, String id) {
     this.client = client;
     this.id = id;
   }
 
   /** Starts watching a running container. */
-  static Ending of(DockerClient client, String id) {
-    return client.waitContainerCmd(id).exec(new Ending(client, id));
+  static ContainerExitWatcher of(DockerClient client, String id) {
+    return client.waitContainerCmd(id).exec(new ContainerExitWatcher(client, id));
   }
 
   /** How the container ended; empty while it runs. */
-  Optional<String> how() {
-    return Optional.ofNullable(how.getNow(null));
+  Optional<String> exitReason() {
+    return Optional.ofNullable(exitReason.getNow(null));
   }
 
   /** Waits for the container to exit, with a timeout. */
   void await() throws InterruptedException, TimeoutException {
     try {
-      how.get(LIMIT_SECONDS, TimeUnit.SECONDS);
+      exitReason.get(LIMIT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw new AssertionError("the future never completes exceptionally", e);
     }
@@ -51,7 +51,7 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
 
   @Override
   public void onNext(WaitResponse response) {
-    how.complete(sentence(response.getStatusCode(), outOfMemory()));
+    exitReason.complete(sentence(response.getStatusCode(), outOfMemory()));
   }
 
   private boolean outOfMemory() {
@@ -71,14 +71,14 @@ final class Ending extends ResultCallback.Adapter<WaitResponse> {
   @Override
   public void onError(Throwable failure) {
     super.onError(failure);
-    how.complete(
+    exitReason.complete(
         "the container engine stopped reporting the state of its container: "
             + EngineFailures.message(failure));
   }
 
   @Override
   public void close() throws IOException {
-    how.complete("its container was removed");
+    exitReason.complete("its container was removed");
     super.close();
   }
 }

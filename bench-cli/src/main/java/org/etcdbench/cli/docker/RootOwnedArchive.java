@@ -11,10 +11,10 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** Builds a tar archive of files that only root can read. */
-final class RootsFiles {
-  private static final int OWNER_ALONE = 0100600;
+final class RootOwnedArchive {
+  private static final int OWNER_ONLY = 0100600;
 
-  private RootsFiles() {}
+  private RootOwnedArchive() {}
 
   /**
    * Returns an archive to extract at the container's root.
@@ -30,7 +30,7 @@ final class RootsFiles {
         TarArchiveEntry entry = new TarArchiveEntry(target.toString());
         entry.setIds(0, 0);
         entry.setNames("", "");
-        entry.setMode(OWNER_ALONE);
+        entry.setMode(OWNER_ONLY);
         entry.setSize(content.length);
         tar.putArchiveEntry(entry);
         tar.write(content);

@@ -14,16 +14,16 @@ import org.etcdbench.core.result.store.ResultStore;
  *
  * @param series the time series; empty if absent or not requested
  */
-record KeptResult(BenchResult result, List<SeriesEntry> series) {
+record LoadedResult(BenchResult result, List<SeriesEntry> series) {
 
-  KeptResult {
+  LoadedResult {
     series = List.copyOf(series);
   }
 
-  static KeptResult load(Path path, boolean withSeries) {
+  static LoadedResult load(Path path, boolean withSeries) {
     BenchResult result = ResultFiles.load(path);
     try {
-      return new KeptResult(result, withSeries ? ResultStore.loadSeries(path) : List.of());
+      return new LoadedResult(result, withSeries ? ResultStore.loadSeries(path) : List.of());
     } catch (IOException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }

@@ -7,11 +7,11 @@ import java.util.concurrent.CountDownLatch;
 import org.etcdbench.cli.console.Leftovers;
 
 /** A program whose command ignores interrupts. */
-public final class StaysWhenInterrupted {
+public final class IgnoresInterrupts {
   /** Printed once the shutdown hook is installed. */
   static final String READY = "ready";
 
-  private StaysWhenInterrupted() {}
+  private IgnoresInterrupts() {}
 
   /** Registers the arguments as leftovers, then blocks. */
   public static void main(String[] args) {

@@ -11,18 +11,18 @@ import org.etcdbench.core.result.store.ResultStore;
  *
  * @param file the {@code run.json} file, which may have been renamed
  */
-record ResultPlace(Path file, Path directory) {
+record ResultLocation(Path file, Path directory) {
 
   /** Accepts a result directory or its {@code run.json}. */
-  static ResultPlace of(Path path) {
-    Path absolute = itself(path.toAbsolutePath().normalize());
+  static ResultLocation of(Path path) {
+    Path absolute = resolveLatest(path.toAbsolutePath().normalize());
     return Files.isDirectory(absolute)
-        ? new ResultPlace(absolute.resolve(ResultStore.RUN_JSON), absolute)
-        : new ResultPlace(absolute, absolute.resolveSibling(""));
+        ? new ResultLocation(absolute.resolve(ResultStore.RUN_JSON), absolute)
+        : new ResultLocation(absolute, absolute.resolveSibling(""));
   }
 
   /** Resolves the {@code latest} link, whose target changes with every run. */
-  private static Path itself(Path path) {
+  private static Path resolveLatest(Path path) {
     try {
       return LatestLink.is(path) ? path.toRealPath() : path;
     } catch (IOException e) {
@@ -31,7 +31,7 @@ record ResultPlace(Path file, Path directory) {
   }
 
   /** Whether the file is named {@code run.json}, so that the directory identifies the result. */
-  boolean isWhereItIsLookedFor() {
+  boolean hasStandardFileName() {
     return file.endsWith(ResultStore.RUN_JSON);
   }
 

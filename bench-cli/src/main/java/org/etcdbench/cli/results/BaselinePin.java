@@ -15,10 +15,10 @@ import org.etcdbench.core.result.store.Baselines;
  * Saves results as a named baseline.
  *
  * @param paths result directories or {@code run.json} files
- * @param tell receives status and error messages
+ * @param messages receives status and error messages
  */
-record Pinning(String name, List<Path> paths, Consumer<String> tell) {
-  Pinning {
+record BaselinePin(String name, List<Path> paths, Consumer<String> messages) {
+  BaselinePin {
     paths = List.copyOf(paths);
   }
 
@@ -33,7 +33,8 @@ record Pinning(String name, List<Path> paths, Consumer<String> tell) {
     List<String> bad =
         results.stream().filter(result -> !result.valid()).map(BenchResult::id).toList();
     if (!bad.isEmpty()) {
-      bad.forEach(id -> tell.accept(id + " is incomplete or invalid, so it cannot be a baseline"));
+      bad.forEach(
+          id -> messages.accept(id + " is incomplete or invalid, so it cannot be a baseline"));
       return ExitCode.INVALID;
     }
     if (!Baselines.isName(name)) {
@@ -42,23 +43,23 @@ record Pinning(String name, List<Path> paths, Consumer<String> tell) {
               + name
               + "'");
     }
-    List<ResultPlace> places = paths.stream().map(ResultPlace::of).toList();
+    List<ResultLocation> places = paths.stream().map(ResultLocation::of).toList();
     for (int i = 0; i < places.size(); i++) {
-      if (!places.get(i).isWhereItIsLookedFor()) {
+      if (!places.get(i).hasStandardFileName()) {
         throw new UsageException(
             "--pin: the result must be a directory, or the run.json in it, got: " + paths.get(i));
       }
     }
-    if (places.stream().map(ResultPlace::folder).distinct().count() > 1) {
+    if (places.stream().map(ResultLocation::folder).distinct().count() > 1) {
       throw new UsageException("--pin: the results must be in the same directory");
     }
-    List<String> names = places.stream().map(ResultPlace::name).distinct().sorted().toList();
+    List<String> names = places.stream().map(ResultLocation::name).distinct().sorted().toList();
     try {
       new Baselines(places.get(0).folder()).pin(name, names);
     } catch (IOException e) {
       throw new FailedException(String.valueOf(e.getMessage()), e);
     }
-    tell.accept("# Baseline \"" + name + "\" set to " + String.join(", ", names));
+    messages.accept("# Baseline \"" + name + "\" set to " + String.join(", ", names));
     return ExitCode.OK;
   }
 }
