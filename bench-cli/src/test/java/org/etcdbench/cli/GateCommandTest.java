@@ -327,7 +327,7 @@ class GateCommandTest {
         .contains("tests=\"1\" failures=\"0\" errors=\"1\"", "LEADER_CHANGED")
         .doesNotContain("20260102T000000Z");
     assertThat(Files.readString(markdown))
-        .contains("NOT DECIDED: invalid result", "- put leader 1/1: LEADER_CHANGED");
+        .contains("**NOT DECIDED:** invalid result", "- put leader 1/1: LEADER_CHANGED");
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
+import org.etcdbench.report.internal.view.gate.GateCells;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.text.JUnitXml;
 
@@ -25,7 +26,7 @@ public final class GateJUnit {
   private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
   private static final String DECIDED = "the result can be compared with the baseline";
 
-  /** Property names for the cells after test and metric. Tools rely on these names. */
+  /** Property names for the cells after the metric. Tools rely on these names. */
   private static final List<String> PROPERTIES =
       List.of("baseline", "now", "ratio", "95% CI", "pairs", "p", "verdict");
 
@@ -37,9 +38,9 @@ public final class GateJUnit {
     String className = className(report.profile());
     List<JUnitXml.Case> cases = new ArrayList<>();
     cases.add(decided(className, new JUnitXml.Outcome.Passed()));
-    GateRatios ratios = GateRatios.of(report);
+    GateCells table = new GateCells(report);
     for (GatedFigure figure : report.figures()) {
-      List<String> cells = GateCells.cells(figure, ratios);
+      List<String> cells = table.row(figure);
       String name =
           figure.candidate().row().lasting()
               + " "
@@ -49,7 +50,7 @@ public final class GateJUnit {
     }
     for (GatedErrors errors : report.errors()) {
       String name = errors.row().lasting() + " errors";
-      cases.add(testCase(className, name, GateCells.cells(errors), false, outcome(errors)));
+      cases.add(testCase(className, name, GateCells.errorRow(errors), false, outcome(errors)));
       for (Metric metric : errors.row().withheld()) {
         cases.add(
             testCase(
@@ -103,9 +104,9 @@ public final class GateJUnit {
       boolean throttled,
       JUnitXml.Outcome outcome) {
     Map<String, String> figures = new LinkedHashMap<>();
-    for (int i = 2; i < cells.size(); i++) {
+    for (int i = 1; i < cells.size(); i++) {
       if (!cells.get(i).isEmpty()) {
-        figures.put(PROPERTIES.get(i - 2), cells.get(i));
+        figures.put(PROPERTIES.get(i - 1), cells.get(i));
       }
     }
     if (throttled) {
@@ -120,18 +121,18 @@ public final class GateJUnit {
   }
 
   private static JUnitXml.Outcome outcome(GatedErrors errors) {
-    return outcome(GateCells.cells(errors), errors.verdict(), "ERRORS", "");
+    return outcome(GateCells.errorRow(errors), errors.verdict(), "ERRORS", "");
   }
 
   private static JUnitXml.Outcome outcome(
       List<String> cells, GateVerdict verdict, String failure, String advice) {
-    String said = cells.get(cells.size() - 1);
+    String message = cells.get(cells.size() - 1);
     String text =
-        cells.get(2) + " before, " + cells.get(3) + " now " + cells.get(4) + " " + cells.get(5);
+        cells.get(1) + " before, " + cells.get(2) + " now " + cells.get(3) + " " + cells.get(4);
     return switch (verdict) {
       case PASS, IMPROVEMENT -> new JUnitXml.Outcome.Passed();
-      case INCONCLUSIVE -> new JUnitXml.Outcome.Skipped(said + ": " + text.strip() + advice);
-      case REGRESSION -> new JUnitXml.Outcome.Failed(failure, said, text.strip());
+      case INCONCLUSIVE -> new JUnitXml.Outcome.Skipped(message + ": " + text.strip() + advice);
+      case REGRESSION -> new JUnitXml.Outcome.Failed(failure, message, text.strip());
     };
   }
 

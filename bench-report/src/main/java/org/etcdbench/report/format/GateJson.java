@@ -12,6 +12,8 @@ import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
 import org.etcdbench.report.gate.Tolerances;
+import org.etcdbench.report.internal.view.gate.GateCells;
+import org.etcdbench.report.internal.view.gate.GateSentences;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.EffectSize;
 import org.etcdbench.report.stats.Interval;
@@ -46,7 +48,7 @@ public final class GateJson {
     report.notGated().forEach(notGated::add);
     ArrayNode baselines = object.putArray("baselines");
     report.baselines().forEach(baselines::add);
-    object.put("draws", GateSureness.ofResults(report) ? "results" : "runs");
+    object.put("draws", GateSentences.samplesAreResults(report) ? "results" : "runs");
     return object;
   }
 

@@ -6,6 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.gate.GateSentences;
+import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.Summary;
 
 /**
@@ -53,8 +57,8 @@ public record TurnsText(Summary summary, Optional<GateReport> decision, boolean 
     if (report.blind()) {
       return List.of("INCONCLUSIVE: there are too few runs to detect a regression.");
     }
-    String unseen = report.verdict() == GateVerdict.REGRESSION ? "" : GateSureness.ofUnseen(report);
-    return Stream.of(GateCells.sentences(report).get(0), unseen)
+
+    return Stream.of(GateSentences.decision(report), GateSentences.detectable(report))
         .filter(text -> !text.isEmpty())
         .toList();
   }
@@ -63,14 +67,15 @@ public record TurnsText(Summary summary, Optional<GateReport> decision, boolean 
   private void writeDetails(GateReport report, SummaryPage notes, Appendable out)
       throws IOException {
     if (report.verdict() == GateVerdict.REGRESSION) {
-      GateProblems.write(report, out);
-      GateCells.toDo(report).forEach(notes::paragraph);
+      out.append('\n');
+      new TerminalWriter(80, false).writeSummary(Document.of("", GateView.problems(report)), out);
+      GateSentences.actions(report).forEach(notes::paragraph);
     } else {
       // a suggested command replaces the advice to add runs
       if (summary.standing().command().isEmpty()) {
-        GateCells.advice(report).ifPresent(notes::paragraph);
+        GateSentences.advice(report).ifPresent(notes::paragraph);
       }
-      GateCells.notChecked(report).forEach(notes::paragraph);
+      GateSentences.notChecked(report).forEach(notes::paragraph);
     }
     notes.write(out);
   }

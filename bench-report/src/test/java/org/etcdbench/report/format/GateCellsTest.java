@@ -42,7 +42,9 @@ class GateCellsTest {
 
   @Test
   void nobodyIsToldToMeasureHundredsOfRuns() throws IOException {
-    assertThat(text(figure(1.02, 0.3, GateVerdict.INCONCLUSIVE, new RunsAdvice(537, false))))
+    assertThat(
+            text(figure(1.02, 0.3, GateVerdict.INCONCLUSIVE, new RunsAdvice(537, false)))
+                .replaceAll("\\s+", " "))
         .contains(
             "INCONCLUSIVE", "(needs longer runs or less noise)", "more than 100 runs per side")
         .doesNotContain("537");

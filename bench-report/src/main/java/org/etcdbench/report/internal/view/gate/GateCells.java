@@ -1,0 +1,164 @@
+package org.etcdbench.report.internal.view.gate;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.digits.Decimals;
+import org.etcdbench.report.gate.GateReport;
+import org.etcdbench.report.gate.GateVerdict;
+import org.etcdbench.report.gate.GatedErrors;
+import org.etcdbench.report.gate.GatedFigure;
+import org.etcdbench.report.gate.RunsAdvice;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.stats.EffectSize;
+import org.etcdbench.report.stats.RatioEstimate;
+
+/** Formats the cells of the gate's table. JUnit output includes them, so they must stay stable. */
+public final class GateCells {
+  private static final double PERCENT = 100;
+  private static final double MIN_P = 0.001;
+  private static final int MIN_DECIMALS = 3;
+  private static final int MAX_DECIMALS = 6;
+
+  /** Enough decimal places that no ratio is rounded onto or across a limit. */
+  private final int ratioDecimals;
+
+  public GateCells(GateReport report) {
+    this.ratioDecimals =
+        IntStream.range(MIN_DECIMALS, MAX_DECIMALS)
+            .filter(
+                decimals ->
+                    report.figures().stream().noneMatch(figure -> misleads(figure, decimals)))
+            .findFirst()
+            .orElse(MAX_DECIMALS);
+  }
+
+  private static boolean misleads(GatedFigure figure, int decimals) {
+    RatioEstimate estimate = figure.candidate().estimate();
+    double factor = 1 + figure.candidate().tolerance();
+    double[] limits = {1 / factor, 1, factor};
+    DoubleStream ends =
+        estimate.interval95().stream().flatMapToDouble(of -> DoubleStream.of(of.low(), of.high()));
+    return DoubleStream.concat(DoubleStream.of(estimate.ratio()), ends)
+        .anyMatch(
+            ratio -> DoubleStream.of(limits).anyMatch(limit -> misleads(ratio, limit, decimals)));
+  }
+
+  private static boolean misleads(double ratio, double limit, int decimals) {
+    int printed = rounded(ratio, decimals).compareTo(rounded(limit, decimals));
+    return printed != Double.compare(ratio, limit);
+  }
+
+  private static BigDecimal rounded(double value, int decimals) {
+    return BigDecimal.valueOf(value).setScale(decimals, RoundingMode.HALF_UP);
+  }
+
+  private String digits(double ratio) {
+    return rounded(ratio, ratioDecimals).toPlainString();
+  }
+
+  String ratio(double ratio) {
+    return digits(ratio) + "x";
+  }
+
+  /** Whether the figure is a latency that was measured under a CPU quota. */
+  public static boolean throttled(GatedFigure figure) {
+    return figure.candidate().row().throttled()
+        && figure.candidate().difference().metric().unit() == Metric.Unit.NS;
+  }
+
+  /** Returns the metric, baseline, value, ratio, interval, effect size, p-value and verdict. */
+  public List<String> row(GatedFigure figure) {
+    RatioEstimate estimate = figure.candidate().estimate();
+    Metric metric = figure.candidate().difference().metric();
+    return List.of(
+        metric.name() + (throttled(figure) ? "*" : ""),
+        value(metric, figure.candidate().difference().base()),
+        value(metric, figure.candidate().difference().other()),
+        ratio(estimate.ratio()),
+        estimate.interval95().map(ci -> digits(ci.low()) + "-" + digits(ci.high())).orElse(""),
+        figure.candidate().effect().map(EffectSize::brief).orElse(""),
+        p(figure.adjustedP(), figure.candidate().alpha()),
+        verdict(figure));
+  }
+
+  public static List<String> errorRow(GatedErrors errors) {
+    return List.of(
+        "errors",
+        percent(errors.knownBaseRate()),
+        percent(errors.knownRate()),
+        "",
+        "",
+        "",
+        "",
+        verdict(errors));
+  }
+
+  private static String verdict(GatedErrors errors) {
+    return switch (errors.verdict()) {
+      case PASS, IMPROVEMENT -> errors.verdict().label();
+      case INCONCLUSIVE -> errors.verdict().label() + ": error rate unknown";
+      case REGRESSION -> "TOO MANY: more than " + percent(errors.limit());
+    };
+  }
+
+  private static String verdict(GatedFigure figure) {
+    Optional<String> detectable =
+        figure
+            .visible()
+            .filter(change -> figure.verdict() == GateVerdict.INCONCLUSIVE)
+            .map(change -> "can detect " + roughPercent(change));
+    Optional<String> hint = figure.runsNeeded().map(GateCells::runsNeeded).or(() -> detectable);
+    return figure.verdict().label()
+        + ": "
+        + figure.reason()
+        + hint.map(text -> " (" + text + ")").orElse("");
+  }
+
+  private static String runsNeeded(RunsAdvice needed) {
+    if (needed.tooMany()) {
+      return "needs longer runs or less noise";
+    }
+    return "needs " + (needed.leastOnly() ? "at least " : "") + needed.perSide() + " runs";
+  }
+
+  private static String value(Metric metric, double value) {
+    return switch (metric.unit()) {
+      case OPS_PER_SEC -> Units.fixed(value, Decimals.forRate(value)) + "/s";
+      case NS ->
+          Units.fixed(value / Units.NS_PER_MS, Decimals.forMs(value / Units.NS_PER_MS)) + " ms";
+      case PERCENT -> Units.fixed(value, 1) + "%";
+      case COUNT -> Units.fixed(value, 0);
+    };
+  }
+
+  /** Uses more decimals if rounding would make the p-value look significant. */
+  private static String p(double p, double alpha) {
+    if (p < MIN_P) {
+      return "<0.001";
+    }
+    boolean looksSmaller = p > alpha && p < alpha + MIN_P / 2;
+    return String.format(Locale.ROOT, looksSmaller ? "%.6f" : "%.3f", p);
+  }
+
+  private static String percent(OptionalDouble share) {
+    return share.isPresent() ? percent(share.getAsDouble()) : "unknown";
+  }
+
+  /** Formats a fraction as a percentage with up to four decimals. */
+  static String percent(double share) {
+    String digits = String.format(Locale.ROOT, "%.4f", share * PERCENT);
+    return digits.replaceAll("0+$", "").replaceAll("\\.$", "") + "%";
+  }
+
+  /** Formats an estimate whose precision justifies only about two digits. */
+  static String roughPercent(double change) {
+    return String.format(Locale.ROOT, change < 0.1 ? "%.1f%%" : "%.0f%%", change * PERCENT);
+  }
+}

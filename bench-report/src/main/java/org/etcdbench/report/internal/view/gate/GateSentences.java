@@ -1,0 +1,211 @@
+package org.etcdbench.report.internal.view.gate;
+
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.gate.GateReport;
+import org.etcdbench.report.gate.GateVerdict;
+import org.etcdbench.report.gate.RunsAdvice;
+import org.etcdbench.report.gate.Tolerances;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.stats.RatioEstimate.Design;
+
+/** The sentences that state and explain a gate decision. */
+public final class GateSentences {
+  private GateSentences() {}
+
+  /** The decision line, such as {@code PASS: no regression in 6 metrics.} */
+  public static String decision(GateReport report) {
+    Block.Fact verdict = verdict(report);
+    return verdict.name() + ": " + verdict.value();
+  }
+
+  static Block.Fact verdict(GateReport report) {
+    String all = Units.count(report.figures().size(), "metric");
+    return switch (report.verdict()) {
+      case REGRESSION -> failed(report, all);
+      case INCONCLUSIVE -> new Block.Fact("INCONCLUSIVE", unknown(report, all) + ".");
+      case PASS, IMPROVEMENT -> new Block.Fact("PASS", "no regression in " + all + ".");
+    };
+  }
+
+  /** Too many errors are not called a regression, because the baseline may have had more. */
+  private static Block.Fact failed(GateReport report, String all) {
+    long worse = report.count(GateVerdict.REGRESSION);
+    long rows = report.rows(GateVerdict.REGRESSION);
+    String slower = worse + " of " + all + " got worse";
+    String errors = Units.count(rows, "test") + " had over " + errorLimit(report) + " errors";
+    if (worse == 0) {
+      return new Block.Fact("TOO MANY ERRORS", errors + "; " + slower + ".");
+    }
+    String confidence = samplesAreResults(report) ? " (99% confidence)" : " (95% confidence)";
+    return new Block.Fact(
+        "REGRESSION", slower + confidence + (rows == 0 ? "" : "; " + errors) + ".");
+  }
+
+  private static String unknown(GateReport report, String all) {
+    List<String> parts = new ArrayList<>();
+    int rows = (int) report.rows(GateVerdict.INCONCLUSIVE);
+    if (rows > 0) {
+      parts.add("the error rate of " + Units.count(rows, "test") + " is unknown");
+    }
+    int withheld = report.errors().stream().mapToInt(of -> of.row().withheld().size()).sum();
+    if (withheld > 0) {
+      parts.add(Units.count(withheld, "metric") + " could not be checked");
+    }
+    long figures = report.count(GateVerdict.INCONCLUSIVE);
+    parts.add(figures + " of " + all + " may be worse than the tolerance allows");
+    return String.join("; ", parts);
+  }
+
+  static String compared(GateReport report) {
+    List<String> all = report.baselines();
+    String since = all.size() == 1 ? "" : all.size() + " results since ";
+    return "Compared " + report.result() + " with " + since + all.get(0) + ".";
+  }
+
+  /** States the smallest detectable regression; empty if it is unknown or one was found. */
+  public static String detectable(GateReport report) {
+    if (report.verdict() == GateVerdict.REGRESSION) {
+      return "";
+    }
+    DoubleSummaryStatistics visible =
+        report.figures().stream()
+            .flatMap(figure -> figure.visible().stream())
+            .mapToDouble(change -> change)
+            .summaryStatistics();
+    if (visible.getCount() < report.figures().size() || visible.getCount() == 0) {
+      return report.advice().isPresent() ? "There is too little data to detect a regression." : "";
+    }
+    String min = GateCells.roughPercent(visible.getMin());
+    String max = GateCells.roughPercent(visible.getMax());
+    return "The smallest detectable regression is "
+        + (min.equals(max) ? max : min + " to " + max)
+        + ".";
+  }
+
+  /** Explains the full table and the rules behind its verdicts. */
+  static List<String> legend(GateReport report) {
+    List<String> notes = new ArrayList<>();
+    runsNote(report).ifPresent(notes::add);
+    if (report.figures().stream().anyMatch(figure -> figure.visible().isPresent())) {
+      notes.add(
+          "A regression counts as detectable if the gate has an 80% chance of finding it. Sizes are factors: 7% means latency x 1.07 or throughput / 1.07.");
+    }
+    double alpha = report.figures().isEmpty() ? 0 : report.figures().get(0).candidate().alpha();
+    notes.add(
+        "A metric is a regression if its p-value, adjusted for "
+            + Units.count(report.figures().size(), "metric")
+            + ", is at most "
+            + GateCells.percent(alpha)
+            + " and the change exceeds its tolerance ("
+            + tolerances(report)
+            + "). At most "
+            + errorLimit(report)
+            + " of requests may fail.");
+    notes.add(
+        samplesAreResults(report)
+            ? "Each result counts as one sample, regardless of its number of runs. The pairwise column compares this result with each earlier result and shows how often its value is larger or smaller."
+            : "The pairwise column compares each new run with each baseline run and shows how often the new value is larger or smaller.");
+    return notes;
+  }
+
+  /** Advice for a more conclusive result, and notes on skipped or throttled metrics. */
+  public static List<String> actions(GateReport report) {
+    List<String> notes = new ArrayList<>();
+    advice(report).ifPresent(notes::add);
+    notes.addAll(notChecked(report));
+    if (report.figures().stream().anyMatch(GateCells::throttled)) {
+      notes.add("Latencies marked * include pauses imposed by a CPU quota.");
+    }
+    return notes;
+  }
+
+  public static Optional<String> advice(GateReport report) {
+    return report.advice().map(advice -> RowWords.capitalized(advice) + ".");
+  }
+
+  /** The tests and metrics that were skipped, a sentence each. */
+  public static List<String> notChecked(GateReport report) {
+    List<String> notes = new ArrayList<>();
+    if (!report.notGated().isEmpty()) {
+      notes.add(
+          "Not checked (missing from the baseline): " + String.join(", ", report.notGated()) + ".");
+    }
+    for (Metric metric : report.rules().metrics()) {
+      long tests =
+          report.errors().stream().filter(of -> of.row().skipped().contains(metric)).count();
+      if (tests > 0) {
+        notes.add(
+            "Not checked (too few requests in a run): "
+                + metric.name()
+                + " of "
+                + Units.count(tests, "test")
+                + ". To check it, increase measurement.time.");
+      }
+      long withheld =
+          report.errors().stream().filter(of -> of.row().withheld().contains(metric)).count();
+      if (withheld > 0) {
+        notes.add(
+            "Not checked (distorted by load generator delays): "
+                + metric.name()
+                + " of "
+                + Units.count(withheld, "test")
+                + ". To check it, run on an idle machine.");
+      }
+    }
+    return notes;
+  }
+
+  /** Explains the run counts that verdicts suggest; empty if none does. */
+  private static Optional<String> runsNote(GateReport report) {
+    List<RunsAdvice> advice =
+        report.figures().stream().flatMap(figure -> figure.runsNeeded().stream()).toList();
+    List<String> parts = new ArrayList<>();
+    if (advice.stream().anyMatch(RunsAdvice::tooMany)) {
+      parts.add(
+          "Where more than "
+              + RunsAdvice.MOST
+              + " runs per side would be needed, use longer runs or a quieter machine.");
+    }
+    if (advice.stream().anyMatch(of -> !of.leastOnly() && !of.tooMany())) {
+      parts.add(
+          "The number of runs needed is per side, and gives an 80% chance of detecting a difference as large as the tolerance.");
+    }
+    if (advice.stream().anyMatch(RunsAdvice::leastOnly)) {
+      parts.add(
+          "\"At least\" means that run-to-run variation is unknown, and that no difference can be significant with fewer runs per side.");
+    }
+    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", parts));
+  }
+
+  private static String errorLimit(GateReport report) {
+    return GateCells.percent(report.rules().maxErrorRate());
+  }
+
+  private static String tolerances(GateReport report) {
+    GateCells cells = new GateCells(report);
+    return report.rules().metrics().stream()
+        .map(metric -> tolerance(metric, report.rules().tolerances(), cells))
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String tolerance(Metric metric, Tolerances tolerances, GateCells cells) {
+    return metric.name()
+        + " "
+        + GateCells.percent(tolerances.of(metric))
+        + (metric.better() == Metric.Better.HIGHER ? ": ratio below " : ": ratio above ")
+        + cells.ratio(tolerances.ratioLimit(metric));
+  }
+
+  /** Whether each result counts as one sample, rather than each run. */
+  public static boolean samplesAreResults(GateReport report) {
+    return report.figures().stream()
+        .anyMatch(figure -> figure.candidate().estimate().design() == Design.RESULTS);
+  }
+}

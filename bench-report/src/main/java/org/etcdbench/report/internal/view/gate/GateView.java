@@ -1,0 +1,124 @@
+package org.etcdbench.report.internal.view.gate;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.report.gate.GateRefusal;
+import org.etcdbench.report.gate.GateReport;
+import org.etcdbench.report.gate.GateVerdict;
+import org.etcdbench.report.gate.GatedErrors;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.internal.doc.Tone;
+
+/** A gate decision. The document has no title, because scripts read the verdict in line one. */
+public final class GateView {
+  private static final int MAX_SUMMARY_TESTS = 8;
+
+  private static final List<Head> HEADS =
+      List.of(
+          Head.text("metric"),
+          Head.figures("baseline"),
+          Head.figures("now"),
+          Head.figures("ratio"),
+          Head.figures("95% CI"),
+          Head.figures("pairwise"),
+          Head.figures("p"),
+          Head.text("verdict"));
+  private static final List<Integer> ALL_COLUMNS =
+      IntStream.range(0, HEADS.size()).boxed().toList();
+  private static final List<Integer> SUMMARY_COLUMNS = List.of(0, 1, 2, 3, 7);
+
+  private record Check(GateVerdict verdict, List<String> cells) {
+    boolean failed() {
+      return verdict == GateVerdict.REGRESSION;
+    }
+
+    boolean needsAttention() {
+      return failed() || verdict == GateVerdict.INCONCLUSIVE;
+    }
+  }
+
+  private record Test(String label, List<Check> checks) {}
+
+  private GateView() {}
+
+  public static Document of(GateReport report) {
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(new Block.Facts(List.of(GateSentences.verdict(report))));
+    blocks.add(new Block.Prose(GateSentences.compared(report)));
+    blocks.add(new Block.Prose(GateSentences.detectable(report)));
+    blocks.add(
+        new Block.Fitted(
+            List.of(table(tests(report, check -> true), ALL_COLUMNS)),
+            MAX_SUMMARY_TESTS,
+            variant -> problems(report, MAX_SUMMARY_TESTS - variant)));
+    GateSentences.actions(report).forEach(action -> blocks.add(new Block.Prose(action)));
+    List<Block> legend = List.of(new Block.Items(GateSentences.legend(report)));
+    return Document.of("", blocks).plus(() -> List.of(new Section("method", "Method", "", legend)));
+  }
+
+  public static Document of(GateRefusal refusal) {
+    Block verdict = new Block.Facts(List.of(new Block.Fact("NOT DECIDED", refusal.what())));
+    return Document.of("", List.of(verdict, new Block.Items(refusal.reasons())));
+  }
+
+  /** A short table of the metrics that did not pass, regressions first; empty if all passed. */
+  public static List<Block> problems(GateReport report) {
+    return problems(report, MAX_SUMMARY_TESTS);
+  }
+
+  private static List<Block> problems(GateReport report, int maxTests) {
+    List<Test> tests = tests(report, Check::needsAttention);
+    if (tests.isEmpty()) {
+      return List.of();
+    }
+    tests.sort(Comparator.comparing(test -> test.checks().stream().noneMatch(Check::failed)));
+    int omitted = tests.size() - maxTests;
+    return List.of(
+        table(tests.stream().limit(maxTests).toList(), SUMMARY_COLUMNS),
+        new Block.Prose(omitted > 0 ? Block.Fitted.omitted(omitted, "test") : ""));
+  }
+
+  private static List<Test> tests(GateReport report, Predicate<Check> shown) {
+    GateCells cells = new GateCells(report);
+    List<Test> tests = new ArrayList<>();
+    for (GatedErrors errors : report.errors()) {
+      Stream<Check> metrics =
+          report.figures().stream()
+              .filter(figure -> figure.candidate().row().equals(errors.row()))
+              .map(figure -> new Check(figure.verdict(), cells.row(figure)));
+      Check errorRate = new Check(errors.verdict(), GateCells.errorRow(errors));
+      List<Check> checks = Stream.concat(metrics, Stream.of(errorRate)).filter(shown).toList();
+      if (!checks.isEmpty()) {
+        tests.add(new Test(errors.row().label(), checks));
+      }
+    }
+    return tests;
+  }
+
+  private static Table table(List<Test> tests, List<Integer> columns) {
+    List<Table.Body> bodies = new ArrayList<>();
+    for (Test test : tests) {
+      List<Table.Line> lines = test.checks().stream().map(check -> line(check, columns)).toList();
+      bodies.add(new Table.Body(test.label(), lines));
+    }
+    return new Table("", "", columns.stream().map(HEADS::get).toList(), bodies);
+  }
+
+  private static Table.Line line(Check check, List<Integer> columns) {
+    Tone tone = check.failed() ? Tone.BAD : Tone.NEUTRAL;
+    return new Table.Line(
+        false,
+        columns.stream()
+            .map(column -> (column == 0 ? "  " : "") + check.cells().get(column))
+            .map(text -> new Table.Cell(text, "", tone))
+            .toList());
+  }
+}
