@@ -84,7 +84,7 @@ class TrendCommandTest {
     nights(20, 800);
 
     assertThat(trend().endsWith(ExitCode.OK).out())
-        .contains("WORSE          Since 2026-01-18, writes to the leader with 1 client are worse")
+        .contains("WORSE         Since 2026-01-18, writes to the leader with 1 client are worse")
         .contains("20 results of quick, 2026-01-01 to 2026-01-20");
     trend("--fail-on-regression").endsWith(ExitCode.REGRESSION);
     trend("--fail-on-regression", "--metrics", "latency.p50").endsWith(ExitCode.OK);

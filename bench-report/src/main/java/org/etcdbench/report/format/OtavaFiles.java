@@ -80,7 +80,8 @@ public final class OtavaFiles {
     for (int i = 0; i < columns.size(); i++) {
       Double value = values.get(i).get(result.id());
       if (value != null) {
-        line.add(Units.fixed(TrendValue.scaled(columns.get(i).metric(), value), DIGITS));
+        boolean time = columns.get(i).metric().unit() == Metric.Unit.NS;
+        line.add(Units.fixed(time ? value / Units.NS_PER_MS : value, DIGITS));
       }
     }
     if (line.size() == 1 + ATTRIBUTES.size() + columns.size()) {
@@ -124,7 +125,7 @@ public final class OtavaFiles {
   }
 
   private static String name(TrendSeries series) {
-    String unit = TrendValue.unit(series.metric()).equals("ms") ? "_ms" : "";
+    String unit = series.metric().unit() == Metric.Unit.NS ? "_ms" : "";
     String metric = series.metric().name().replace(".", "_").replace("p99_9", "p999");
     return series.scenario().id() + "_" + metric + unit;
   }

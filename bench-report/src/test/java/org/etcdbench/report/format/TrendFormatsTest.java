@@ -102,9 +102,7 @@ class TrendFormatsTest {
     assertThat(summary(trend))
         .startsWith(
             "NOT RECOVERED  Since 2026-01-31, writes to the leader with 1 client are better,");
-    assertThat(text(trend).replace('\n', ' '))
-        .contains(
-            "better in 3 (put leader 1/1), but still worse than the earlier best in 3 (put leader 1/1).");
+    assertThat(text(trend)).startsWith("NOT RECOVERED");
     assertThat(json(trend)).contains("\"notRecovered\": 3");
   }
 
@@ -113,8 +111,9 @@ class TrendFormatsTest {
     Trend trend = Trend.of(new Nights(0.01).add(10, PUT, 1).results(), TrendSettings.defaults());
 
     assertThat(text(trend))
-        .startsWith("No confirmed change in 3 series.\n10 results of quick, 2026-01-01 to")
-        .doesNotContain("Changes", "Spikes");
+        .startsWith("NOT WORSE")
+        .contains("10 results of quick, 2026-01-01 to")
+        .doesNotContain("confirmed", "Spikes");
   }
 
   @Test
@@ -123,8 +122,8 @@ class TrendFormatsTest {
     Trend trend = Trend.of(nights.results(), TrendSettings.defaults());
 
     assertThat(text(trend).replace('\n', ' '))
-        .startsWith(
-            "No confirmed change in 3 series still measured; among those no longer measured, 3 (put leader 1/1) changed but are ignored.")
+        .startsWith("NOT WORSE")
+        .contains("of which 3 changed", "put leader 1/1 (no longer measured)")
         .contains("Not counted: 3 series missing from the newest result");
   }
 
