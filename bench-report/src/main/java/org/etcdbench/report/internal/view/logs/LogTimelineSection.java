@@ -1,10 +1,13 @@
-package org.etcdbench.report.html;
+package org.etcdbench.report.internal.view.logs;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -23,11 +26,9 @@ import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.summary.LogAnswer;
-import org.etcdbench.report.table.PlainTable;
 
-/** The timeline of an analysis of logs, as a chart and as a table. */
-final class LogTimelinePart {
-  private static final double MIB = 1 << 20;
+/** The timeline of a log analysis, as a chart and as a table. */
+final class LogTimelineSection {
 
   /** More marks of one kind would hide the lines; the table has them all. */
   private static final int MAX_MARKS = 40;
@@ -49,7 +50,7 @@ final class LogTimelinePart {
   private final long startSec;
   private final long steps;
 
-  private LogTimelinePart(LogTimeline timeline) {
+  private LogTimelineSection(LogTimeline timeline) {
     this.timeline = timeline;
     this.stepSec = timeline.step().toSeconds();
     this.startSec = timeline.first().getEpochSecond() / stepSec * stepSec;
@@ -57,16 +58,20 @@ final class LogTimelinePart {
   }
 
   static Section of(LogTimeline timeline) {
-    LogTimelinePart part = new LogTimelinePart(timeline);
+    LogTimelineSection part = new LogTimelineSection(timeline);
     return new Section(
         "timeline",
         "Timeline",
         "All members, in intervals of "
             + Durations.format(timeline.step())
             + ". Zero means that nothing slow was logged.",
-        List.of(
-            new Block.Plots(List.of(new Figure(part.chart(), "log-timeline"))),
-            new Block.Folded("As a table", List.of(part.table()))));
+        List.of(new Block.Graphic(part::blocks, List.of())));
+  }
+
+  private List<Block> blocks() {
+    return List.of(
+        new Block.Plots(List.of(new Figure(chart(), "log-timeline"))),
+        new Block.Folded("As a table", List.of(table())));
   }
 
   private TimeChart chart() {
@@ -89,13 +94,13 @@ final class LogTimelinePart {
             occurred.isEmpty() ? times.subList(1, 2) : occurred,
             List.of(),
             List.of()));
-    if (timeline.intervals().stream().anyMatch(one -> one.bytes() >= MIB)) {
+    if (timeline.intervals().stream().anyMatch(one -> one.bytes() >= Units.BYTES_PER_MIB)) {
       panels.add(
           new TimeChart.Panel(
               "size of slow requests",
               Unit.MIB,
               false,
-              List.of(line("total size", one -> one.bytes() / MIB)),
+              List.of(line("total size", one -> one.bytes() / Units.BYTES_PER_MIB)),
               List.of(),
               List.of()));
     }
@@ -118,10 +123,9 @@ final class LogTimelinePart {
   }
 
   private String clock(long sec) {
-    String time = LogAnswer.time(Instant.ofEpochSecond(sec));
-    return steps * stepSec < Duration.ofDays(1).toSeconds()
-        ? time.substring(time.indexOf(' ') + 1)
-        : time.substring(0, time.lastIndexOf(':'));
+    boolean withinDay = steps * stepSec < Duration.ofDays(1).toSeconds();
+    return DateTimeFormatter.ofPattern(withinDay ? "HH:mm:ss" : "yyyy-MM-dd HH:mm", Locale.ROOT)
+        .format(Instant.ofEpochSecond(sec).atOffset(ZoneOffset.UTC));
   }
 
   private TimeChart.Line line(String label, ToDoubleFunction<Interval> value) {
@@ -175,15 +179,14 @@ final class LogTimelinePart {
             .filter(kind -> timeline.intervals().stream().anyMatch(one -> one.count(kind) > 0))
             .toList();
     return Table.of(
-        new PlainTable(
-            "Intervals with events",
-            "The chart marks at most " + MAX_MARKS + " intervals for each kind of event.",
-            Stream.concat(
-                    Stream.of("from (UTC)", "longest expensive", "longest other", "longest sync"),
-                    kinds.stream().map(kind -> kind.noun(2)))
-                .toList(),
-            1,
-            timeline.intervals().stream().map(one -> row(one, kinds)).toList()));
+        "Intervals with events",
+        "The chart marks at most " + MAX_MARKS + " intervals for each kind of event.",
+        Stream.concat(
+                Stream.of("from (UTC)", "longest expensive", "longest other", "longest sync"),
+                kinds.stream().map(kind -> kind.noun(2)))
+            .toList(),
+        1,
+        timeline.intervals().stream().map(one -> row(one, kinds)).toList());
   }
 
   private static List<String> row(Interval interval, List<LogCount> kinds) {

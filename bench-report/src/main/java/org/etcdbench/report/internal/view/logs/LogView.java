@@ -1,0 +1,139 @@
+package org.etcdbench.report.internal.view.logs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.log.LogAnalysis;
+import org.etcdbench.core.result.log.LogTimeline;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.format.terminal.Wrap;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.summary.LogAnswer;
+import org.etcdbench.report.summary.LogAnswer.Diagnosis;
+import org.etcdbench.report.summary.LogTables;
+import org.etcdbench.report.table.PlainTable;
+
+/** The diagnosis, timeline and tables of a log analysis. */
+public final class LogView {
+  private static final int SUMMARY_ROWS = 3;
+  private static final int SUMMARY_CAUSES = 3;
+  private static final int SUMMARY_WIDTH = 78;
+
+  private final LogAnalysis logs;
+  private final LogAnswer answer;
+
+  private LogView(LogAnalysis logs) {
+    this.logs = logs;
+    this.answer = LogAnswer.of(logs);
+  }
+
+  public static Document of(LogAnalysis logs) {
+    LogView view = new LogView(logs);
+    Block full = new Block.Graphic(view::firstScreen, view.diagnosis(false));
+    return Document.of("", List.of(new Block.Fitted(List.of(full), 1, variant -> view.brief())))
+        .plus(view::sections);
+  }
+
+  private List<Block> firstScreen() {
+    boolean found = !answer.diagnoses().isEmpty();
+    Tone tone = found || !logs.otherWarnings().isEmpty() ? Tone.WARN : Tone.NEUTRAL;
+    String status = found ? "PROBLEMS FOUND" : "NO CAUSE FOUND";
+    return List.of(
+        Block.Answer.of(tone, status, List.of(answer.headline()), ""),
+        new Block.Facts(facts(false)));
+  }
+
+  private List<Block> diagnosis(boolean brief) {
+    List<Block.Note> notes =
+        facts(brief).stream()
+            .map(fact -> new Block.Note(Tone.NEUTRAL, fact.name(), "", fact.value(), ""))
+            .toList();
+    return List.of(new Block.Prose(answer.headline()), new Block.Notes(notes));
+  }
+
+  /** The full report only names the lesser causes here, because they have their own section. */
+  private List<Block.Fact> facts(boolean brief) {
+    List<Diagnosis> causes = answer.diagnoses();
+    List<Block.Fact> facts = new ArrayList<>();
+    if (!causes.isEmpty()) {
+      facts.add(new Block.Fact("Evidence", causes.get(0).evidence()));
+      facts.add(new Block.Fact("Advice", causes.get(0).advice()));
+    }
+    int shown = brief ? Math.min(SUMMARY_CAUSES, causes.size()) : causes.size();
+    for (int i = 1; i < shown; i++) {
+      String title = RowWords.capitalized(causes.get(i).title()) + ".";
+      facts.add(new Block.Fact("Also", brief ? title + " " + causes.get(i).evidence() : title));
+    }
+    if (shown < causes.size()) {
+      facts.add(new Block.Fact("Also", Block.Fitted.omitted(causes.size() - shown, "cause")));
+    }
+    facts.add(new Block.Fact("Events", answer.counts()));
+    facts.add(new Block.Fact("Read", String.join(" ", answer.coverage())));
+    return facts;
+  }
+
+  private List<Block> brief() {
+    List<Block> blocks = new ArrayList<>(diagnosis(true));
+    LogTables.rankings(logs, SUMMARY_ROWS).forEach(table -> blocks.add(compact(table)));
+    if (answer.diagnoses().isEmpty()
+        || logs.otherWarnings().stream().anyMatch(LogAnalysis.Warning::error)) {
+      LogTables.warnings(logs, SUMMARY_ROWS).forEach(table -> blocks.add(compact(table)));
+    }
+    return blocks;
+  }
+
+  /** Saves lines by using the title as the first heading and truncating the first column. */
+  private static Table compact(PlainTable table) {
+    int others = table.headings().stream().skip(1).mapToInt(text -> text.length() + 2).sum();
+    List<List<String>> rows =
+        table.rows().stream()
+            .map(row -> withFirst(Wrap.shorten(row.get(0), SUMMARY_WIDTH - others), row))
+            .toList();
+    return Table.of("", "", withFirst(table.title(), table.headings()), table.textColumns(), rows);
+  }
+
+  private static List<String> withFirst(String first, List<String> cells) {
+    return Stream.concat(Stream.of(first), cells.stream().skip(1)).toList();
+  }
+
+  private List<Section> sections() {
+    List<Section> sections = new ArrayList<>();
+    LogTimeline timeline = logs.timeline();
+    if (timeline != null && !timeline.intervals().isEmpty()) {
+      sections.add(LogTimelineSection.of(timeline).opened());
+    }
+    sections.add(
+        new Section(
+            "requests",
+            "Slow requests",
+            "Only requests over 300 ms name their client.",
+            true,
+            Table.all(LogTables.rankings(logs, Integer.MAX_VALUE))));
+    sections.add(
+        new Section(
+            "causes",
+            "Other causes",
+            "Ordered by how long they affected a member.",
+            answer.diagnoses().stream().skip(1).map(LogView::cause).toList()));
+    List<Block> details = new ArrayList<>(Table.all(LogTables.details(logs)));
+    details.addAll(Table.all(LogTables.warnings(logs, Integer.MAX_VALUE)));
+    sections.add(
+        new Section(
+            "details",
+            "Details",
+            "The slowest requests, the members and other warnings.",
+            details));
+    sections.removeIf(section -> section.blocks().isEmpty());
+    return sections;
+  }
+
+  private static Block cause(Diagnosis cause) {
+    return new Block.Group(
+        RowWords.capitalized(cause.title()),
+        List.of(new Block.Prose(cause.evidence()), new Block.Prose(cause.advice())));
+  }
+}
