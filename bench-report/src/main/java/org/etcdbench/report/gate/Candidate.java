@@ -40,12 +40,12 @@ public record Candidate(
   }
 
   /** The ratio to the baseline, oriented so that above 1 is worse for every metric. */
-  double badness() {
+  double degradation() {
     return inverted() ? 1 / estimate.ratio() : estimate.ratio();
   }
 
   /** The worse bound of the oriented ratio's interval; infinite without an interval. */
-  double worstBadness() {
+  double maxDegradation() {
     return estimate
         .interval95()
         .map(interval -> inverted() ? 1 / interval.low() : interval.high())
@@ -84,7 +84,7 @@ public record Candidate(
   }
 
   /** The smallest p-value that these run counts allow, reached when the sides do not overlap. */
-  double leastP() {
+  double minPValue() {
     double choices = 1;
     for (int i = 1; i <= runs(); i++) {
       choices = choices * (baseRuns() + i) / i;

@@ -17,24 +17,24 @@ record Decision(GateVerdict verdict, String reason) {
    */
   static Decision on(Candidate candidate, double p, String unknown) {
     double limit = 1 + candidate.tolerance();
-    double badness = candidate.badness();
-    boolean noChance = p <= candidate.alpha();
-    if (noChance && badness > limit) {
+    double degradation = candidate.degradation();
+    boolean significant = p <= candidate.alpha();
+    if (significant && degradation > limit) {
       return new Decision(GateVerdict.REGRESSION, "worse");
     }
-    if (noChance && badness < 1 / limit) {
+    if (significant && degradation < 1 / limit) {
       return new Decision(GateVerdict.IMPROVEMENT, "better");
     }
     if (candidate.same()) {
       return new Decision(GateVerdict.PASS, "the same");
     }
-    if (candidate.worstBadness() <= limit) {
+    if (candidate.maxDegradation() <= limit) {
       return new Decision(GateVerdict.PASS, "not worse");
     }
     if (candidate.estimate().interval95().isEmpty()) {
       return new Decision(GateVerdict.INCONCLUSIVE, unknown);
     }
-    boolean worse = noChance && badness > 1;
+    boolean worse = significant && degradation > 1;
     return new Decision(
         GateVerdict.INCONCLUSIVE, worse ? "worse, may exceed the tolerance" : "may be worse");
   }

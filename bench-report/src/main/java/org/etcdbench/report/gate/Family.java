@@ -42,7 +42,7 @@ public final class Family {
 
   /** The minimum detectable change; null if there are too few runs or their variance is unknown. */
   private @Nullable Double visible(Candidate candidate) {
-    boolean none = candidate.leastP() * groups() > GateRules.ALPHA;
+    boolean none = candidate.minPValue() * groups() > GateRules.ALPHA;
     return none || Double.isNaN(candidate.cv())
         ? null
         : RunsNeeded.visibleChange(
@@ -71,8 +71,8 @@ public final class Family {
   /** Advice for when a metric has too few runs to ever reach significance; otherwise empty. */
   public Optional<String> hopeless() {
     return candidates.stream()
-        .max(Comparator.comparingDouble(Candidate::leastP))
-        .filter(worst -> worst.leastP() * groups() > GateRules.ALPHA)
+        .max(Comparator.comparingDouble(Candidate::minPValue))
+        .filter(worst -> worst.minPValue() * groups() > GateRules.ALPHA)
         .map(this::hopeless);
   }
 
@@ -93,11 +93,11 @@ public final class Family {
         + ", no difference can be statistically significant: measure at least "
         + needed
         + " runs per side"
-        + lacking(base, runs, needed);
+        + shortSides(base, runs, needed);
   }
 
   /** Names the sides with too few runs; empty if both have the same number. */
-  private static String lacking(int base, int runs, int needed) {
+  private static String shortSides(int base, int runs, int needed) {
     if (base == runs) {
       return "";
     }

@@ -56,7 +56,7 @@ public final class Gate {
             .filter(
                 group ->
                     group.rows().stream()
-                        .allMatch(row -> lacks(group.label(), row.result()).isEmpty()))
+                        .allMatch(row -> problems(group.label(), row.result()).isEmpty()))
             .toList();
     return usable.isEmpty()
         ? Optional.empty()
@@ -85,7 +85,7 @@ public final class Gate {
       if (own.isEmpty()) {
         reasons.add(group.label() + ": in the baseline but not in this result");
       }
-      own.forEach(row -> reasons.addAll(lacks(group.label(), row.result())));
+      own.forEach(row -> reasons.addAll(problems(group.label(), row.result())));
     }
     if (comparison.groups().isEmpty()) {
       reasons.add("nothing was measured");
@@ -104,8 +104,8 @@ public final class Gate {
       of(group, 0)
           .forEach(
               row ->
-                  lacks(group.label(), row.result())
-                      .forEach(lack -> reasons.add("baseline test " + lack)));
+                  problems(group.label(), row.result())
+                      .forEach(problem -> reasons.add("baseline test " + problem)));
     }
     if (shared.groups().isEmpty()) {
       reasons.add("the baseline " + baseline.id() + " has none of these tests");
@@ -130,14 +130,14 @@ public final class Gate {
     return group.rows().stream().filter(row -> row.source() == source).toList();
   }
 
-  private List<String> lacks(String label, ScenarioResult row) {
+  private List<String> problems(String label, ScenarioResult row) {
     if (!row.verdict().valid()) {
       return List.of(label + ": " + row.verdict().label());
     }
     if (!row.measuredAnything()) {
       return List.of(label + ": nothing was measured");
     }
-    List<String> lacks = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
     // a test that lacks a percentile can still be judged by its other metrics
     List<Metric> supported =
         rules.metrics().stream()
@@ -149,13 +149,14 @@ public final class Gate {
           metric.supportedOverRuns(row).stream()
               .allMatch(score -> score > 0 && Double.isFinite(score));
       if (metric.withheldBy(row.verdict())) {
-        lacks.add(label + ": " + metric.name() + " is withheld because of load generator delays");
+        problems.add(
+            label + ": " + metric.name() + " is withheld because of load generator delays");
       } else if (!known) {
-        lacks.add(
+        problems.add(
             label + ": a run has no " + metric.name() + ", or too few requests to compute it");
       }
     }
-    return lacks;
+    return problems;
   }
 
   /** Judges the result. {@link #invalid} and {@link #invalidBaseline} must both be empty. */

@@ -35,7 +35,7 @@ public final class ResultGate {
   private final GateRules rules;
   private final StartSpreads spreads;
   private final List<Gate> pairs;
-  private final NewLevels levels;
+  private final LatestChanges levels;
 
   /**
    * Creates a gate for the matching rows.
@@ -55,7 +55,7 @@ public final class ResultGate {
     this.rules = rules;
     this.spreads = spreads;
     this.pairs = baseline.results().stream().map(of -> new Gate(of, result, rules, rows)).toList();
-    this.levels = new NewLevels(baseline.history(), result, rules.metrics());
+    this.levels = new LatestChanges(baseline.history(), result, rules.metrics());
   }
 
   /** A message if a valid result lacks baseline tests because its profile differs; else empty. */
@@ -97,11 +97,11 @@ public final class ResultGate {
    * on purpose.
    */
   public List<String> mismatches() {
-    return tookTurns() ? List.of() : differences();
+    return interleaved() ? List.of() : differences();
   }
 
-  private boolean tookTurns() {
-    return baseline.results().size() == 1 && TookTurns.of(baseline.newest(), result);
+  private boolean interleaved() {
+    return baseline.results().size() == 1 && InterleavingCheck.of(baseline.newest(), result);
   }
 
   private List<String> differences() {
@@ -112,7 +112,7 @@ public final class ResultGate {
 
   /** Differences from the newest baseline result that do not prevent a comparison. */
   public List<String> notes() {
-    List<String> notes = new ArrayList<>(tookTurns() ? differences() : List.of());
+    List<String> notes = new ArrayList<>(interleaved() ? differences() : List.of());
     notes.addAll(newest().comparability().notes());
     return notes;
   }
@@ -140,7 +140,7 @@ public final class ResultGate {
 
   /** Judges the result. {@link #invalid} and {@link #invalidBaseline} must both be empty. */
   public GateReport judge() {
-    if (tookTurns()) {
+    if (interleaved()) {
       return newest().judge();
     }
     List<Figure> figures = new ArrayList<>();

@@ -32,7 +32,7 @@ public record StartSpreads(OptionalDouble usual, Map<String, Double> byMetric) {
    * @throws IllegalArgumentException if a value is malformed, zero or duplicated
    */
   public static StartSpreads parse(List<String> texts) {
-    Shares shares = Shares.parse(texts, "spreads");
+    MetricPercentages shares = MetricPercentages.parse(texts, "spreads");
     return new StartSpreads(shares.usual(), shares.byMetric());
   }
 

@@ -13,7 +13,7 @@ import org.etcdbench.report.metric.Metric;
 public record Tolerances(double usual, Map<String, Double> byMetric) {
   public static final double DEFAULT = 0.05;
 
-  private static final double MOST = 10;
+  private static final double MAX = 10;
   private static final double PERCENT = 100;
 
   public Tolerances {
@@ -23,7 +23,7 @@ public record Tolerances(double usual, Map<String, Double> byMetric) {
   }
 
   private static void check(double share) {
-    if (!(share > 0 && share <= MOST)) {
+    if (!(share > 0 && share <= MAX)) {
       throw new IllegalArgumentException(
           "a tolerance must be > 0% and <= 1000%, got: " + share * PERCENT + "%");
     }
@@ -35,7 +35,7 @@ public record Tolerances(double usual, Map<String, Double> byMetric) {
    * @throws IllegalArgumentException if a value is malformed, out of range or duplicated
    */
   public static Tolerances parse(List<String> texts) {
-    Shares shares = Shares.parse(texts, "tolerances");
+    MetricPercentages shares = MetricPercentages.parse(texts, "tolerances");
     return new Tolerances(shares.usual().orElse(DEFAULT), shares.byMetric());
   }
 

@@ -29,25 +29,26 @@ public final class OperatorTables {
         MEMBERS,
         List.of(
             Field.of("ENDPOINT", "endpoint", MemberStatus::endpoint),
-            said("ID", "id", MemberStatus::id),
-            said("VERSION", "version", MemberStatus::version),
-            size("DB SIZE", "dbSizeBytes", ifSaid(MemberStatus::dbSizeBytes)),
-            size("DB SIZE IN USE", "dbSizeInUseBytes", ifSaid(MemberStatus::dbSizeInUseBytes)),
-            said("IS LEADER", "leader", MemberStatus::leader),
-            said("IS LEARNER", "learner", MemberStatus::learner),
-            said("RAFT TERM", "raftTerm", MemberStatus::raftTerm),
-            said("RAFT INDEX", "raftIndex", MemberStatus::raftIndex),
-            said("RAFT APPLIED INDEX", "raftAppliedIndex", MemberStatus::raftAppliedIndex),
+            statusField("ID", "id", MemberStatus::id),
+            statusField("VERSION", "version", MemberStatus::version),
+            size("DB SIZE", "dbSizeBytes", ifResponded(MemberStatus::dbSizeBytes)),
+            size("DB SIZE IN USE", "dbSizeInUseBytes", ifResponded(MemberStatus::dbSizeInUseBytes)),
+            statusField("IS LEADER", "leader", MemberStatus::leader),
+            statusField("IS LEARNER", "learner", MemberStatus::learner),
+            statusField("RAFT TERM", "raftTerm", MemberStatus::raftTerm),
+            statusField("RAFT INDEX", "raftIndex", MemberStatus::raftIndex),
+            statusField("RAFT APPLIED INDEX", "raftAppliedIndex", MemberStatus::raftAppliedIndex),
             texts("ERRORS", "errors", MemberStatus::errors, ", ")),
         statuses);
   }
 
-  private static Field<MemberStatus> said(
+  private static Field<MemberStatus> statusField(
       String header, String name, Function<MemberStatus, Object> value) {
-    return Field.of(header, name, ifSaid(value));
+    return Field.of(header, name, ifResponded(value));
   }
 
-  private static <V> Function<MemberStatus, @Nullable V> ifSaid(Function<MemberStatus, V> value) {
+  private static <V> Function<MemberStatus, @Nullable V> ifResponded(
+      Function<MemberStatus, V> value) {
     return status -> status.answered() ? value.apply(status) : null;
   }
 

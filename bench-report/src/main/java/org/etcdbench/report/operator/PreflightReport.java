@@ -24,7 +24,7 @@ public record PreflightReport(List<Check> checks) {
 
   private static final int COLUMNS = 120;
   private static final int FOUND = 3;
-  private static final List<Integer> WIDEST = List.of(14, 17, 7, 0, 20, 26);
+  private static final List<Integer> MAX_WIDTHS = List.of(14, 17, 7, 0, 20, 26);
 
   public PreflightReport {
     checks = List.copyOf(checks);
@@ -72,7 +72,7 @@ public record PreflightReport(List<Check> checks) {
         checks.stream()
             .map(check -> FIELDS.stream().map(field -> field.text().apply(check)).toList())
             .toList();
-    new WrappedTable(FIELDS.stream().map(Field::header).toList(), WIDEST, FOUND, COLUMNS, rows)
+    new WrappedTable(FIELDS.stream().map(Field::header).toList(), MAX_WIDTHS, FOUND, COLUMNS, rows)
         .write(out);
   }
 

@@ -121,10 +121,11 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
                       group.rows().stream()
                           .allMatch(
                               row ->
-                                  MeasuredWrites.mostTelling(Stream.of(row.result())).isPresent()))
+                                  MeasuredWrites.mostRepresentative(Stream.of(row.result()))
+                                      .isPresent()))
               .min(
                   Comparator.comparing(
-                      group -> group.rows().get(0).result(), MeasuredWrites.mostTellingFirst()))
+                      group -> group.rows().get(0).result(), MeasuredWrites.representativeFirst()))
               .map(Explanation::betweenResults)
               .orElse(List.of()));
     }
@@ -140,7 +141,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
                         .sorted(Comparator.comparingInt(row -> row.scenario().members()))
                         .toList())
             .filter(rows -> MeasuredWrites.isPlainWrite(rows.get(0)))
-            .sorted(Comparator.comparing(rows -> rows.get(0), MeasuredWrites.mostTellingFirst()))
+            .sorted(Comparator.comparing(rows -> rows.get(0), MeasuredWrites.representativeFirst()))
             .toList();
     List<Size> sizes =
         groups.stream()

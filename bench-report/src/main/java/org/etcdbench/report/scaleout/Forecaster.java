@@ -41,7 +41,7 @@ public final class Forecaster {
   /** The observed relative error in the model's leader CPU cost per follower. */
   private static final double FOLLOWER_COST_ERROR = 0.6;
 
-  private static final int FEWEST_RUNS_FOR_INTERVAL = 3;
+  private static final int MIN_RUNS_FOR_INTERVAL = 3;
 
   private final BenchResult result;
   private final List<Integer> sizes;
@@ -62,10 +62,10 @@ public final class Forecaster {
             .toList();
     this.tests =
         rows.stream()
-            .sorted(MeasuredWrites.mostTellingFirst())
+            .sorted(MeasuredWrites.representativeFirst())
             .flatMap(row -> MeasuredWrites.of(row).stream())
             .toList();
-    this.unthrottled = MeasuredWrites.mostTelling(rows.stream());
+    this.unthrottled = MeasuredWrites.mostRepresentative(rows.stream());
     if (tests.isEmpty()) {
       throw new IllegalArgumentException(
           "cannot predict from " + result.id() + ": " + obstacle(rows));
@@ -291,7 +291,7 @@ public final class Forecaster {
   private static Forecast.Range range(double value, double[] ofRuns, double logError) {
     // the t interval of two runs is 13 standard errors wide, so their own distance stands in for it
     double runs =
-        ofRuns.length < FEWEST_RUNS_FOR_INTERVAL
+        ofRuns.length < MIN_RUNS_FOR_INTERVAL
             ? Math.abs(Math.log(ofRuns[0] / ofRuns[ofRuns.length - 1]))
             : LogEstimate.of(ofRuns)
                 .map(estimate -> estimate.interval95(value))
@@ -319,11 +319,9 @@ public final class Forecaster {
                 "The result has no round-trip times, so the current members are assumed to be close together.");
           }
         });
-    if (tests.stream().anyMatch(test -> test.runs().size() < FEWEST_RUNS_FOR_INTERVAL)) {
+    if (tests.stream().anyMatch(test -> test.runs().size() < MIN_RUNS_FOR_INTERVAL)) {
       remarks.add(
-          "With fewer than "
-              + FEWEST_RUNS_FOR_INTERVAL
-              + " runs, the intervals may be too narrow.");
+          "With fewer than " + MIN_RUNS_FOR_INTERVAL + " runs, the intervals may be too narrow.");
     }
     linkRemark(predicted, largest).ifPresent(remarks::add);
     if (MeasuredWrites.sharesMachine(tests.get(0).runs().get(0))) {

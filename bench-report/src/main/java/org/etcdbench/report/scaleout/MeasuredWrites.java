@@ -28,7 +28,7 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
   static final double LEADER_SHARE_PER_FOLLOWER = 0.25;
 
   /** Caps the CPU time per write. Any excess is due to other work, such as reads and watches. */
-  private static final double MOST_FOLLOWER_CPU_MS = 1;
+  private static final double MAX_FOLLOWER_CPU_MS = 1;
 
   public MeasuredWrites {
     runs = List.copyOf(runs);
@@ -59,7 +59,7 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
   }
 
   /** Orders writes to the leader first, then by ascending load, since light loads queue least. */
-  static Comparator<ScenarioResult> mostTellingFirst() {
+  static Comparator<ScenarioResult> representativeFirst() {
     return Comparator.<ScenarioResult, Boolean>comparing(
             row -> !row.scenario().target().equals(Target.LEADER))
         .thenComparingDouble(row -> row.clients().orElse(1))
@@ -67,9 +67,9 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
   }
 
   /** The unthrottled write test that best reflects member timings; empty if there is none. */
-  static Optional<MeasuredWrites> mostTelling(Stream<ScenarioResult> rows) {
+  static Optional<MeasuredWrites> mostRepresentative(Stream<ScenarioResult> rows) {
     return rows.filter(MeasuredWrites::isPlainWrite)
-        .sorted(mostTellingFirst())
+        .sorted(representativeFirst())
         .flatMap(row -> of(row).stream())
         .filter(test -> !test.throttled())
         .findFirst();
@@ -108,7 +108,7 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
             .flatMapToDouble(member -> run.cpuMsPerWrite(member).stream())
             .sorted()
             .toArray();
-    return sorted.length == 0 ? 0 : Math.min(MOST_FOLLOWER_CPU_MS, sorted[sorted.length / 2]);
+    return sorted.length == 0 ? 0 : Math.min(MAX_FOLLOWER_CPU_MS, sorted[sorted.length / 2]);
   }
 
   /**

@@ -7,13 +7,13 @@ import java.util.stream.Stream;
 
 /**
  * Finds lasting changes in a series of logarithms. An inner segment of fewer than three points is
- * merged into its neighbours. Outliers ({@link LonePoints}) are excluded first, because they
- * inflate the variance and hide changes.
+ * merged into its neighbours. Outliers ({@link Outliers}) are excluded first, because they inflate
+ * the variance and hide changes.
  */
 final class LastingChanges {
 
   /** The number of points needed on each side to confirm a change. */
-  static final int LEAST_POINTS = 3;
+  static final int MIN_POINTS = 3;
 
   private static final Significance TEST = new StudentT();
 
@@ -27,9 +27,9 @@ final class LastingChanges {
 
   /** Returns the change points in order. Those near either end may be unconfirmed. */
   static List<ChangePoint> find(double[] series, Limits limits) {
-    int[] places = LonePoints.others(series);
-    return findInAll(LonePoints.at(series, places), limits).stream()
-        .map(point -> new ChangePoint(places[point.index()], point.qHat(), point.shift()))
+    int[] indices = Outliers.others(series);
+    return findInAll(Outliers.at(series, indices), limits).stream()
+        .map(point -> new ChangePoint(indices[point.index()], point.qHat(), point.shift()))
         .toList();
   }
 
@@ -47,7 +47,7 @@ final class LastingChanges {
   /** The list index of the first change point that starts a too-short inner segment. */
   private static Optional<Integer> tooShort(List<ChangePoint> points) {
     for (int i = 0; i + 1 < points.size(); i++) {
-      if (points.get(i + 1).index() - points.get(i).index() < LEAST_POINTS) {
+      if (points.get(i + 1).index() - points.get(i).index() < MIN_POINTS) {
         return Optional.of(i);
       }
     }

@@ -21,19 +21,19 @@ record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
   }
 
   /** The values of a segment, excluding outliers. */
-  private static double[] level(double[] logs, boolean[] alone, int from, int to) {
-    return IntStream.range(from, to).filter(i -> !alone[i]).mapToDouble(i -> logs[i]).toArray();
+  private static double[] level(double[] logs, boolean[] outlier, int from, int to) {
+    return IntStream.range(from, to).filter(i -> !outlier[i]).mapToDouble(i -> logs[i]).toArray();
   }
 
   private static List<TrendChange> changes(double[] logs, List<ChangePoint> found, Better better) {
-    boolean[] alone = LonePoints.in(logs);
+    boolean[] outlier = Outliers.in(logs);
     List<TrendChange> changes = new ArrayList<>();
     for (int i = 0; i < found.size(); i++) {
       int index = found.get(i).index();
       int from = i == 0 ? 0 : found.get(i - 1).index();
       int to = i + 1 == found.size() ? logs.length : found.get(i + 1).index();
-      double[] earlier = level(logs, alone, from, index);
-      double[] later = level(logs, alone, index, to);
+      double[] earlier = level(logs, outlier, from, index);
+      double[] later = level(logs, outlier, index, to);
       double before = Math.exp(Sample.of(earlier).mean());
       double after = Math.exp(Sample.of(later).mean());
       boolean good = (better == Better.HIGHER) == (after > before);

@@ -42,8 +42,8 @@ final class SeriesBuilder {
               && Objects.equals(result.environment(), next.result.environment());
       return same
           ? List.of()
-          : Circumstances.of(result.environment(), scenario)
-              .changesTo(Circumstances.of(next.result.environment(), next.scenario));
+          : RunConditions.of(result.environment(), scenario)
+              .changesTo(RunConditions.of(next.result.environment(), next.scenario));
     }
   }
 

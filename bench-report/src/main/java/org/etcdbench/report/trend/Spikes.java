@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Finds spikes in a series of logarithms: outliers ({@link LonePoints}), and points far from the
+ * Finds spikes in a series of logarithms: outliers ({@link Outliers}), and points far from the
  * segment medians of both neighbours. The threshold is based on the median absolute deviation,
  * which is robust to single points.
  */
@@ -18,10 +18,10 @@ final class Spikes {
   private static final double DEVIATIONS = 4.5;
 
   /** Deviations below 2% are never spikes, even in a very stable series. */
-  private static final double LEAST_DISTANCE = Math.log(1.02);
+  private static final double MIN_DISTANCE = Math.log(1.02);
 
   /** The number of points needed to estimate the normal variation. */
-  static final int LEAST_POINTS = 6;
+  static final int MIN_POINTS = 6;
 
   private final double[] series;
   private final double[] medians;
@@ -46,7 +46,7 @@ final class Spikes {
 
   /** Returns the spikes in order. */
   static List<Spike> find(double[] series, List<ChangePoint> changes) {
-    if (series.length < LEAST_POINTS) {
+    if (series.length < MIN_POINTS) {
       return List.of();
     }
     Spikes spikes = new Spikes(series, changes);
@@ -55,13 +55,13 @@ final class Spikes {
             .mapToDouble(i -> Math.abs(series[i] - spikes.medians[i]))
             .toArray();
     double limit = limit(median(distances));
-    boolean[] alone = LonePoints.in(series);
+    boolean[] outlier = Outliers.in(series);
     List<Spike> found = new ArrayList<>();
     for (int i = 0; i < series.length; i++) {
       boolean far =
           spikes.isFar(i, Math.max(i - 1, 0), limit)
               && spikes.isFar(i, Math.min(i + 1, series.length - 1), limit);
-      if (alone[i] || far) {
+      if (outlier[i] || far) {
         found.add(new Spike(i, spikes.medians[i]));
       }
     }
@@ -70,7 +70,7 @@ final class Spikes {
 
   /** The spike threshold for a given median absolute deviation. */
   static double limit(double medianDistance) {
-    return Math.max(LEAST_DISTANCE, DEVIATIONS * MAD_TO_DEVIATION * medianDistance);
+    return Math.max(MIN_DISTANCE, DEVIATIONS * MAD_TO_DEVIATION * medianDistance);
   }
 
   private boolean isFar(int point, int neighbour, double limit) {

@@ -22,7 +22,7 @@ public record TrendChange(
     Meaning meaning) {
 
   /** The number of points needed on each side to confirm a change. */
-  public static final int POINTS_TO_CONFIRM = LastingChanges.LEAST_POINTS;
+  public static final int POINTS_TO_CONFIRM = LastingChanges.MIN_POINTS;
 
   public TrendChange {
     Objects.requireNonNull(meaning, "meaning is null");

@@ -94,13 +94,13 @@ public record TrendSeries(
 
   /** The logarithms in a range, without spikes. A final spike is kept: it may start a level. */
   private double[] logs(int from, int to) {
-    Set<Integer> alone =
+    Set<Integer> outlier =
         spikes.stream()
             .filter(spike -> !spike.last())
             .map(TrendSpike::index)
             .collect(Collectors.toSet());
     return IntStream.range(from, to)
-        .filter(i -> !alone.contains(i))
+        .filter(i -> !outlier.contains(i))
         .mapToDouble(i -> Math.log(points.get(i).value()))
         .toArray();
   }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class DecimalsTest {
   @Test
-  void theLeastOfAColumnDecidesItsDigits() {
+  void theSmallestValueSetsAColumnsPrecision() {
     assertThat(Decimals.forMs(1.5, 400)).isEqualTo(3);
     assertThat(Decimals.forMs(Double.NaN, 15, 400)).isEqualTo(2);
     assertThat(Decimals.forMs(150, 400)).isEqualTo(1);
@@ -25,7 +25,7 @@ class DecimalsTest {
   }
 
   @Test
-  void oneThingIsOne() {
+  void usesTheSingularForOne() {
     assertThat(Decimals.count(1, "run")).isEqualTo("1 run");
     assertThat(Decimals.count(0, "run")).isEqualTo("0 runs");
   }

@@ -27,7 +27,7 @@ class RatioTextTest {
   }
 
   @Test
-  void saysNothingOfWhatIsNotKnown() {
+  void unknownValuesAreEmpty() {
     assertThat(new RatioText(Double.NaN).ratio()).isEmpty();
     assertThat(new RatioText(0.5).interval("-")).isEmpty();
     assertThat(new RatioText(0.5).ratio()).isEqualTo("0.50x");

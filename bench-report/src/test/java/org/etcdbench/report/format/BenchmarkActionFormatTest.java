@@ -26,7 +26,7 @@ class BenchmarkActionFormatTest {
   }
 
   @Test
-  void leavesOutWhatMustNotBeUsed() throws IOException {
+  void omitsInvalidRows() throws IOException {
     assertThat(names(ReportFormatsTest.sample("troubled")))
         .containsExactly(
             "put leader 1/1 members=3 key_size=8 value_size=256 key_space=100000 driver=lean: qps");

@@ -25,7 +25,7 @@ class GateCellsTest {
   private static final GatedRow ROW = new GatedRow("put leader 1/1", "put leader 1/1 members=3");
 
   @Test
-  void aRatioBeyondTheLimitLooksLikeThat() throws IOException {
+  void neverRoundsARatioOntoItsLimit() throws IOException {
     assertThat(text(figure(1.0514, 0.008, GateVerdict.REGRESSION, null)))
         .contains("1.051x  1.010-1.090", "ratio above 1.050x");
     assertThat(text(figure(1.05004, 0.008, GateVerdict.REGRESSION, null)))
@@ -35,13 +35,13 @@ class GateCellsTest {
   }
 
   @Test
-  void aPBeyondTheLimitLooksLikeThat() throws IOException {
+  void neverRoundsAPValueIntoSignificance() throws IOException {
     assertThat(text(figure(1.2, 0.0502, GateVerdict.INCONCLUSIVE, null))).contains("0.050200");
     assertThat(text(figure(1.2, 0.0498, GateVerdict.REGRESSION, null))).contains(" 0.050 ");
   }
 
   @Test
-  void nobodyIsToldToMeasureHundredsOfRuns() throws IOException {
+  void neverSuggestsHundredsOfRuns() throws IOException {
     assertThat(
             text(figure(1.02, 0.3, GateVerdict.INCONCLUSIVE, new RunsAdvice(537, false)))
                 .replaceAll("\\s+", " "))

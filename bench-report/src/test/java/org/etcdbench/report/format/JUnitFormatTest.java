@@ -53,7 +53,7 @@ class JUnitFormatTest {
   }
 
   @Test
-  void failsWhatMustNotBeUsedAndSkipsWhatWasNotMeasured() throws Exception {
+  void failsInvalidRowsAndSkipsUnmeasuredRows() throws Exception {
     List<Element> cases = children(suite(ReportFormatsTest.sample("troubled")), "testcase");
 
     assertThat(cases)

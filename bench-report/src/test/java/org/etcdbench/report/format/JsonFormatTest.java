@@ -52,7 +52,7 @@ class JsonFormatTest {
   }
 
   @Test
-  void tellsTheCause() throws IOException {
+  void includesTheBottleneck() throws IOException {
     JsonNode row = rows(CauseTableTest.twoSizes()).get(1);
 
     assertThat(row.path("cause").asText()).isEqualTo("cpu");

@@ -85,14 +85,14 @@ class TrendFormatsTest {
   }
 
   @Test
-  void thePageOfNothingThatChangedSaysSo() throws IOException {
+  void thePageReportsAnUnchangedTrend() throws IOException {
     Trend trend = Trend.of(new Nights(0.01).add(10, PUT, 1).results(), TrendSettings.defaults());
 
     assertThat(page(trend)).contains("NOT WORSE", "No lasting change in 1 test.");
   }
 
   @Test
-  void saysOfABetterLevelThatItOnceWasBetterYet() throws IOException {
+  void reportsAPartialRecovery() throws IOException {
     Trend trend =
         Trend.of(
             new Nights(0.01).add(20, PUT, 10).add(10, PUT, 15).add(10, PUT, 13).results(),
@@ -117,7 +117,7 @@ class TrendFormatsTest {
   }
 
   @Test
-  void deniesNoChangeThatItLists() throws IOException {
+  void mentionsChangesInTestsNoLongerMeasured() throws IOException {
     Nights nights = new Nights(0.01).add(20, PUT, 10).add(10, PUT, 15).add(Nights.row(RANGE, 2));
     Trend trend = Trend.of(nights.results(), TrendSettings.defaults());
 

@@ -20,7 +20,7 @@ class FamilyTest {
   private static final double APART = 2.0 / 252;
 
   @Test
-  void aFigureThatIsWorseBeyondChanceAndToleranceIsARegression() {
+  void aSignificantLossBeyondTheToleranceIsARegression() {
     GatedFigure slower = alone(Metrics.QPS, BASE, scaled(0.9));
 
     assertThat(slower.verdict()).isEqualTo(GateVerdict.REGRESSION);
@@ -39,7 +39,7 @@ class FamilyTest {
 
   /** Stronger evidence of a slowdown must not turn an inconclusive verdict into a pass. */
   @Test
-  void whatIsWorsePerhapsByMoreThanIsToleratedIsNoPass() {
+  void aLossThatMayExceedTheToleranceIsInconclusive() {
     double[] base = {100, 100.2, 100.4, 100.6, 106};
     double[] other = {96.5, 97.5, 98, 98.5, 99.5};
     GatedFigure figure = alone(Metrics.QPS, base, other);
@@ -54,7 +54,7 @@ class FamilyTest {
   }
 
   @Test
-  void whatIsSurelyBetterWithinTheToleranceIsNotWorse() {
+  void aSignificantGainWithinTheTolerancePasses() {
     double[] other = {104.5, 105, 106, 107, 109};
     GatedFigure figure = alone(Metrics.QPS, BASE, other);
 
@@ -93,7 +93,7 @@ class FamilyTest {
   }
 
   @Test
-  void whatWouldBeFoundAloneMayNotBeFoundAmongMany() {
+  void correctsForMultipleComparisons() {
     // 6 * 2/252 = 0.0476, 7 * 2/252 = 0.0556
     assertThat(oneOf(6, 0.9).judge().get(0).verdict()).isEqualTo(GateVerdict.REGRESSION);
     assertThat(oneOf(7, 0.9).judge().get(0).verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
@@ -131,7 +131,7 @@ class FamilyTest {
   }
 
   @Test
-  void whatManyFiguresShowInTheSameRunsIsFoundHoweverManyTheyAre() {
+  void findsALossSharedByManyCorrelatedMetrics() {
     List<GatedFigure> figures =
         new Family(Collections.nCopies(28, candidate(scaled(1 / 3.0)))).judge();
 
@@ -174,7 +174,7 @@ class FamilyTest {
   }
 
   @Test
-  void partsOfSingleRunsSayNothing() {
+  void singleRunsAreInconclusive() {
     double[] before = IntStream.range(0, 20).mapToDouble(i -> 100 + i % 3).toArray();
     double[] now = Arrays.stream(before).map(score -> score / 2).toArray();
     Candidate single =

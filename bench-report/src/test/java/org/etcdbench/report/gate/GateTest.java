@@ -30,7 +30,7 @@ class GateTest {
       new GateRules(GateRules.DEFAULT_METRICS, Tolerances.parse(List.of()), 0.001);
 
   @Test
-  void findsWhatBecameSlower() {
+  void detectsASlowdown() {
     GateReport report = gate(result(5, 1.6, 4.8), result(5, 2, 4.8)).judge();
 
     assertThat(report.verdict()).isEqualTo(GateVerdict.REGRESSION);
@@ -43,7 +43,7 @@ class GateTest {
   }
 
   @Test
-  void passesWhatIsAsItWas() {
+  void passesAnUnchangedResult() {
     GateReport report = gate(result(7, 1.6, 4.8), result(7, 1.6, 4.8)).judge();
 
     assertThat(report.verdict()).isEqualTo(GateVerdict.PASS);
@@ -51,7 +51,7 @@ class GateTest {
   }
 
   @Test
-  void failsWhatFailsMoreOftenThanItMay() {
+  void failsAnErrorRateAboveTheLimit() {
     ResultSamples samples = new ResultSamples();
     List<RunResult> runs = List.of(samples.run(PUT, 1, 1.6, 5), samples.run(PUT, 2, 1.6, 0));
     GateReport report =
@@ -63,7 +63,7 @@ class GateTest {
   }
 
   @Test
-  void errorsThatFellAreTooManyAllTheSame() {
+  void failsAHighErrorRateEvenIfItFell() {
     GateReport report = gate(failing(9), failing(5)).judge();
 
     assertThat(report.errors().get(0).baseRate()).isGreaterThan(report.errors().get(0).rate());
@@ -78,7 +78,7 @@ class GateTest {
   }
 
   @Test
-  void errorsThatAnotherToolDoesNotTellAreNoPass() {
+  void doesNotPassAnUnknownErrorRate() {
     assertThat(errors(imported(100_000L, null)).verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
     assertThat(errors(imported(100_000L, null)).knownRate()).isEmpty();
     assertThat(errors(imported(null, 3L)).verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
@@ -123,7 +123,7 @@ class GateTest {
   }
 
   @Test
-  void doesNotPassAFigureThatCannotBeHad() {
+  void doesNotPassAnUnavailableMetric() {
     // with 1500 requests per run, only 1.5 lie beyond the 99.9th percentile
     GateRules rules =
         new GateRules(List.of(Metrics.LATENCY_P999), Tolerances.parse(List.of()), 0.001);

@@ -21,10 +21,10 @@ class ResultGateTest {
   private static final GateRules RULES =
       new GateRules(GateRules.DEFAULT_METRICS, Tolerances.parse(List.of()), 0.001);
   private static final double[] QUIET = {1.6, 1.63, 1.58, 1.61, 1.59, 1.62, 1.6, 1.57};
-  private static final double[] RESTLESS = {1.6, 1.9, 1.4, 1.75, 1.5, 1.85, 1.45, 1.65};
+  private static final double[] NOISY = {1.6, 1.9, 1.4, 1.75, 1.5, 1.85, 1.45, 1.65};
 
   @Test
-  void findsWhatLiesBeyondHowNightsDiffer() {
+  void detectsALossBeyondTheNightlyVariation() {
     GateReport report = judge(nights(QUIET), 1.9);
 
     assertThat(report.verdict()).isEqualTo(GateVerdict.REGRESSION);
@@ -36,8 +36,8 @@ class ResultGateTest {
 
   /** The new runs are all slower, but the baseline varies that much from night to night. */
   @Test
-  void whatNightsDifferByAnywayIsNoRegression() {
-    GateReport report = judge(nights(RESTLESS), 1.9);
+  void normalNightlyVariationIsNotARegression() {
+    GateReport report = judge(nights(NOISY), 1.9);
 
     assertThat(report.verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
     assertThat(report.blind()).isFalse();
@@ -101,7 +101,7 @@ class ResultGateTest {
   @Test
   void twoResultsAloneTakeTheSpreadOfOthersBesideThem() {
     GateBaseline quiet = new GateBaseline(nights(1.6), nights(QUIET), List.of());
-    GateBaseline restless = new GateBaseline(nights(1.6), nights(RESTLESS), List.of());
+    GateBaseline restless = new GateBaseline(nights(1.6), nights(NOISY), List.of());
 
     assertThat(judge(quiet, 1.9).verdict()).isEqualTo(GateVerdict.REGRESSION);
     assertThat(judge(restless, 1.9).verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
@@ -109,7 +109,7 @@ class ResultGateTest {
 
   /** Latency doubles after night 6, so the earlier nights must leave the baseline. */
   @Test
-  void theBaselineBeginsAnewAfterALastingChange() {
+  void theBaselineRestartsAfterALastingChange() {
     List<BenchResult> nights =
         nights(1.6, 1.63, 1.58, 1.61, 1.59, 1.62, 3.2, 3.25, 3.18, 3.21, 3.19, 3.22);
     GateReport report =

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TolerancesTest {
   @Test
-  void aShareHoldsForAllMetricsButThoseThatHaveTheirOwn() {
+  void theDefaultAppliesToMetricsWithoutAnOverride() {
     Tolerances tolerances = Tolerances.parse(List.of("3%", "latency.p99=12.5 %"));
 
     assertThat(tolerances.of(Metrics.QPS)).isEqualTo(0.03);
@@ -28,14 +28,14 @@ class TolerancesTest {
         "0% | a tolerance must be > 0% and <= 1000%",
         "latency.p98=5% | unknown metric 'latency.p98'",
       })
-  void refusesWhatIsNone(String text, String message) {
+  void rejectsInvalidValues(String text, String message) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Tolerances.parse(List.of(text)))
         .withMessageContaining(message);
   }
 
   @Test
-  void refusesTwoForTheSame() {
+  void rejectsDuplicates() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Tolerances.parse(List.of("5%", "6%")))
         .withMessageContaining("the second is '6%'");
@@ -50,7 +50,7 @@ class TolerancesTest {
   }
 
   @Test
-  void refusesOneThatWouldHaveNoEffect() {
+  void rejectsAnOverrideForAnUncheckedMetric() {
     Tolerances tolerances = Tolerances.parse(List.of("latency.p99=10%"));
 
     assertThat(tolerances.requireGated(GateRules.DEFAULT_METRICS)).isSameAs(tolerances);

@@ -158,7 +158,7 @@ class OperatorTablesTest {
   }
 
   @Test
-  void saysThatMembersAreUnhealthyThoughAllIsDone() throws IOException {
+  void reportsUnhealthyMembersAfterACompleteDefragmentation() throws IOException {
     assertThat(text(OperatorTables.defrag(defrag("x is not healthy")), OperatorFormat.TABLE))
         .endsWith("all members were defragmented, but now x is not healthy\n");
   }

@@ -69,7 +69,7 @@ class ExplanationTest {
   }
 
   @Test
-  void blamesNobodyAmongEqualMembersAndLeavesTheRestUnexplained() {
+  void leavesASlowdownOfEqualMembersUnexplained() {
     Explanation explanation =
         of(new WriteSamples().row(ONE, 4, 3, 3, 3).row(ONE, 30, 3, 3, 3, 3, 3, 3, 3).build());
 

@@ -40,7 +40,7 @@ class BenchmarkActionFileTest {
   }
 
   @Test
-  void refusesWhatJsonCannotHold() {
+  void rejectsNonFiniteValues() {
     assertThatThrownBy(() -> new Entry("put", "ms", Double.NaN, null, null))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("value must be finite, got: NaN");

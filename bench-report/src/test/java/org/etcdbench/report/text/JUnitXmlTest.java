@@ -19,7 +19,7 @@ class JUnitXmlTest {
   private static final Instant START = Instant.parse("2026-01-31T12:00:00.5Z");
 
   @Test
-  void writesWhatEachCaseCameTo() throws IOException {
+  void writesEachOutcome() throws IOException {
     JUnitXml suite =
         new JUnitXml(
             "nightly",
@@ -61,7 +61,7 @@ class JUnitXmlTest {
   }
 
   @Test
-  void aParserReadsWhateverTextThereIs() throws Exception {
+  void arbitraryTextGivesWellFormedXml() throws Exception {
     String nasty =
         "<a href=\"x\">&amp; ]]> \u0000\u001b[31m\ufffe\ud800 \ud83d\ude00\u00b5\r\nb\tc";
     JUnitXml suite =

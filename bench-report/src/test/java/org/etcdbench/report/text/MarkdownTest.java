@@ -36,13 +36,13 @@ class MarkdownTest {
   }
 
   @Test
-  void fencesWhatHoldsFencesItself() {
+  void usesALongerFenceAroundBackticks() {
     assertThat(Markdown.preformatted("a\n````\nb\n")).isEqualTo("`````text\na\n````\nb\n`````\n");
     assertThat(Markdown.preformatted("a | b\n")).isEqualTo("```text\na | b\n```\n");
   }
 
   @Test
-  void foldsWhatFewWillRead() {
+  void writesCollapsibleSections() {
     assertThat(Markdown.details("a < b", "* x\n"))
         .isEqualTo("<details>\n<summary>a &lt; b</summary>\n\n* x\n\n</details>\n");
   }

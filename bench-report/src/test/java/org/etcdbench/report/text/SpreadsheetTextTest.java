@@ -22,7 +22,7 @@ class SpreadsheetTextTest {
         "-1.",
         "-"
       })
-  void keepsTextTextAndReadsItBackAsItWas(String text) {
+  void escapesFormulasReversibly(String text) {
     assertThat(SpreadsheetText.write(text)).isEqualTo("'" + text);
     assertThat(SpreadsheetText.read(SpreadsheetText.write(text))).isEqualTo(text);
   }

@@ -29,12 +29,12 @@ class EDivisiveTest {
 
   @Test
   void findsNoChangeWhereThereIsNone() {
-    assertThat(EDivisive.find(METRIC_1, DEFAULTS, OtavaStatistic.AS_IT_IS)).isEmpty();
+    assertThat(EDivisive.find(METRIC_1, DEFAULTS, OtavaStatistic.ORIGINAL)).isEmpty();
   }
 
   @Test
   void findsTheChangeOfTheIntroduction() {
-    List<ChangePoint> found = EDivisive.find(METRIC_2, DEFAULTS, OtavaStatistic.AS_IT_IS);
+    List<ChangePoint> found = EDivisive.find(METRIC_2, DEFAULTS, OtavaStatistic.ORIGINAL);
 
     assertThat(found).extracting(ChangePoint::index).containsExactly(6);
     assertThat(found.get(0).qHat()).isCloseTo(5.5136, within(5e-5));
@@ -68,7 +68,7 @@ class EDivisiveTest {
     List<Integer> indices = Arrays.stream(expected.split(" ")).map(Integer::valueOf).toList();
 
     assertThat(
-            EDivisive.find(tigerbeetle(), limits, OtavaStatistic.AS_IT_IS, Retest.LATER_NEIGHBOUR))
+            EDivisive.find(tigerbeetle(), limits, OtavaStatistic.ORIGINAL, Retest.LATER_NEIGHBOUR))
         .extracting(ChangePoint::index)
         .containsExactlyElementsOf(indices);
   }
@@ -117,7 +117,7 @@ class EDivisiveTest {
   }
 
   @Test
-  void saysNothingOfSeriesTooShortToHaveParts() {
+  void findsNoChangeInASeriesTooShortToSplit() {
     for (int length = 0; length < 3; length++) {
       double[] series = Arrays.copyOf(new double[] {1, 100}, length);
 

@@ -6,7 +6,7 @@ package org.etcdbench.report.trend;
  */
 record OtavaStatistic(int degreesLost) implements Significance {
 
-  static final OtavaStatistic AS_IT_IS = new OtavaStatistic(0);
+  static final OtavaStatistic ORIGINAL = new OtavaStatistic(0);
 
   /** Divides the variance by n − 1. */
   static final OtavaStatistic CORRECTED = new OtavaStatistic(1);

@@ -102,7 +102,7 @@ class SimulationTest {
       nights[29] = Math.log(1.2);
       boolean any =
           LastingChanges.find(nights, LIMITS).stream()
-              .anyMatch(point -> point.index() <= 30 - LastingChanges.LEAST_POINTS);
+              .anyMatch(point -> point.index() <= 30 - LastingChanges.MIN_POINTS);
       confirmed += any ? 1 : 0;
     }
     // close to the false alarm rate of a series without a spike
@@ -110,7 +110,7 @@ class SimulationTest {
   }
 
   @Test
-  void tellsOfNoDisturbanceThatLastedTwoNights() {
+  void ignoresATwoNightDisturbance() {
     double[] nights = nights(40, 0.01);
     nights[20] += 0.3;
     nights[21] += 0.3;

@@ -20,7 +20,7 @@ class StudentTTest {
   }
 
   @Test
-  void saysTheChangeAsARatioOfGeometricMeans() {
+  void reportsARatioOfGeometricMeans() {
     double[] series = {Math.log(100), Math.log(400), Math.log(50), Math.log(200)};
 
     Shift shift = test.compare(series, 0, 2, 4);
@@ -30,12 +30,12 @@ class StudentTTest {
   }
 
   @Test
-  void knowsNothingOfOnePointAgainstAnother() {
+  void twoSinglePointsNeverDifferSignificantly() {
     assertThat(test.compare(new double[] {1, 2}, 0, 1, 2).pValue()).isEqualTo(1);
   }
 
   @Test
-  void isSureWhereNothingVaries() {
+  void handlesZeroVariance() {
     assertThat(test.compare(new double[] {1, 1, 2, 2}, 0, 2, 4).pValue()).isZero();
     assertThat(test.compare(new double[] {1, 1, 1, 1}, 0, 2, 4).pValue()).isEqualTo(1);
   }

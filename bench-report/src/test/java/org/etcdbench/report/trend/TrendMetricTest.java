@@ -18,7 +18,7 @@ class TrendMetricTest {
   @TempDir Path directory;
 
   @Test
-  void readsOffASummaryWhatTheMetricReadsOffTheRuns() throws IOException {
+  void summariesAndRunsGiveTheSameValues() throws IOException {
     BenchResult result = ResultSamples.twoSizes();
     ResultSummary summary = summary(result);
 

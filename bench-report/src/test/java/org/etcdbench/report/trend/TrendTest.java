@@ -97,7 +97,7 @@ class TrendTest {
   }
 
   @Test
-  void tellsABetterLevelThatIsNotAsGoodAsItOnceWas() {
+  void reportsAPartialRecovery() {
     Trend better = trend(new Nights(0.01).add(20, PUT, 10).add(10, PUT, 15).add(10, PUT, 13));
     Trend back = trend(new Nights(0.01).add(20, PUT, 10).add(10, PUT, 15).add(10, PUT, 10));
     Trend grown = trend(new Nights(0.01).add(20, PUT, 15).add(10, PUT, 13).add(10, PUT, 10));
@@ -111,7 +111,7 @@ class TrendTest {
   }
 
   @Test
-  void waitsForNothingThatCannotCome() {
+  void doesNotWaitForAChangeThatCannotBeConfirmed() {
     Trend early = trend(new Nights(0).add(2, PUT, 10).add(20, PUT, 15));
 
     assertThat(early.series())
@@ -124,7 +124,7 @@ class TrendTest {
   }
 
   @Test
-  void tellsWhatElseChangedNearby() {
+  void reportsNearbyEvents() {
     Trend trend =
         trend(
             new Nights(0.01)
@@ -138,7 +138,7 @@ class TrendTest {
   }
 
   @Test
-  void aPatchOfTheJavaRuntimeIsAnEventAndNoOtherPlace() {
+  void aJavaPatchIsAnEventOnTheSameTestBed() {
     Trend trend =
         trend(
             new Nights(0.01)
@@ -170,7 +170,7 @@ class TrendTest {
   }
 
   @Test
-  void memoryAndFileSystemAreAnotherPlace() {
+  void memoryAndFileSystemArePartOfTheTestBed() {
     Trend trend =
         trend(
             new Nights(0.01)
@@ -238,7 +238,7 @@ class TrendTest {
   }
 
   @Test
-  void tellsOfNoRegressionOfARowThatIsNoLongerMeasured() {
+  void ignoresRegressionsInRowsNoLongerMeasured() {
     Trend trend =
         trend(new Nights(0.01).add(20, PUT, 10).add(20, PUT, 15).add(Nights.row(RANGE, 2)));
 
@@ -266,7 +266,7 @@ class TrendTest {
   }
 
   @Test
-  void aSpikeMakesNoNoiseAndNoLevel() {
+  void aSpikeAffectsNeitherNoiseNorLevel() {
     TrendSeries qps =
         trend(new Nights(0.01).add(8, PUT, 10).add(1, PUT, 20).add(8, PUT, 10)).series().get(0);
 
@@ -337,7 +337,7 @@ class TrendTest {
   }
 
   @Test
-  void takesNoStepOfAHistogramForAChange() {
+  void ignoresHistogramRounding() {
     Trend trend = trend(new Nights(0).add(10, PUT, 10).add(10, PUT, 10.01));
 
     assertThat(trend.series()).allMatch(series -> series.changes().isEmpty());
@@ -365,12 +365,12 @@ class TrendTest {
   }
 
   @Test
-  void knowsNothingOfNoResults() {
+  void isEmptyWithoutResults() {
     assertThat(Trend.of(List.of(), TrendSettings.defaults()).series()).isEmpty();
   }
 
   @Test
-  void refusesWhatIsNotComplete() {
+  void rejectsIncompleteResults() {
     ResultSummary one = new Nights(0).add(1, PUT, 1).results().get(0);
     ResultSummary partial =
         new ResultSummary(
@@ -386,7 +386,7 @@ class TrendTest {
   }
 
   @Test
-  void refusesMetricsThatATrendCannotBeMadeOf() {
+  void rejectsUnsupportedMetrics() {
     assertThatThrownBy(() -> TrendMetric.byName("errors"))
         .hasMessageStartingWith("unknown trend metric 'errors'; available metrics: qps, ");
     assertThatThrownBy(() -> new TrendSettings(TrendMetric.defaults(), List.of(), 1, 0))

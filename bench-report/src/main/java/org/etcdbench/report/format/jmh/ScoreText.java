@@ -7,8 +7,8 @@ import java.util.Locale;
  * decimals, but in {@link Locale#ROOT}.
  */
 final class ScoreText {
-  private static final double LEAST_PRINTED = 0.001;
-  private static final double APPROXIMATE_BELOW = LEAST_PRINTED / 2;
+  private static final double MIN_PRINTED = 0.001;
+  private static final double APPROXIMATE_BELOW = MIN_PRINTED / 2;
   private static final String SUPERSCRIPTS =
       "\u2070\u00b9\u00b2\u00b3\u2074\u2075\u2076\u2077\u2078\u2079";
   private static final char SUPERSCRIPT_MINUS = '\u207b';
@@ -31,7 +31,7 @@ final class ScoreText {
 
   /** Formats an error as at least 0.001, because no measurement is exact. */
   static String error(double error) {
-    return String.format(Locale.ROOT, "%.3f", Math.max(error, LEAST_PRINTED));
+    return String.format(Locale.ROOT, "%.3f", Math.max(error, MIN_PRINTED));
   }
 
   private static String superscript(int number) {

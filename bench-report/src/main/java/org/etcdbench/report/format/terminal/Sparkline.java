@@ -7,7 +7,7 @@ public final class Sparkline {
   private static final String BARS = "\u2581\u2582\u2583\u2584\u2585\u2586\u2587\u2588";
 
   /** The minimum range of the scale, as a fraction of the largest value. */
-  private static final double LEAST_SPAN = 0.1;
+  private static final double MIN_SPAN = 0.1;
 
   private Sparkline() {}
 
@@ -17,7 +17,7 @@ public final class Sparkline {
     double least = Arrays.stream(last).min().orElse(0);
     double greatest = Arrays.stream(last).max().orElse(0);
     // a minimum range keeps 1% noise from filling the whole height
-    double span = Math.max(greatest - least, LEAST_SPAN * greatest);
+    double span = Math.max(greatest - least, MIN_SPAN * greatest);
     double bottom = (least + greatest - span) / 2;
     StringBuilder text = new StringBuilder();
     for (double value : last) {

@@ -89,7 +89,7 @@ class JmhBenchmarkTest {
   }
 
   @Test
-  void leavesOutWhatMeasuredNothing() {
+  void omitsScenariosWithoutMeasurements() {
     BenchResult result =
         new ResultSamples()
             .row(ResultSamples.put(3), List.of())

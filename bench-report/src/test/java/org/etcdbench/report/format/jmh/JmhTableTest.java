@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class JmhTableTest {
 
   @Test
-  void printsWhatARowHasNotAsJmhDoes() throws IOException {
+  void printsMissingValuesAsJmhDoes() throws IOException {
     StringBuilder table = new StringBuilder();
     new JmhTable(
             List.of(

@@ -24,7 +24,7 @@ class ScoreTextTest {
 
   @ParameterizedTest
   @CsvSource({"0, 0.001", "0.0001, 0.001", "12.34567, 12.346"})
-  void printsNoErrorAsNone(double error, String text) {
+  void neverPrintsAnErrorOfZero(double error, String text) {
     assertThat(ScoreText.error(error)).isEqualTo(text);
   }
 }

@@ -18,10 +18,10 @@ import org.etcdbench.core.scenario.Scenario;
  *
  * @param facts values by display name
  */
-record Circumstances(Map<String, String> facts) {
+record RunConditions(Map<String, String> facts) {
   private static final String DRIVER = "driver";
 
-  static Circumstances of(Environment environment, Scenario scenario) {
+  static RunConditions of(Environment environment, Scenario scenario) {
     Map<String, String> facts = new LinkedHashMap<>();
     Arrays.stream(EnvironmentKey.values())
         .filter(key -> !TestBed.has(key))
@@ -31,7 +31,7 @@ record Circumstances(Map<String, String> facts) {
     facts.put("measurement", iterations(scenario.measurement()));
     facts.put("timeout", Durations.format(scenario.timeout()));
     facts.put("seed", Long.toString(scenario.data().seed()));
-    return new Circumstances(facts);
+    return new RunConditions(facts);
   }
 
   private static String name(EnvironmentKey key) {
@@ -57,7 +57,7 @@ record Circumstances(Map<String, String> facts) {
   }
 
   /** Describes each difference, such as {@code etcd 3.5.16 -> 3.5.30}. */
-  List<String> changesTo(Circumstances now) {
+  List<String> changesTo(RunConditions now) {
     List<String> changes = new ArrayList<>();
     facts.forEach(
         (name, before) -> {

@@ -20,34 +20,34 @@ import org.etcdbench.report.trend.TrendSeries;
 import org.etcdbench.report.trend.TrendSettings;
 
 /** Finds the time of each metric's latest confirmed change. */
-final class NewLevels {
-  private record Of(List<Optional<String>> keys, String metric) {}
+final class LatestChanges {
+  private record SeriesKey(List<Optional<String>> keys, String metric) {}
 
-  private final Map<Of, Instant> since = new LinkedHashMap<>();
+  private final Map<SeriesKey, Instant> since = new LinkedHashMap<>();
 
   /**
    * Analyzes the earlier results from the same test bed as {@code result}. Metrics that do not
    * support trends are treated as unchanged.
    */
-  NewLevels(List<ResultSummary> history, BenchResult result, List<Metric> metrics) {
+  LatestChanges(List<ResultSummary> history, BenchResult result, List<Metric> metrics) {
     TestBed bed = TestBed.of(ResultSummary.of(result));
-    List<ResultSummary> there =
+    List<ResultSummary> sameBed =
         history.stream()
             .filter(earlier -> earlier.status() == BenchResult.Status.COMPLETE)
             .filter(earlier -> TestBed.of(earlier).equals(bed))
             .toList();
-    List<TrendMetric> looked =
+    List<TrendMetric> trendMetrics =
         TrendMetric.all().stream().filter(of -> metrics.contains(of.metric())).toList();
-    if (there.isEmpty() || looked.isEmpty()) {
+    if (sameBed.isEmpty() || trendMetrics.isEmpty()) {
       return;
     }
     TrendSettings settings =
         new TrendSettings(
-            looked,
+            trendMetrics,
             new ArrayList<>(),
             TrendSettings.DEFAULT_P_VALUE,
             TrendSettings.DEFAULT_MIN_CHANGE_PCT);
-    Trend.of(there, settings).series().forEach(this::add);
+    Trend.of(sameBed, settings).series().forEach(this::add);
   }
 
   private void add(TrendSeries series) {
@@ -55,13 +55,13 @@ final class NewLevels {
     change.ifPresent(
         of ->
             since.put(
-                new Of(keys(series.scenario()), series.metric().name()),
+                new SeriesKey(keys(series.scenario()), series.metric().name()),
                 series.points().get(of.index()).startedAt()));
   }
 
   /** The time of the latest confirmed change, or {@link Instant#MIN} if there is none. */
   Instant since(Scenario row, Metric metric) {
-    return since.getOrDefault(new Of(keys(row), metric.name()), Instant.MIN);
+    return since.getOrDefault(new SeriesKey(keys(row), metric.name()), Instant.MIN);
   }
 
   private static List<Optional<String>> keys(Scenario row) {

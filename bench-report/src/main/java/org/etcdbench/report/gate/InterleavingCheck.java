@@ -14,8 +14,8 @@ import org.etcdbench.core.result.ScenarioResult;
  * Detects whether the runs of two results were interleaved. Such results share a process, a time of
  * day and background load, so they differ only in the configuration under test.
  */
-final class TookTurns {
-  private TookTurns() {}
+final class InterleavingCheck {
+  private InterleavingCheck() {}
 
   /** Whether both results started each repetition before either started the next. */
   static boolean of(BenchResult one, BenchResult other) {
@@ -37,15 +37,15 @@ final class TookTurns {
 
   /** The first and last start time of each repetition, across the results. */
   private static List<Span> spans(BenchResult... results) {
-    Map<Integer, List<Instant>> begun = new TreeMap<>();
+    Map<Integer, List<Instant>> starts = new TreeMap<>();
     for (BenchResult result : results) {
       for (ScenarioResult row : result.scenarios()) {
         for (RunResult run : row.runs()) {
-          begun.computeIfAbsent(run.run(), repetition -> new ArrayList<>()).add(run.startedAt());
+          starts.computeIfAbsent(run.run(), repetition -> new ArrayList<>()).add(run.startedAt());
         }
       }
     }
-    return begun.values().stream()
+    return starts.values().stream()
         .map(
             all ->
                 new Span(

@@ -11,19 +11,19 @@ import java.util.stream.IntStream;
  * Three similar points out of five therefore form a level. Similarity is based on the median
  * difference between adjacent points, which is robust to outliers and changes.
  */
-final class LonePoints {
-  private static final int AROUND = 2;
+final class Outliers {
+  private static final int NEIGHBOURS_PER_SIDE = 2;
 
   /** The number of similar neighbours that a point needs in order not to be an outlier. */
-  private static final int COMPANY = 2;
+  private static final int MIN_SIMILAR_NEIGHBOURS = 2;
 
   /** If more than one point in this many is an outlier, the outliers count as normal noise. */
-  private static final int ONE_IN = 5;
+  private static final int MIN_POINTS_PER_OUTLIER = 5;
 
   private final double[] series;
   private final double limit;
 
-  private LonePoints(double[] series) {
+  private Outliers(double[] series) {
     this.series = series;
     double[] steps =
         IntStream.range(1, series.length)
@@ -35,39 +35,41 @@ final class LonePoints {
 
   /** Returns whether each point is an outlier. */
   static boolean[] in(double[] series) {
-    boolean[] alone = new boolean[series.length];
-    if (series.length < Spikes.LEAST_POINTS) {
-      return alone;
+    boolean[] outlier = new boolean[series.length];
+    if (series.length < Spikes.MIN_POINTS) {
+      return outlier;
     }
-    LonePoints points = new LonePoints(series);
+    Outliers points = new Outliers(series);
     int count = 0;
     for (int i = 0; i < series.length; i++) {
-      alone[i] = points.alone(i);
-      count += alone[i] ? 1 : 0;
+      outlier[i] = points.outlier(i);
+      count += outlier[i] ? 1 : 0;
     }
-    return count * ONE_IN > series.length ? new boolean[series.length] : alone;
+    return count * MIN_POINTS_PER_OUTLIER > series.length ? new boolean[series.length] : outlier;
   }
 
   /** The indices of the points that are not outliers. */
   static int[] others(double[] series) {
-    boolean[] alone = in(series);
-    return IntStream.range(0, series.length).filter(i -> !alone[i]).toArray();
+    boolean[] outlier = in(series);
+    return IntStream.range(0, series.length).filter(i -> !outlier[i]).toArray();
   }
 
   /** Allows for missing neighbours, because a level may extend past either end of the series. */
-  private boolean alone(int point) {
+  private boolean outlier(int point) {
     int last = series.length - 1;
     int near = 0;
-    for (int i = Math.max(0, point - AROUND); i <= Math.min(last, point + AROUND); i++) {
+    for (int i = Math.max(0, point - NEIGHBOURS_PER_SIDE);
+        i <= Math.min(last, point + NEIGHBOURS_PER_SIDE);
+        i++) {
       near += i != point && Math.abs(series[i] - series[point]) <= limit ? 1 : 0;
     }
-    int toCome = Math.max(0, point + AROUND - last);
-    int gone = near == 0 ? 0 : Math.max(0, AROUND - point);
-    return near + toCome + gone < COMPANY;
+    int missingAfter = Math.max(0, point + NEIGHBOURS_PER_SIDE - last);
+    int missingBefore = near == 0 ? 0 : Math.max(0, NEIGHBOURS_PER_SIDE - point);
+    return near + missingAfter + missingBefore < MIN_SIMILAR_NEIGHBOURS;
   }
 
   /** The values at the given indices. */
-  static double[] at(double[] series, int[] places) {
-    return Arrays.stream(places).mapToDouble(place -> series[place]).toArray();
+  static double[] at(double[] series, int[] indices) {
+    return Arrays.stream(indices).mapToDouble(place -> series[place]).toArray();
   }
 }

@@ -14,12 +14,12 @@ import org.etcdbench.report.metric.Metrics;
  * @param usual the default; empty if not given
  * @param byMetric overrides by metric name
  */
-record Shares(OptionalDouble usual, Map<String, Double> byMetric) {
+record MetricPercentages(OptionalDouble usual, Map<String, Double> byMetric) {
   private static final double PERCENT = 100;
   private static final Pattern FORM =
       Pattern.compile("(?:(?<metric>[a-z0-9_.]+)=)?(?<pct>\\d{1,4}(?:\\.\\d{1,6})?)\\s?%");
 
-  Shares {
+  MetricPercentages {
     byMetric = Map.copyOf(byMetric);
   }
 
@@ -29,7 +29,7 @@ record Shares(OptionalDouble usual, Map<String, Double> byMetric) {
    * @param noun the plural name of the values, for error messages
    * @throws IllegalArgumentException if a value is malformed or duplicated
    */
-  static Shares parse(List<String> texts, String noun) {
+  static MetricPercentages parse(List<String> texts, String noun) {
     OptionalDouble usual = OptionalDouble.empty();
     Map<String, Double> byMetric = new LinkedHashMap<>();
     for (String text : texts) {
@@ -54,6 +54,6 @@ record Shares(OptionalDouble usual, Map<String, Double> byMetric) {
             "two " + noun + " are set for the same metric; the second is '" + text + "'");
       }
     }
-    return new Shares(usual, byMetric);
+    return new MetricPercentages(usual, byMetric);
   }
 }
