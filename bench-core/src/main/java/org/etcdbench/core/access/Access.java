@@ -4,17 +4,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to get into a cluster. Whether a connection is secured is said by the member's URL, {@code
- * https} or {@code http}; this says how.
+ * TLS material and credentials for a cluster. The scheme of each member's URL decides whether TLS
+ * is used.
  *
- * @param tls how connections to {@code https} URLs are secured
- * @param credentials as whom; null for nobody
+ * @param tls applies to {@code https} URLs
+ * @param credentials null for an unauthenticated client
  */
 public record Access(TlsMaterial tls, @Nullable Credentials credentials) {
-  /** With Java's trust where a URL asks for TLS, as nobody. */
+  /** Uses Java's default trust store and no credentials. */
   public static final Access OPEN = new Access(TlsMaterial.DEFAULT, null);
 
-  /** As whom; empty for nobody. */
   public Optional<Credentials> user() {
     return Optional.ofNullable(credentials);
   }
@@ -27,7 +26,7 @@ public record Access(TlsMaterial tls, @Nullable Credentials credentials) {
     return user().map(Credentials::user).or(tls::commonName);
   }
 
-  /** Who is asking, as the subject of a sentence. */
+  /** Describes the user, for use as the subject of a message. */
   public String describeUser() {
     String source = credentials == null ? " (the common name of the client certificate)" : "";
     return userName().map(name -> "user " + name + source).orElse("an unauthenticated client");

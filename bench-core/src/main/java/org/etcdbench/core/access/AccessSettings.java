@@ -5,21 +5,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How members are to let us in, as the user says it, before any file is read. There is no password
- * in it: that comes from a file, the environment or a prompt.
+ * The TLS and authentication options, before any file is read. The password comes separately from a
+ * file, the environment or a prompt.
  *
- * @param tls how connections are to be secured
- * @param user name of the user; null for nobody
- * @param passwordFile the file that holds the user's password; null if it comes from elsewhere
+ * @param user null for an unauthenticated client
+ * @param passwordFile null if the password has another source
  */
 public record AccessSettings(Tls tls, @Nullable String user, @Nullable Path passwordFile) {
-  /** Java's trust, nobody. */
+  /** Uses Java's default trust store and no credentials. */
   public static final AccessSettings NONE = new AccessSettings(Tls.DEFAULT, null, null);
 
-  /** Checks that options fit each other. */
   public AccessSettings {
     if (user != null && (user.isBlank() || user.indexOf(':') >= 0)) {
-      // what stands behind a colon may be a password: it must not be shown again
+      // do not echo the value: the text after a colon may be a password
       throw new IllegalArgumentException(
           "user must be a user name only; the password is read from password-file, the environment or a prompt");
     }
@@ -28,18 +26,18 @@ public record AccessSettings(Tls tls, @Nullable String user, @Nullable Path pass
     }
   }
 
-  /** Where a user's password comes from that is in no file. */
+  /** Supplies passwords when there is no password file. */
   public interface Passwords {
-    /** The password of this user; empty if there is none to be had. */
+    /** Returns the user's password, or empty if it is unavailable. */
     Optional<String> of(String user);
   }
 
   /**
-   * Reads all files.
+   * Loads the TLS files and the password.
    *
-   * @param passwords asked if there is a user, and no file with the password
-   * @throws AccessException if a file is of no use
-   * @throws IllegalArgumentException if there is a user, but no password
+   * @param passwords consulted if there is a user but no password file
+   * @throws AccessException if a file is unusable
+   * @throws IllegalArgumentException if there is a user but no password
    */
   public Access read(Passwords passwords) throws AccessException {
     TlsMaterial material = TlsFiles.read(tls);

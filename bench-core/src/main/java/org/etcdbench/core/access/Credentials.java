@@ -1,14 +1,13 @@
 package org.etcdbench.core.access;
 
 /**
- * A user of the cluster.
+ * The name and password of an etcd user.
  *
- * @param user its name, not blank
- * @param password its password; never printed, never kept in a result
+ * @param user must not be blank
+ * @param password never printed or saved in a result
  */
 public record Credentials(String user, String password) {
 
-  /** Checks that there is a name. */
   public Credentials {
     if (user.isBlank()) {
       throw new IllegalArgumentException("user must not be blank");

@@ -7,10 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One value of ASN.1's distinguished encoding (X.690), as far as private keys need it.
+ * An ASN.1 DER value (X.690). Supports only the subset that private keys use.
  *
- * @param tag its first byte
- * @param content what stands behind its length
+ * @param content the bytes after the tag and length
  */
 record Der(int tag, ByteBuffer content) {
   static final int INTEGER = 0x02;
@@ -32,9 +31,9 @@ record Der(int tag, ByteBuffer content) {
   }
 
   /**
-   * The value that these bytes begin with.
+   * Parses the first value in the array.
    *
-   * @throws IllegalArgumentException if they end before it does
+   * @throws IllegalArgumentException if the value is truncated
    */
   static Der parse(byte[] bytes) {
     return next(ByteBuffer.wrap(bytes));
@@ -56,7 +55,7 @@ record Der(int tag, ByteBuffer content) {
     }
   }
 
-  /** The values that it is made of. */
+  /** Returns the elements of a constructed value. */
   List<Der> parts() {
     List<Der> parts = new ArrayList<>();
     for (ByteBuffer in = content.duplicate(); in.hasRemaining(); ) {

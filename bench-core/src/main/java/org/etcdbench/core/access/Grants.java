@@ -10,7 +10,7 @@ public final class Grants {
 
   private Grants() {}
 
-  /** For a user who may not use the keys under this prefix. Each command has its own line. */
+  /** Explains how to grant access to the keys under a prefix, one command per line. */
   public static String ofKeys(Access access, String prefix) {
     String refusal =
         access.describeUser()

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The hosts that a certificate is made out to: the DNS names and IP addresses among its subject
- * alternative names (RFC 9525 §6). Its common name counts for nothing, as with etcd itself.
+ * The DNS names and IP addresses in a certificate's subject alternative names (RFC 9525 §6). The
+ * common name is ignored, as in etcd.
  */
 record HostNames(List<String> dns, List<String> ips) {
   private static final int DNS = 2;
@@ -30,20 +30,19 @@ record HostNames(List<String> dns, List<String> ips) {
         }
       }
     } catch (CertificateParsingException e) {
-      // names that cannot be read are names of nobody
+      // unparsable names match no host
       return new HostNames(List.of(), List.of());
     }
     return new HostNames(List.copyOf(dns), List.copyOf(ips));
   }
 
-  /** All of them, as the certificate spells them. */
   List<String> all() {
     List<String> all = new ArrayList<>(dns);
     all.addAll(ips);
     return all;
   }
 
-  /** Whether this host, a name or an address, is one of them. */
+  /** Whether the certificate is valid for this host name or IP address. */
   boolean include(String host) {
     if (IPV4.matcher(host).matches()) {
       return ips.contains(host);
@@ -55,7 +54,7 @@ record HostNames(List<String> dns, List<String> ips) {
     return dns.stream().anyMatch(pattern -> matches(pattern.toLowerCase(Locale.ROOT), name));
   }
 
-  /** An asterisk stands for the whole first label, and nothing else. */
+  /** A wildcard matches exactly one label, the leftmost. */
   private static boolean matches(String pattern, String name) {
     if (pattern.startsWith("*.")) {
       int dot = name.indexOf('.');

@@ -7,7 +7,7 @@ import java.net.UnknownHostException;
 final class Ipv6 {
   private Ipv6() {}
 
-  /** Whether both are the same address; a literal is never looked up. */
+  /** Whether two literals denote the same address. Performs no DNS lookup. */
   static boolean same(String a, String b) {
     return a.indexOf(':') >= 0 && canonical(a).equals(canonical(b));
   }

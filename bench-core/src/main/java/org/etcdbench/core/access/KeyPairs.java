@@ -6,13 +6,13 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 
-/** Tells whether a private and a public key belong together. */
+/** Checks that a private key matches a public key. */
 final class KeyPairs {
   private static final byte[] SIGNED = "etcd-bench".getBytes(StandardCharsets.UTF_8);
 
   private KeyPairs() {}
 
-  /** Whether the one verifies what the other signs. */
+  /** Whether the public key verifies a signature made with the private key. */
   static boolean match(PublicKey publicKey, PrivateKey privateKey) {
     if (!publicKey.getAlgorithm().equals(privateKey.getAlgorithm())) {
       return false;

@@ -18,9 +18,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a member is to be trusted, and says why not: its certificate must come from an
- * authority that we trust, be valid now, and be made out to the member's host or the name that was
- * given instead.
+ * Verifies a member's certificate and explains any rejection. The certificate must be signed by a
+ * trusted CA, be currently valid, and match the host or configured server name.
  */
 final class MemberTrust extends X509ExtendedTrustManager {
   private final TlsMaterial tls;
@@ -178,22 +177,22 @@ final class MemberTrust extends X509ExtendedTrustManager {
         "this trust manager is client-only and does not accept client certificates");
   }
 
-  /** Trusts whoever answers, as the user asked for. */
+  /** Accepts any server certificate, for {@code --insecure-skip-tls-verify}. */
   private static final class AnyMember extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) {
-      // as asked for
+      // verification is disabled
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) {
-      // as asked for
+      // verification is disabled
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {
-      // as asked for
+      // verification is disabled
     }
 
     @Override

@@ -13,16 +13,16 @@ public final class PasswordFile {
   private PasswordFile() {}
 
   /**
-   * The first line of the file, as it is.
+   * Returns the file's only line, without trimming spaces.
    *
-   * @param option names the file in a message
-   * @throws AccessException if the file cannot be read, or holds no password or more than one line
+   * @param option the option name for error messages
+   * @throws AccessException if the file is unreadable, empty or has several lines
    */
   public static String read(String option, Path file) throws AccessException {
     String text = text(option, file);
     String password = text.replaceFirst("(\\r\\n|\\r|\\n)\\z", "");
     if (password.isEmpty() || password.indexOf('\n') >= 0 || password.indexOf('\r') >= 0) {
-      // what it holds may be a secret: it must not be shown
+      // do not echo the contents, which may be a secret
       throw new AccessException(
           option, file, "the file must contain only the password, on a single line", null);
     }
@@ -33,7 +33,7 @@ public final class PasswordFile {
     try {
       return TextFile.verbatim(file, MAX_BYTES);
     } catch (NoSuchFileException e) {
-      // it may be the password itself, which must not be shown
+      // do not echo the path: the user may have passed the password by mistake
       throw new AccessException(
           option, "no such file; specify the path of a file that contains the password");
     } catch (NoTextException e) {

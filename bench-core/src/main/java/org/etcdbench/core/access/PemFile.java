@@ -21,14 +21,14 @@ import org.etcdbench.core.text.TextFile;
 
 /** Reads PEM files as openssl, cfssl and Kubernetes write them. */
 final class PemFile {
-  /** A system's whole list of authorities is a fifth of it. */
+  /** About five times the size of a system CA bundle. */
   private static final int MAX_BYTES = 1 << 20;
 
   private static final Pattern BEGIN = Pattern.compile("(?m)^-----BEGIN ([A-Z0-9 ]+)-----");
 
   private PemFile() {}
 
-  /** What stands between two marks; there is no value if it is encrypted. */
+  /** A block between BEGIN and END markers. The value is empty if it is encrypted. */
   private record Block(String label, Optional<Der> value) {
     boolean isCertificate() {
       return label.equals("CERTIFICATE") || label.equals("X509 CERTIFICATE");
@@ -39,7 +39,7 @@ final class PemFile {
     }
   }
 
-  /** All certificates in the file, at least one, in their order. */
+  /** Returns the certificates in file order; fails if there are none. */
   static List<X509Certificate> certificates(String option, Path file) throws AccessException {
     List<X509Certificate> certificates = new ArrayList<>();
     List<Block> all = blocks(option, file);

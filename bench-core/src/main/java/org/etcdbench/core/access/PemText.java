@@ -2,7 +2,7 @@ package org.etcdbench.core.access;
 
 import java.util.regex.Pattern;
 
-/** Gives PEM that was copied out of YAML, JSON or a variable the lines that its readers need. */
+/** Restores the line structure of PEM text copied from YAML, JSON or a variable. */
 final class PemText {
   private static final Pattern ESCAPED_LINE_END = Pattern.compile("(\\\\r)?\\\\n");
   private static final Pattern AROUND_LINES = Pattern.compile("[ \\t]*\\n[ \\t]*");
@@ -10,12 +10,12 @@ final class PemText {
       Pattern.compile("(-----BEGIN [A-Z0-9 ]+-----)[ \\t]*(?=\\S)");
   private static final Pattern BEFORE_END = Pattern.compile("(?<=\\S)[ \\t]*(-----END )");
 
-  /** How the base64 of {@code -----BEGIN} begins. */
+  /** The start of {@code -----BEGIN} in base64. */
   private static final String ENCODED = "LS0tLS1CRUdJTi";
 
   private PemText() {}
 
-  /** The same with each mark on a line of its own, and without what indents a line. */
+  /** Puts each marker on its own line and removes indentation. */
   static String plain(String text) {
     String lines = ESCAPED_LINE_END.matcher(text).replaceAll("\n");
     String straight = AROUND_LINES.matcher(lines.strip()).replaceAll("\n");
@@ -23,7 +23,7 @@ final class PemText {
     return BEFORE_END.matcher(begun).replaceAll("\n$1") + "\n";
   }
 
-  /** Whether it is a PEM file that somebody encoded once more. */
+  /** Whether the text is a base64-encoded PEM file. */
   static boolean isEncoded(String text) {
     return text.contains(ENCODED);
   }

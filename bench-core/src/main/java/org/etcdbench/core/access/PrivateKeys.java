@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Reads private keys. Java knows PKCS#8 alone (RFC 5208), which is one of the older forms with its
- * algorithm before it.
+ * Parses private keys. Java supports only PKCS#8 (RFC 5208), so PKCS#1 and SEC1 keys are first
+ * wrapped with an algorithm identifier.
  */
 final class PrivateKeys {
   /** rsaEncryption, without parameters (RFC 8017, A.1). */
@@ -19,7 +19,7 @@ final class PrivateKeys {
   /** id-ecPublicKey (RFC 5480). */
   private static final Der EC = Der.parse(HexFormat.of().parseHex("06072a8648ce3d0201"));
 
-  /** Where a key of SEC1 names its curve (RFC 5915). */
+  /** The tag of the curve parameter in a SEC1 key (RFC 5915). */
   private static final int CURVE = 0xa0;
 
   private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS");
@@ -27,9 +27,9 @@ final class PrivateKeys {
   private PrivateKeys() {}
 
   /**
-   * The key in a block of a PEM file.
+   * Parses the key in a PEM block.
    *
-   * @throws IllegalArgumentException saying why it is none
+   * @throws IllegalArgumentException if the key is invalid or unsupported
    */
   static PrivateKey of(String label, Der key) {
     Der pkcs8 =

@@ -10,20 +10,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes secrets out of text before anybody reads it: out of what is printed, logged or kept in a
- * result. Users put passwords where none belongs, such as into a URL or behind an option that does
- * not exist, and messages repeat what they were given. Immutable.
+ * Redacts secrets from text that is printed, logged or saved. Users sometimes put a password in a
+ * URL or an unknown option, and error messages would echo it. Immutable.
  */
 public final class Secrets {
-  /** Stands for a secret. */
+  /** The replacement for a redacted secret. */
   public static final String HIDDEN = "***";
 
-  /** Finds secrets by their form alone. */
+  /** Knows no specific secrets, and redacts by pattern only. */
   public static final Secrets UNKNOWN = new Secrets(Set.of());
 
   /**
-   * What the name of a secret ends in. Those of etcd's arguments {@code --auth-token} and {@code
-   * --initial-cluster-token} are none.
+   * Suffixes of names whose values are secret. Excludes etcd's {@code --auth-token} and {@code
+   * --initial-cluster-token}.
    */
   private static final String NAME =
       "(?:password|passwd|passphrase|(?<![a-z])pass|pwd|secret|credentials?"
@@ -31,17 +30,17 @@ public final class Secrets {
 
   private static final String IN_QUERY = "[?&][\\w.-]*(?:key|sig|signature|auth|session|code)=";
 
-  /** {@code http://user:password@host}; a password may hold any character of a word. */
+  /** Matches {@code http://user:password@host}, with any non-space character in the password. */
   private static final Pattern USER_OF_URL = Pattern.compile("(?<=://)(?:(?!://)\\S)*@");
 
-  /** The same without a scheme; the digest of an image looks alike. */
+  /** Matches {@code user:password@host} without a scheme, but not an image digest. */
   private static final Pattern USER_OF_HOST =
       Pattern.compile("(?<![\\w./@-])[^\\s:/'\"=,@]+:[^\\s/'\"]+@(?!sha\\d+:)");
 
   private static final Pattern NAMED =
       Pattern.compile("(?i)(" + NAME + "[ \\t]*=[ \\t]*|" + IN_QUERY + ")[^\\s&]+");
 
-  /** In YAML; no file whose name ends like this. */
+  /** Matches a YAML key that names a secret, but not a file path with the same suffix. */
   private static final Pattern KEY =
       Pattern.compile("(?im)((?:^|[\\s{,'\"#])[\\w.-]*?" + NAME + "['\"]?[ \\t]*:[ \\t]+)\\S.*$");
 
@@ -53,7 +52,7 @@ public final class Secrets {
   private static final Pattern OPTION = Pattern.compile("(?i)--?[\\w.-]*?" + NAME);
   private static final Pattern USER_OPTION = Pattern.compile("(?i)-u|--user(?:name)?");
 
-  /** What is to be done to members, and when: {@code kill-leader@20s}. No host is called so. */
+  /** Matches an event such as {@code kill-leader@20s}, which only resembles user and host. */
   private static final Pattern EVENT =
       Pattern.compile("(?i)(?:events=)?[\\w=+. -]+@\\s*(?:\\+?\\d+(?:ms|[smh])\\w*|caught-up)\\s*");
 
@@ -63,7 +62,7 @@ public final class Secrets {
   private static final Pattern ASSIGNED_USER =
       Pattern.compile("(?is)user(?:name)?\\s*=[^:=]*:(?!//)(.+)$");
 
-  /** Shorter ones are found as whole words only, or they would be found everywhere. */
+  /** Shorter secrets match only as whole words, to limit false matches. */
   private static final int SHORT = 4;
 
   private final List<Pattern> known;
@@ -72,7 +71,7 @@ public final class Secrets {
     this.known =
         known.stream()
             .filter(secret -> !secret.isBlank())
-            // one may hold another
+            // longest first, because one secret may contain another
             .sorted(Comparator.comparing(String::length).reversed())
             .map(Secrets::pattern)
             .toList();
@@ -84,10 +83,7 @@ public final class Secrets {
         secret.length() < SHORT ? "(?<![\\w])" + literal + "(?![\\w])" : literal);
   }
 
-  /**
-   * Those that somebody gave to a command as its arguments, although none takes any. They are found
-   * wherever they are repeated.
-   */
+  /** Collects secrets mistakenly passed as arguments, to redact every later occurrence. */
   public static Secrets in(List<String> arguments) {
     Set<String> found = new LinkedHashSet<>();
     for (int i = 0; i < arguments.size(); i++) {
@@ -111,7 +107,7 @@ public final class Secrets {
     return new Secrets(found);
   }
 
-  /** A list of values may be told value by value. */
+  /** Also adds each list element, because a message may quote just one. */
   private static void assigned(Pattern pattern, String argument, Set<String> found) {
     Matcher matcher = pattern.matcher(argument);
     if (matcher.find()) {
@@ -121,8 +117,8 @@ public final class Secrets {
   }
 
   /**
-   * The passwords of URLs that are separated by commas. A password may hold a comma itself: what
-   * has no host is then its beginning.
+   * Extracts passwords from comma-separated URLs. A password may itself contain a comma, so a part
+   * without a host is treated as the start of one.
    */
   private static List<String> ofUrls(String argument) {
     List<String> found = new ArrayList<>();
@@ -139,7 +135,7 @@ public final class Secrets {
     return found;
   }
 
-  /** The text with {@link #HIDDEN} for each secret that is known, and for what looks like one. */
+  /** Replaces known secrets, and text that looks like a secret, with {@link #HIDDEN}. */
   public String hidden(String text) {
     String shown = hiddenIfKnown(text);
     shown = USER_OF_URL.matcher(shown).replaceAll(HIDDEN + "@");
@@ -149,7 +145,7 @@ public final class Secrets {
     return KEY.matcher(shown).replaceAll("$1" + HIDDEN);
   }
 
-  /** The text with {@link #HIDDEN} for each secret that is known, and else as it is. */
+  /** Replaces only known secrets with {@link #HIDDEN}. */
   public String hiddenIfKnown(String text) {
     String shown = text;
     for (Pattern secret : known) {

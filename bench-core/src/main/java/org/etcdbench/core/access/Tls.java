@@ -4,16 +4,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How connections are to be secured, as the user says it. All files are PEM.
+ * TLS options. All files are in PEM format.
  *
- * @param caCert certificates of the authorities that members' certificates are checked against;
- *     null for those that Java trusts
- * @param cert our own certificate, followed by those between it and its authority; null to show
- *     none
+ * @param caCert the trusted CAs; null for Java's default trust store
+ * @param cert the client certificate followed by any intermediates; null for none
  * @param key the private key of {@code cert}: PKCS#8, PKCS#1 or SEC1; null without {@code cert}
- * @param skipVerify whether members' certificates are not checked at all
- * @param serverName what members' certificates must be made out to, instead of the host of their
- *     URL; null for that host
+ * @param skipVerify whether to skip verification of server certificates
+ * @param serverName the name that server certificates must match; null for the URL's host
  */
 public record Tls(
     @Nullable Path caCert,
@@ -21,10 +18,9 @@ public record Tls(
     @Nullable Path key,
     boolean skipVerify,
     @Nullable String serverName) {
-  /** Java's trust, no certificate of our own. */
+  /** Uses Java's default trust store and no client certificate. */
   public static final Tls DEFAULT = new Tls(null, null, null, false, null);
 
-  /** Checks that options fit each other. */
   public Tls {
     if ((cert == null) != (key == null)) {
       throw new IllegalArgumentException(

@@ -8,15 +8,15 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the files that secure connections, and refuses those that cannot do so. */
+/** Loads and validates TLS certificates and keys. */
 public final class TlsFiles {
   private TlsFiles() {}
 
   /**
-   * Reads all files that are named.
+   * Loads the configured files.
    *
-   * @throws AccessException if one is missing, of the wrong kind, encrypted, or has expired, or if
-   *     key and certificate do not belong together
+   * @throws AccessException if a file is missing, of the wrong type, encrypted or expired, or if
+   *     the key does not match the certificate
    */
   public static TlsMaterial read(Tls tls) throws AccessException {
     List<X509Certificate> authorities = certificates("cacert", tls.caCert());

@@ -17,30 +17,27 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How connections are secured, with all that the files hold: what was read once needs no file any
- * more. Made by {@link TlsFiles}.
+ * The certificates and key that {@link TlsFiles} loaded. The files are not read again.
  *
- * @param files what was asked for
- * @param authorities whom members' certificates are checked against; empty for those that Java
- *     trusts
- * @param chain our own certificate and those between it and its authority; empty to show none
- * @param key the private key of the first in {@code chain}; null without one
+ * @param files the original options
+ * @param authorities the trusted CAs; empty for Java's default trust store
+ * @param chain the client certificate and any intermediates; may be empty
+ * @param key the client's private key; null if {@code chain} is empty
  */
 public record TlsMaterial(
     Tls files,
     List<X509Certificate> authorities,
     List<X509Certificate> chain,
     @Nullable PrivateKey key) {
-  /** Java's trust, no certificate of our own. */
+  /** Uses Java's default trust store and no client certificate. */
   public static final TlsMaterial DEFAULT =
       new TlsMaterial(Tls.DEFAULT, List.of(), List.of(), null);
 
-  /** Protects the key in memory only, where a key store will not do without a password. */
+  /** A placeholder, because even an in-memory key store requires a password. */
   private static final char[] IN_MEMORY = {};
 
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-  /** Checks that certificate and key go together, and copies the lists. */
   public TlsMaterial {
     authorities = List.copyOf(authorities);
     chain = List.copyOf(chain);
@@ -50,12 +47,12 @@ public record TlsMaterial(
     }
   }
 
-  /** What members' certificates must be made out to; empty for the host of their URL. */
+  /** The name that server certificates must match; empty for the URL's host. */
   public Optional<String> serverName() {
     return Optional.ofNullable(files.serverName());
   }
 
-  /** The common name of our certificate; of several, the last, as in Go's crypto/x509. */
+  /** The client certificate's common name. The last one wins, as in Go's crypto/x509. */
   Optional<String> commonName() {
     if (chain.isEmpty()) {
       return Optional.empty();
@@ -71,15 +68,13 @@ public record TlsMaterial(
     }
   }
 
-  /** Whether members' certificates are checked. */
   public boolean verifies() {
     return !files.skipVerify();
   }
 
   /**
-   * A new context for client connections. Its trust manager does all the checking, that of names
-   * too, and says in plain words what it refuses; so whether an engine or a client library checks
-   * names is of no importance. An engine must be made with the host of the URL as its peer.
+   * Creates a client context. Its trust manager also verifies host names, so callers need not
+   * enable that check. Create each engine with the URL's host as its peer.
    */
   public SSLContext sslContext() {
     try {
@@ -87,20 +82,20 @@ public record TlsMaterial(
       context.init(keyManagers(), new TrustManager[] {MemberTrust.of(this)}, null);
       return context;
     } catch (GeneralSecurityException e) {
-      // all parts were checked when they were read
+      // the certificates and key were validated when loaded
       throw new IllegalStateException(
           "the Java runtime cannot initialize TLS: " + e.getMessage(), e);
     }
   }
 
-  /** For a client library that wants these beside the context: TLS 1.3 or 1.2. */
+  /** Returns parameters that enable TLS 1.3 and 1.2. */
   public SSLParameters sslParameters() {
     SSLParameters parameters = new SSLParameters();
     parameters.setProtocols(protocols());
     return parameters;
   }
 
-  /** The protocols that are offered. */
+  /** Returns the enabled TLS versions. */
   public static String[] protocols() {
     return PROTOCOLS.clone();
   }

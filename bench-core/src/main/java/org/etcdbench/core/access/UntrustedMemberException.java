@@ -3,7 +3,7 @@ package org.etcdbench.core.access;
 import java.security.cert.CertificateException;
 import org.jspecify.annotations.Nullable;
 
-/** A member's certificate does not make us trust it; the message is complete for the user. */
+/** Thrown if a member's certificate fails verification. The message is for users. */
 public final class UntrustedMemberException extends CertificateException {
   private static final long serialVersionUID = 1L;
 

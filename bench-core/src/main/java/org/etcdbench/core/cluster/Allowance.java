@@ -2,24 +2,22 @@ package org.etcdbench.core.cluster;
 
 import java.util.Locale;
 
-/**
- * What is refused, or not done, on members that are not ours, unless whoever runs them allows it.
- */
+/** An action on an existing cluster that requires an {@code --allow-…} option. */
 public enum Allowance {
-  /** To begin though a member cannot be reached, and no other tells that it is there. */
+  /** Start even if a member is unreachable and no peer reports it as connected. */
   UNREACHABLE,
-  /** To begin though members run different versions of etcd. */
+  /** Start even if members run different etcd versions. */
   MIXED_VERSIONS,
-  /** To begin though what is to be written would nearly fill a database. */
+  /** Start even if the planned writes would nearly fill a database. */
   GROWTH,
-  /** To drop the history of all keys when a database is full, or nearly. */
+  /** Compact the history of all keys when a database is full or nearly full. */
   COMPACT,
-  /** To defragment members, one after the other, when a database is full, or nearly. */
+  /** Defragment members one at a time when a database is full or nearly full. */
   DEFRAG,
-  /** To take the alarm of a full database back that was raised while we ran. */
+  /** Disarm a NOSPACE alarm that was raised during the run. */
   DISARM;
 
-  /** The option that names it: {@code --allow-mixed-versions}. */
+  /** Returns the command-line option, such as {@code --allow-mixed-versions}. */
   public String option() {
     return "--allow-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -4,42 +4,42 @@ import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of one call to one member.
+ * The outcome of one call to one member.
  *
- * @param <T> what was asked for
+ * @param <T> the response type
  */
 public sealed interface Answer<T> {
 
-  /** From sending the call until its end, in nanoseconds. */
+  /** The duration of the call in nanoseconds. */
   long tookNs();
 
-  /** Why there is none; empty if there is. */
+  /** The failure reason; empty on success. */
   String reason();
 
-  /** Whether it answered, but our user may not ask this. */
+  /** Whether the call failed because the user lacks permission. */
   default boolean forbidden() {
     return false;
   }
 
-  /** Whether it refused because it is a learner, which serves less than others. */
+  /** Whether the call failed because learners do not support it. */
   default boolean ofLearner() {
     return reason().contains("rpc not supported for learner");
   }
 
-  /** Whether it refused because history was compacted up to the revision in question, or beyond. */
+  /** Whether the call failed because the requested revision has been compacted. */
   default boolean ofCompacted() {
     return ofCompacted(reason());
   }
 
-  /** Whether this is a reason of that kind. */
+  /** Whether the reason is etcd's error for a compacted revision. */
   static boolean ofCompacted(String reason) {
     return reason.contains("required revision has been compacted");
   }
 
   /**
-   * The member answered.
+   * A successful response.
    *
-   * @param from who; null where etcd does not say, as in answers to a defragmentation
+   * @param from the responding member; null if etcd omits it, as for defragmentation
    */
   record Given<T>(T value, @Nullable Responder from, long tookNs) implements Answer<T> {
     @Override
@@ -48,29 +48,24 @@ public sealed interface Answer<T> {
     }
   }
 
-  /**
-   * It did not, or refused, or another member answered.
-   *
-   * @param reason why
-   * @param code how gRPC calls it
-   */
+  /** A failed call: an error, no response, or a response from the wrong member. */
   record Refused<T>(String reason, Status.Code code, long tookNs) implements Answer<T> {
     @Override
     public boolean forbidden() {
       return code == Status.Code.PERMISSION_DENIED;
     }
 
-    /** Whether another member answered. */
+    /** Whether the wrong member responded. */
     boolean elsewhere() {
       return code == Status.Code.NOT_FOUND;
     }
 
-    /** Whether nothing was heard of it, be it that it is down or busy. */
+    /** Whether the member was unavailable or timed out. */
     boolean silent() {
       return late() || code == Status.Code.UNAVAILABLE;
     }
 
-    /** Whether it had not answered when its time was over; it may still be at it. */
+    /** Whether the deadline passed. The member may still be processing the call. */
     public boolean late() {
       return code == Status.Code.DEADLINE_EXCEEDED;
     }

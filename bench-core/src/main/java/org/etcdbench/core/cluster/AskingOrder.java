@@ -4,18 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whom of several members to ask first what any of them can answer: the one that answered last, so
- * that one that is silent is waited for once and not with each question. Safe for use by several
- * threads.
+ * The order in which to try members. The last member to respond comes first, so that an
+ * unresponsive member delays only one request. Thread-safe.
  */
 public final class AskingOrder {
   private final int members;
   private volatile int first;
 
   /**
-   * Begins with the first of so many members.
+   * Starts with the member at index 0.
    *
-   * @param members how many there are, at least 1
+   * @param members the number of members, at least 1
    */
   public AskingOrder(int members) {
     if (members < 1) {
@@ -24,7 +23,7 @@ public final class AskingOrder {
     this.members = members;
   }
 
-  /** The members' indices, in the order in which to ask them. */
+  /** Returns the member indices in the order to try. */
   public List<Integer> indices() {
     int begin = first;
     List<Integer> indices = new ArrayList<>(List.of(begin));
@@ -36,11 +35,7 @@ public final class AskingOrder {
     return List.copyOf(indices);
   }
 
-  /**
-   * This member answered.
-   *
-   * @param index of the member, from 0
-   */
+  /** Records that the member at this zero-based index responded. */
   public void answered(int index) {
     if (index < 0 || index >= members) {
       throw new IllegalArgumentException("index must be >= 0 and < " + members + ", got: " + index);

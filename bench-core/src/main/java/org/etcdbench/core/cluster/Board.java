@@ -21,17 +21,18 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.time.Time;
 
 /**
- * Keys in an etcd by which processes tell each other things: notices, which all see, and parcels,
- * which one takes. What a process has written goes with its lease. Safe for use by several threads.
+ * A message board in etcd through which worker processes communicate. Notices are small messages
+ * that every process watches; parcels are large payloads read on demand. A process's keys expire
+ * with its lease. Thread-safe.
  */
 public final class Board implements AutoCloseable {
-  /** What stands before the keys of all boards. */
+  /** The key prefix shared by all boards. */
   public static final String OF_ALL = "/etcd-bench/workers/";
 
-  /** A process that is not heard of for so long is lost. */
+  /** A process counts as lost if it does not renew its lease within this time. */
   public static final Duration TTL = Duration.ofSeconds(10);
 
-  /** Well below the 1.5 MiB that etcd takes in a request. */
+  /** Well below etcd's request limit of 1.5 MiB. */
   private static final int PIECE_BYTES = 512 << 10;
 
   private static final String NOTICES = "notices/";
@@ -93,17 +94,17 @@ public final class Board implements AutoCloseable {
       } catch (InterruptedException e) {
         return;
       } catch (ClusterException e) {
-        // once more after the next pause, until it is cut off
+        // retry after the next pause; cutOff() reports a lasting failure
       }
     }
   }
 
-  /** Whether others must take this process for lost by now. */
+  /** Whether this process has failed to renew its lease within the TTL. */
   public boolean cutOff() {
     return time.nanoTime() - renewedNs > TTL.toNanos();
   }
 
-  /** What all have posted. */
+  /** Returns the notices posted by all processes. */
   public Notices notices() {
     return notices;
   }
@@ -124,17 +125,17 @@ public final class Board implements AutoCloseable {
                 RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
             .build();
     TxnResponse answer = ask(kv -> kv.txn(unlessThere));
-    // a member that did not answer in time may have done it
+    // an earlier attempt may have succeeded despite timing out
     return answer.getSucceeded()
         || answer.getResponses(0).getResponseRange().getKvs(0).getLease() == lease;
   }
 
-  /** Takes anybody's notice away, which a database that is full allows too. */
+  /** Removes a notice posted by any process. Works even if the database is full. */
   public void remove(String name) throws ClusterException {
     ask(kv -> kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(key(NOTICES + name)).build()));
   }
 
-  /** Leaves a parcel of any size, and then a notice of the same name. */
+  /** Stores a parcel of any size, then posts a notice of the same name. */
   public void send(String name, byte[] content) throws ClusterException {
     int pieces = 0;
     for (int from = 0; from < content.length; from += PIECE_BYTES) {
@@ -147,7 +148,7 @@ public final class Board implements AutoCloseable {
     post(name, Integer.toString(pieces));
   }
 
-  /** The parcel whose notice has come; it stays. */
+  /** Reads a parcel without removing it. Its notice must have arrived. */
   public byte[] read(String name) throws ClusterException {
     ByteString content = ByteString.EMPTY;
     for (int i = 0; i < Integer.parseInt(notices.get(name).orElseThrow().text()); i++) {
@@ -162,7 +163,7 @@ public final class Board implements AutoCloseable {
     return content.toByteArray();
   }
 
-  /** Deletes all notices and parcels whose names begin so. */
+  /** Deletes all notices and parcels whose names have this prefix. */
   public void clear(String beginning) throws ClusterException {
     for (ByteString from : List.of(key(NOTICES + beginning), key(PARCELS + beginning))) {
       ask(
@@ -189,7 +190,7 @@ public final class Board implements AutoCloseable {
         channel -> call.apply(Calls.within(Calls.SMALL, KVGrpc.newBlockingStub(channel))));
   }
 
-  /** Gives the lease back, also for a thread that is interrupted. */
+  /** Revokes the lease, even if the calling thread is interrupted. */
   @Override
   public void close() {
     boolean interrupted = Thread.interrupted();
@@ -197,7 +198,7 @@ public final class Board implements AutoCloseable {
     try (calls) {
       new Leases(calls).release(lease);
     } catch (ClusterException e) {
-      // members drop it by themselves
+      // the lease will expire anyway
     }
     if (interrupted) {
       Thread.currentThread().interrupt();

@@ -4,27 +4,26 @@ import com.google.protobuf.ByteString;
 import java.util.Optional;
 
 /**
- * Deletes the keys under a prefix in parts, each so small that others who use the members do not
- * notice. Keys are not listed: that would have members read their values, whatever their size. A
- * part is all keys that begin like the first one that is left, as far as it takes for them to be
- * few.
+ * Deletes the keys under a prefix in batches small enough not to disturb other clients. Keys are
+ * not listed, because members would read their values too. Instead, a batch covers the shortest
+ * prefix of the first remaining key that matches few enough keys.
  *
- * <p>Since members walk through a range whatever they are asked of it, the next key is first looked
- * for right behind the last part, and farther on only if there is none.
+ * <p>Members scan the whole range of any request, so the search for the next key starts right after
+ * the previous batch and widens only if it finds nothing.
  */
 final class BoundedDeletion {
   static final int MOST_KEYS = 1_000;
 
-  /** Members write the name of each key that is deleted once more. */
+  /** Limits the key bytes per batch, because each deletion writes a tombstone with the key. */
   static final int MOST_BYTES = 1 << 20;
 
   private final KeyStore store;
   private final int prefixBytes;
 
-  /** A key of the last part, or the prefix before the first. */
+  /** A key of the previous batch; initially the prefix. */
   private ByteString last;
 
-  /** With so many bytes of the last key the next one begins, if it is near. */
+  /** The number of leading bytes that the next key probably shares with {@code last}. */
   private int near;
 
   private ByteString from;
@@ -62,9 +61,9 @@ final class BoundedDeletion {
   }
 
   /**
-   * The most keys that may be deleted at once.
+   * Returns the largest range that may be deleted in one request.
    *
-   * @param shared so many bytes of the first key the keys have in common that it counts
+   * @param shared the length of the prefix common to the keys counted in {@code first}
    */
   private KeyRange part(KeyStore.First first, int shared) throws ClusterException {
     ByteString key = first.key();
@@ -77,7 +76,10 @@ final class BoundedDeletion {
         key, alone ? KeyRange.after(key) : KeyRange.behind(key.substring(0, bytes)));
   }
 
-  /** With how many of its bytes few enough keys begin; one more than it has for itself alone. */
+  /**
+   * Returns the shortest prefix length that matches few enough keys, or the key's length plus one
+   * if the key must be deleted alone.
+   */
   private int fewest(ByteString key, int tooFew, long most) throws ClusterException {
     int low = tooFew;
     int high = key.size() + 1;

@@ -11,56 +11,46 @@ import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The members and the user who asks them, if there is one. Has any of them do what all can do, and
- * waits for it. Safe for use by several threads.
- */
+/** Makes blocking calls to any available member, authenticating if needed. Thread-safe. */
 final class Calls implements AutoCloseable {
-  /** As long as etcdctl waits: a member that has not done it by then stands still. */
+  /** The timeout for ordinary calls; the same as etcdctl's. */
   static final Duration SMALL = MemberLink.ASKED;
 
-  /** For what keeps a member busy, or must not be asked of two. */
+  /** The timeout for expensive calls and those that must not be repeated on another member. */
   static final Duration LARGE = Duration.ofSeconds(30);
 
   private final @Nullable TokenKeeper keeper;
   private final MemberLinks members;
 
-  /**
-   * Connects to these members; returns at once.
-   *
-   * @param access how they let us in
-   * @param time tells when tokens are to be renewed
-   */
+  /** Connects lazily to the members. */
   Calls(List<MemberAddress> addresses, Access access, Time time) {
     this.keeper = access.user().map(user -> new TokenKeeper(() -> token(user), time)).orElse(null);
     this.members = MemberLinks.open(addresses, access, tokens(), time);
   }
 
-  /** A call to a member. */
   interface Call<T> {
-    /** Makes it; blocks. */
     T run(ManagedChannel channel);
   }
 
-  /** The connections to the members, which are closed with this. */
+  /** Returns the member connections, which this object owns. */
   MemberLinks members() {
     return members;
   }
 
-  /** What requests to the members carry. */
+  /** Returns the authentication tokens for requests. */
   Tokens tokens() {
     return keeper == null ? Tokens.NONE : keeper;
   }
 
-  /** The same stub, whose calls are given up after this long. */
+  /** Returns the stub with a deadline. */
   static <S extends AbstractStub<S>> S within(Duration limit, S stub) {
     return stub.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /**
-   * Lets the members know the user, if there is one and they do not yet.
+   * Logs in, unless there is no user or a token already exists.
    *
-   * @throws ClusterException if none lets it in
+   * @throws ClusterException if no member accepts the login
    */
   void authenticate() throws ClusterException {
     if (keeper != null) {
@@ -78,10 +68,10 @@ final class Calls implements AutoCloseable {
   }
 
   /**
-   * As the user.
+   * Authenticates, then tries the call on each member until it succeeds.
    *
-   * @param what is asked, as in "cannot …"
-   * @throws ClusterException if no member does it
+   * @param what the action, to complete the message "cannot …"
+   * @throws ClusterException if the call fails on every member
    */
   <T> T any(String what, Call<T> call) throws ClusterException {
     authenticate();

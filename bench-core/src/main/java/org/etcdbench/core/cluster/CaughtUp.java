@@ -5,10 +5,7 @@ import java.util.List;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
 
-/**
- * Waits until members have applied what had been committed when the wait began. Others may write
- * meanwhile: what is committed later is not waited for.
- */
+/** Waits until members have applied all entries committed before the wait began. */
 public final class CaughtUp {
   /** How long members get to catch up. */
   public static final Duration LIMIT = Duration.ofSeconds(10);
@@ -17,10 +14,7 @@ public final class CaughtUp {
 
   private CaughtUp() {}
 
-  /**
-   * Returns those members that answer and have not caught up in time, each as a sentence; none if
-   * all have.
-   */
+  /** Returns a message for each responding member that did not catch up in time. */
   public static List<String> await(ControlPlane control, Time time) throws InterruptedException {
     long deadlineNs = time.nanoTime() + LIMIT.toNanos();
     List<MemberStatus> statuses = control.statuses();

@@ -13,33 +13,33 @@ import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberCpus;
 
-/** A cluster under test, ready to be used. Safe for use by several threads. */
+/** A running cluster under test. Thread-safe. */
 public interface Cluster extends AutoCloseable {
 
   /** The members that can be reached, in a fixed order. */
   List<Endpoint> endpoints();
 
-  /** How its members let us in. */
+  /** Returns the TLS material and credentials for the members. */
   Access access();
 
-  /** What requests to its members carry; renewed while the cluster is open. */
+  /** Returns the authentication tokens, which are renewed while the cluster is open. */
   Tokens tokens();
 
-  /** Asks and tells the members what is not load. */
+  /** Returns the interface for status and maintenance requests. */
   ControlPlane control();
 
   /**
-   * What the cluster is now. May take seconds, and cost members as much: to be asked for only when
-   * nothing is measured.
+   * Captures the cluster's state. This can load the members for seconds, so do not call it during a
+   * measurement.
    *
-   * @param compareData whether members are to be asked for hashes over all their data
+   * @param compareData whether to request a hash of each member's data
    */
   ClusterSnapshot snapshot(boolean compareData) throws InterruptedException;
 
-  /** What must stand before every key: empty where all data is ours. */
+  /** The prefix required on every key; empty for managed clusters. */
   String keyPrefix();
 
-  /** Whether all data, and so every member, is ours: then a load can hurt nobody. */
+  /** Whether etcd-bench started the members, so that load cannot affect other clients. */
   default boolean managed() {
     return keyPrefix().isEmpty();
   }
@@ -60,27 +60,27 @@ public interface Cluster extends AutoCloseable {
     return Map.of();
   }
 
-  /** Members that are gone for good, with the reason: their processes ended. */
+  /** The exit reason of each member whose process has ended permanently. */
   Map<String, String> gone();
 
-  /** Where the members' metrics are, by their names; empty where there are none. */
+  /** Metrics URLs by member name; empty if there are no metrics. */
   default Map<String, URI> metricsUrls() {
     Map<String, URI> urls = new LinkedHashMap<>();
     endpoints().forEach(member -> urls.put(member.member(), member.uri().resolve("/metrics")));
     return urls;
   }
 
-  /** The logs of members of ours, by their names; empty for others. */
+  /** Log files by member name; empty unless the members are managed. */
   default Map<String, Path> logs() {
     return Map.of();
   }
 
-  /** The process ids of members of ours on this machine, by their names; empty for others. */
+  /** Process IDs by member name. Empty unless the members are local and managed. */
   default Map<String, Long> processIds() {
     return Map.of();
   }
 
-  /** How much of the machine's CPUs members of ours can use; empty for others. */
+  /** The members' CPU allocation; empty unless they are managed. */
   default Optional<MemberCpus> memberCpus() {
     return Optional.empty();
   }
@@ -90,54 +90,46 @@ public interface Cluster extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** Pauses and kills members, if they are ours to do that to. */
+  /** Returns a way to pause and kill members; empty unless they are managed. */
   default Optional<MemberControl> memberControl() {
     return Optional.empty();
   }
 
-  /** Adds, removes, stops and restarts members, if they are ours and can be. */
+  /** Returns a way to add, remove, stop and restart members; empty if unsupported. */
   default Optional<ClusterChanges> changes() {
     return Optional.empty();
   }
 
-  /**
-   * Copies what the members logged, if they are ours, for the one who must find a failure's cause.
-   */
+  /** Copies the logs of managed members to a directory, for troubleshooting. */
   void keepLogs(Path directory) throws IOException;
 
-  /**
-   * To be told of writes that ended without an answer, before {@link #tidy}; nobody heeds it where
-   * members are thrown away.
-   */
+  /** Tracks unacknowledged writes for {@link #tidy}. Managed clusters ignore them. */
   default LateWrites lateWrites() {
     return new LateWrites();
   }
 
   /**
-   * Removes what a run left in members that go on, and sees to what it did to them, as far as that
-   * is allowed; to be called before {@link #close}, and once more only if it was interrupted.
-   * Members of ours are thrown away instead.
+   * Deletes the run's keys from an existing cluster and performs the allowed maintenance. Call this
+   * before {@link #close}, and repeat it only if interrupted. Managed clusters need no cleanup.
    *
-   * @return what was done besides, and what is left to do for whoever runs the members, as
-   *     sentences
-   * @throws ClusterException if keys of ours could not be removed, or may come back; a {@link
-   *     LeftBehindException} if something was done besides nevertheless
+   * @return messages about maintenance performed or left to the operator
+   * @throws ClusterException if keys remain or may reappear; a {@link LeftBehindException} if
+   *     maintenance was still performed
    */
   default List<String> tidy() throws ClusterException, InterruptedException {
     return List.of();
   }
 
   /**
-   * The same for somebody who may not want to wait.
+   * Like {@link #tidy()}, optionally with shorter waits.
    *
-   * @param hurry whether the run was interrupted: then a member that stands still is hardly waited
-   *     for
+   * @param hurry whether to wait only briefly for unresponsive members, as after an interrupt
    */
   default List<String> tidy(boolean hurry) throws ClusterException, InterruptedException {
     return tidy();
   }
 
-  /** Ends the use of the cluster, and the whole cluster if it is ours. */
+  /** Closes the connections, and stops the members if they are managed. */
   @Override
   void close() throws ClusterException;
 }

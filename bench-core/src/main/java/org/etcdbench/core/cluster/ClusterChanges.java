@@ -5,17 +5,17 @@ import java.util.List;
 import org.etcdbench.core.driver.Endpoint;
 
 /**
- * Does to managed members what whoever runs a cluster does to theirs. Members are called by their
- * names; others than those of {@link #members()} are refused with an {@link
- * IllegalArgumentException}. All methods throw a {@link ClusterException} with etcd's own reason if
- * a cluster refuses, as it does while too few of its members are well. Safe for use by several
- * threads.
+ * Administrative operations on a managed cluster. Thread-safe.
  *
- * @see MemberControl for what else a fault does
+ * <p>A name that is not in {@link #members()} causes an {@link IllegalArgumentException}. If etcd
+ * rejects an operation, for example with too few healthy members, the {@link ClusterException}
+ * includes its reason.
+ *
+ * @see MemberControl for fault injection
  */
 public interface ClusterChanges {
 
-  /** Those that belong to the cluster, whether they run or not, in the order in which they came. */
+  /** Returns the current members, running or not, in the order they joined. */
   List<Endpoint> members();
 
   /** Adds a member as a learner and starts it; returns as soon as its process runs. */
@@ -24,39 +24,35 @@ public interface ClusterChanges {
   /** Makes a learner a voter. */
   void promote(String member) throws ClusterException, InterruptedException;
 
-  /** Takes a member out of the cluster, and ends it. */
+  /** Removes a member from the cluster and stops its process. */
   void remove(String member) throws ClusterException, InterruptedException;
 
-  /** Has this member lead. */
+  /** Transfers leadership to a member. */
   void moveLeader(String to) throws ClusterException, InterruptedException;
 
-  /** Tells a member to end, and waits until it has. */
+  /** Stops a member gracefully and waits for it to exit. */
   void stop(String member) throws ClusterException, InterruptedException;
 
-  /** Starts a member that has ended, with its data; returns as soon as its process runs. */
+  /** Restarts a stopped member with its data; returns as soon as its process runs. */
   void start(String member) throws ClusterException, InterruptedException;
 
-  /**
-   * The same with another etcd, also from now on.
-   *
-   * @param etcd the binary
-   */
+  /** Like {@link #start}, but switches the member permanently to another etcd binary. */
   void startWith(Path etcd, String member) throws ClusterException, InterruptedException;
 
   /**
-   * Cuts the network between these members and all others; clients reach all. Ends what was cut
-   * before.
+   * Partitions these members from their peers, replacing any earlier partition. Clients can still
+   * reach every member.
    *
-   * @param members may be none: then all are connected again
+   * @param members empty to heal the partition
    */
   void cutOff(List<String> members) throws ClusterException, InterruptedException;
 
-  /** Has a member copy its database without what is free, and waits for that. */
+  /** Defragments a member and waits for completion. */
   void defragment(String member) throws ClusterException, InterruptedException;
 
-  /** Has all members drop the history of all keys, and waits for that. */
+  /** Compacts the history of all keys and waits for completion. */
   void compact() throws ClusterException, InterruptedException;
 
-  /** Has a member send all its data; returns how many bytes there were. */
+  /** Streams a snapshot from a member and returns its size in bytes. */
   long snapshot(String member) throws ClusterException, InterruptedException;
 }

@@ -8,46 +8,42 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.PeerDelayResult;
 import org.etcdbench.core.scenario.WhatIf;
 
-/** Where clusters come from. */
+/** Starts managed clusters or connects to an existing one. */
 public interface ClusterProvider extends AutoCloseable {
 
-  /** Where they come from, as one line for the result. */
+  /** Returns a one-line description for the result. */
   String describe();
 
-  /** Where they run and how they are secured; empty if only {@link #describe} says so. */
+  /** Where the members run and how they are secured; empty if unspecified. */
   default Optional<ClusterKind> kind() {
     return Optional.empty();
   }
 
-  /** How the etcd binary was found; empty for members that were there before. */
+  /** How the etcd binary was found; empty for an existing cluster. */
   String etcdOrigin();
 
-  /** Type of the file system that members of ours write to; empty for others. */
+  /** The file system type of the data directories; empty for an existing cluster. */
   String dataFileSystem();
 
-  /** How far members of ours are kept from each other; empty where nobody keeps them apart. */
+  /** The simulated network delay between members, if any. */
   default Optional<PeerDelayResult> peerDelay() {
     return Optional.empty();
   }
 
-  /** How much of the machine's CPUs members of ours can use; empty for others. */
+  /** The members' CPU allocation; empty unless they are managed. */
   default Optional<MemberCpus> memberCpus() {
     return Optional.empty();
   }
 
   /**
-   * A cluster of this size: a fresh one where clusters are ours.
+   * Opens a cluster of this size. A managed cluster is started afresh.
    *
-   * @param members cluster size
-   * @param name of the run, unique within the invocation, made of {@code [A-Za-z0-9_.:-]}
-   * @throws ClusterException if it cannot be had or is not fit to be measured
+   * @param name the run name, unique within the invocation, made of {@code [A-Za-z0-9_.:-]}
+   * @throws ClusterException if the cluster is unavailable or unfit for measurement
    */
   Cluster open(int members, String name) throws ClusterException, InterruptedException;
 
-  /**
-   * The same as {@link #open(int, String)}, with members that share all CPUs whatever {@link
-   * #memberCpus} says.
-   */
+  /** Like {@link #open(int, String)}, but ignores the limits in {@link #memberCpus}. */
   default Cluster openUnlimited(int members, String name)
       throws ClusterException, InterruptedException {
     return open(members, name);
@@ -74,7 +70,7 @@ public interface ClusterProvider extends AutoCloseable {
     throw new ClusterException("cannot restore a database to " + describe());
   }
 
-  /** How members are made unequal on purpose. */
+  /** The simulated conditions that deliberately make members unequal. */
   default WhatIf whatIf() {
     return WhatIf.NONE;
   }
@@ -84,7 +80,7 @@ public interface ClusterProvider extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** Removes what was prepared for clusters, which must have been closed before. */
+  /** Releases shared resources. Close all clusters first. */
   @Override
   void close();
 }

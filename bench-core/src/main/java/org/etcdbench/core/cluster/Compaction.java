@@ -9,13 +9,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drops the history of all keys, and waits until every member has removed it from its database.
+ * Compacts the key history and waits until every member has physically removed it.
  *
- * <p>Members do that each at its own pace, 1,000 revisions at a time with a commit and a pause of
- * 10 ms after each, and answer when they are done. One that is asked once more, or after another,
- * refuses since history was compacted already, but has waited for its own end before it does.
+ * <p>Each member compacts at its own pace, in batches of 1,000 revisions followed by a commit and a
+ * 10 ms pause. A repeated request fails as already compacted, but only after that member has
+ * finished, so it also signals completion.
  *
- * @param each how long a member is waited for before it is asked again
+ * @param each the timeout of one attempt
  */
 record Compaction(MemberLinks members, Time time, Duration each) {
   private static final Logger log = LoggerFactory.getLogger(Compaction.class);
@@ -28,10 +28,10 @@ record Compaction(MemberLinks members, Time time, Duration each) {
   }
 
   /**
-   * Does it, as long as members take that answer.
+   * Compacts, and keeps waiting while a responsive member is still working.
    *
-   * @param revision which is kept, and behind which all is
-   * @throws ClusterException if no member does it
+   * @param revision the oldest revision to retain
+   * @throws ClusterException if compaction fails on every member
    */
   void upTo(long revision) throws ClusterException, InterruptedException {
     long startedNs = time.nanoTime();
@@ -57,7 +57,7 @@ record Compaction(MemberLinks members, Time time, Duration each) {
     return members.ask(member -> member.compact(revision, each));
   }
 
-  /** Whether one of them is still at it: it has not said that it is done, but answers else. */
+  /** Whether a member timed out on the compaction but still responds to status requests. */
   private boolean underWay(List<Answer<CompactionResponse>> answers) throws InterruptedException {
     for (int i = 0; i < answers.size(); i++) {
       if (late(answers.get(i)) && !late(MemberLinks.await(members.links().get(i).status()))) {

@@ -7,33 +7,27 @@ import java.util.function.LongFunction;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RoundTrips;
 
-/** Asks and tells the members what is not load. Safe for use by several threads. */
+/** Status, setup and maintenance requests, separate from the load. Thread-safe. */
 public interface ControlPlane {
 
-  /** What each member says of itself; members that do not answer are among them. */
+  /** Returns the status of every member, including unresponsive ones. */
   List<MemberStatus> statuses();
 
   /**
-   * Who leads.
+   * Returns the current leader and term.
    *
-   * @throws ClusterException if the members that answer know no leader, or do not agree
+   * @throws ClusterException if the responding members have no leader or disagree
    */
   Leadership leadership() throws ClusterException;
 
-  /**
-   * Writes pairs number 0 to count − 1, many at a time: data that must be there before a
-   * measurement.
-   */
+  /** Writes key-value pairs 0 to count − 1 in batches, before a measurement. */
   void prefill(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
       throws ClusterException;
 
-  /**
-   * Deletes all keys that begin with this, which must be ours: what an earlier load left of keys
-   * that come and go.
-   */
+  /** Deletes the keys that an earlier load left under a prefix owned by the benchmark. */
   default void clear(String prefix) throws ClusterException {}
 
-  /** The same as {@link #prefill}, with a revision for each pair, as clients leave them. */
+  /** Like {@link #prefill}, but creates one revision per pair, as ordinary clients do. */
   default void writeHistory(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
       throws ClusterException {
     prefill(count, keys, values);

@@ -6,16 +6,16 @@ import java.nio.file.Path;
 public interface DatabaseImages extends AutoCloseable {
   /** Writes the contents of a database to an empty cluster. */
   interface Filler {
-    /** Returns when all of it is applied. */
+    /** Returns once all writes are applied. */
     void fill(ControlPlane empty) throws ClusterException, InterruptedException;
   }
 
   /**
-   * Returns a file for {@link ClusterProvider#restore}, which stays until this is closed.
+   * Returns a file for {@link ClusterProvider#restore}, valid until this object is closed.
    *
-   * @param contents equal for all fillers that write the same
-   * @param expectedBytes roughly how large the database gets
-   * @param filler is called only if no such file exists yet
+   * @param contents a cache key that identifies the filler's data
+   * @param expectedBytes the approximate database size
+   * @param filler called only on a cache miss
    */
   Path get(String contents, long expectedBytes, Filler filler)
       throws ClusterException, InterruptedException;

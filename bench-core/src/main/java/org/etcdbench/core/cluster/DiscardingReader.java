@@ -28,7 +28,7 @@ public final class DiscardingReader implements AutoCloseable {
 
   private final Calls calls;
 
-  /** Connects to the member; returns at once. */
+  /** Connects lazily to the member. */
   public DiscardingReader(Endpoint member, Access access, Time time) {
     this.calls = new Calls(List.of(new MemberAddress(member, null)), access, time);
   }

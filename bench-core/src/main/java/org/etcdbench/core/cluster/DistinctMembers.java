@@ -9,9 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes answers for what they say of each of several members of one cluster. A URL may lead to a
- * member that another URL leads to as well, as those of a balancer or a service do, or to another
- * cluster.
+ * Checks that responses come from distinct members of one cluster. A URL, such as a load
+ * balancer's, may lead to the same member as another URL or to a different cluster.
  */
 final class DistinctMembers {
   private final Map<String, String> urls = new HashMap<>();
@@ -21,8 +20,8 @@ final class DistinctMembers {
   private DistinctMembers() {}
 
   /**
-   * The same answers, but refusals where one is of no further member of the first one's cluster. A
-   * refusal says which member is meant, if that is known: the user did not name its URL.
+   * Replaces responses from duplicate members or other clusters with failures. Failures name the
+   * expected member if known, because the user may not recognize a discovered URL.
    */
   static <T> List<Answer<T>> only(List<MemberLink> links, List<Answer<T>> answers) {
     DistinctMembers seen = new DistinctMembers();
@@ -52,7 +51,7 @@ final class DistinctMembers {
         : Optional.empty();
   }
 
-  /** What stands against who answers there, after those before; empty if nothing does. */
+  /** Returns why the responder conflicts with an earlier one, or empty if it does not. */
   private Optional<String> objection(String url, Responder from) {
     if (clusterId == null) {
       clusterId = from.clusterId();

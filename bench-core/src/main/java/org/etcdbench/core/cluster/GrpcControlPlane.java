@@ -23,21 +23,16 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.time.Time;
 
-/** Talks to each member over a connection of its own, apart from those that carry load. */
+/** A control plane with one gRPC connection per member, separate from the load's. */
 public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
-  /** What a member that answers regularly needs at most; one that needs longer stands still. */
+  /** A connected member that takes longer than this counts as unresponsive. */
   private static final Duration REGULAR = Duration.ofMillis(1_500);
 
   private final Calls calls;
   private final PrefixKeys keys;
   private final Time time;
 
-  /**
-   * Connects to these members; returns at once.
-   *
-   * @param access how they let us in
-   * @param time tells when tokens are to be renewed
-   */
+  /** Connects lazily to the members. */
   public GrpcControlPlane(List<Endpoint> endpoints, Access access, Time time) {
     this(access, time, endpoints.stream().map(one -> new MemberAddress(one, null)).toList());
   }
@@ -48,40 +43,40 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
     this.time = time;
   }
 
-  /** The same, where it may be known who is meant. */
+  /** Connects lazily, and verifies the member IDs that the addresses specify. */
   public static GrpcControlPlane to(List<MemberAddress> addresses, Access access, Time time) {
     return new GrpcControlPlane(access, time, addresses);
   }
 
-  /** What requests to the members carry. */
+  /** Returns the authentication tokens for requests. */
   public Tokens tokens() {
     return calls.tokens();
   }
 
-  /** The connections to the members, which are closed with this. */
+  /** Returns the member connections, which this object owns. */
   public MemberLinks links() {
     return calls.members();
   }
 
-  /** The keys that are ours. */
+  /** Returns the operations on the benchmark's keys. */
   public PrefixKeys keys() {
     return keys;
   }
 
   /**
-   * Lets the members know the user, if there is one. A member that does not respond at all gets
-   * five seconds, and one that is slow to check the password gets 30. Then the next one is asked.
+   * Logs in if a user is configured. Tries the next member after 5 s without any response, or after
+   * 30 s if only the password check is slow.
    *
-   * @throws ClusterException if none lets it in
+   * @throws ClusterException if no member accepts the login
    */
   public void authenticate() throws ClusterException {
     calls.authenticate();
   }
 
   /**
-   * Has the members let in users only, and makes this one the first, who may do everything.
+   * Creates this user with the root role and enables authentication.
    *
-   * @throws ClusterException if it cannot be done, as when there are users already
+   * @throws ClusterException on failure, for example if the user exists
    */
   public void enableAuth(Credentials root) throws ClusterException {
     calls.any(
@@ -112,11 +107,10 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   }
 
   /**
-   * What a member says.
+   * One member's view of the cluster.
    *
-   * @param status of itself
-   * @param leaderId whom it takes for the leader; 0 for nobody, or if it does not answer
-   * @param silent whether nothing was heard of it, which may pass
+   * @param leaderId 0 if the member has no leader or did not respond
+   * @param silent whether the member did not respond, which may be transient
    */
   private record View(MemberStatus status, long leaderId, boolean silent) {
     static View of(MemberLink member, Answer<StatusResponse> answer) {
@@ -136,10 +130,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
     return views().stream().map(View::status).toList();
   }
 
-  /**
-   * The same, with patience for members that do not answer at once: they are asked up to three
-   * times.
-   */
+  /** Like {@link #statuses}, but makes up to three attempts if a member does not respond. */
   public List<MemberStatus> awaitStatuses() {
     try {
       return Patience.ask(time, this::views, all -> all.stream().noneMatch(View::silent)).stream()
@@ -164,7 +155,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
     }
   }
 
-  /** The first answer needs a connection, and code of ours that has never run. */
+  /** The first request gets longer, because it includes connecting and class loading. */
   private static CompletableFuture<Answer<StatusResponse>> status(MemberLink member) {
     return member.statusWithin(member.answered() ? REGULAR : MemberLink.ASKED);
   }
@@ -189,9 +180,9 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   }
 
   /**
-   * The same, with patience for an election that is under way: they are asked up to three times.
+   * Like {@link #leadership}, but makes up to three attempts to wait out an election.
    *
-   * @throws ClusterException if they do not agree then either
+   * @throws ClusterException if the members still disagree
    */
   public Leadership awaitLeadership() throws ClusterException {
     try {
@@ -202,7 +193,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
     }
   }
 
-  /** Whom our members agree on, if that is a member that we have no endpoint of. */
+  /** Returns the agreed leader when it is not among the endpoints. */
   private Set<String> leaderElsewhere(List<View> views, long term) throws ClusterException {
     Set<Long> ids = views.stream().map(View::leaderId).collect(Collectors.toSet());
     boolean agreed =
@@ -218,8 +209,8 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   }
 
   /**
-   * A member's name, or its id as etcdctl prints it if it has none. What cannot be printed, as a
-   * line's end, is a question mark: names stand in lines of files and sentences.
+   * Returns a member's name, or its hexadecimal ID if unnamed. Control characters become question
+   * marks, because names appear in messages and line-based files.
    */
   public static String nameOf(Member member) {
     return member.getName().isEmpty()
@@ -268,8 +259,8 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   }
 
   /**
-   * Drops the history of all keys before a revision, and waits until every member that answers has
-   * removed it, which takes minutes where there are millions of revisions.
+   * Compacts the history before a revision and waits for every responding member to finish.
+   * Millions of revisions take minutes.
    */
   @Override
   public void compact(long revision) throws ClusterException {
@@ -294,7 +285,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
 
   private boolean serve() {
     try {
-      // that a user may not read a key is said after the cluster has agreed on it
+      // etcd checks permissions after reaching quorum, so a denial also shows health
       return links().ask(member -> member.readWithin(REGULAR)).stream()
           .allMatch(read -> read instanceof Answer.Given || read.forbidden());
     } catch (InterruptedException e) {
@@ -303,7 +294,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
     }
   }
 
-  /** The same in our own words. */
+  /** Returns {@link #members} without protobuf types. */
   public List<ListedMember> listed() throws ClusterException {
     return members().stream()
         .map(
@@ -316,7 +307,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
         .toList();
   }
 
-  /** All members that the cluster says it has. */
+  /** Returns the cluster's member list. */
   public List<Member> members() throws ClusterException {
     calls.authenticate();
     try {

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 public final class GrpcProxies {
   private GrpcProxies() {}
 
-  /** What to tell the user about the first endpoint that is a proxy; empty if none is. */
+  /** Returns an error message for the first endpoint that is a proxy, if any. */
   public static Optional<String> among(MemberLinks endpoints) throws InterruptedException {
     List<Answer<MemberListResponse>> answers = endpoints.ask(MemberLink::members);
     return IntStream.range(0, answers.size())

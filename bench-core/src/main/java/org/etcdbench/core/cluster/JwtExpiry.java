@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads from a token when it expires, if it is one that says so: a JSON Web Token (RFC 7519). */
+/** Reads the expiry time of a JSON Web Token (RFC 7519). */
 final class JwtExpiry {
   private static final int PARTS = 3;
   private static final Pattern EXP = Pattern.compile("\"exp\"\\s*:\\s*(\\d{1,15})");
 
   private JwtExpiry() {}
 
-  /** Empty for etcd's simple tokens, which live on for as long as they are used. */
+  /** Returns empty for etcd's simple tokens, which stay valid while in use. */
   static Optional<Instant> of(String token) {
     String[] parts = token.split("\\.", -1);
     if (parts.length != PARTS) {

@@ -8,7 +8,7 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.time.Time;
 
-/** Reads all keys under a prefix as one member has them, page by page. */
+/** Reads all keys under a prefix from one member, page by page. */
 public final class KeyPages {
   private static final int MAX_KEYS = 1000;
 
@@ -17,17 +17,15 @@ public final class KeyPages {
 
   private KeyPages() {}
 
-  /** Told of each key. */
+  /** Receives each key-value pair. */
   public interface Reader {
-    /** A key with its value. */
     void read(byte[] key, byte[] value);
   }
 
   /**
-   * Reads them at the revision that the cluster has now.
+   * Reads the keys at the cluster's current revision.
    *
-   * @throws ClusterException if the member does not answer, refuses as a learner does, or cannot
-   *     reach the others
+   * @throws ClusterException if the member is unresponsive, is a learner, or has no quorum
    */
   public static void read(Endpoint member, Access access, Time time, String prefix, Reader reader)
       throws ClusterException, InterruptedException {

@@ -3,23 +3,21 @@ package org.etcdbench.core.cluster;
 import com.google.protobuf.ByteString;
 
 /**
- * Keys in the order of their bytes.
+ * A range of keys in byte order.
  *
- * @param from the first key
- * @param to the first key behind them
+ * @param from inclusive
+ * @param to exclusive
  */
 record KeyRange(ByteString from, ByteString to) {
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
   private static final byte LARGEST = (byte) 0xFF;
 
-  /** All keys that begin with this. */
+  /** Returns the range of all keys with this prefix. */
   static KeyRange under(ByteString prefix) {
     return new KeyRange(prefix, behind(prefix));
   }
 
-  /**
-   * The first key behind all that begin with this; for etcd the byte 0 stands for the end of all.
-   */
+  /** Returns the exclusive end of a prefix range. In etcd, a zero byte means no upper bound. */
   static ByteString behind(ByteString prefix) {
     int last = prefix.size() - 1;
     while (last >= 0 && prefix.byteAt(last) == LARGEST) {

@@ -4,25 +4,19 @@ import com.google.protobuf.ByteString;
 import java.util.Optional;
 
 /**
- * What can be asked of members about keys, without their values. A member walks through all keys of
- * a range for any of it, and keeps writes waiting meanwhile.
+ * Range operations that transfer no values. Each scans the whole range on the member and blocks
+ * writes meanwhile.
  */
 interface KeyStore {
 
-  /**
-   * The beginning of a range.
-   *
-   * @param key its first key
-   * @param count of all its keys
-   */
+  /** The first key of a range and the number of keys in the range. */
   record First(ByteString key, long count) {}
 
-  /** How a range begins; empty if it has no key. */
+  /** Returns empty if the range has no keys. */
   Optional<First> first(KeyRange range) throws ClusterException;
 
-  /** How many keys it has. */
   long count(KeyRange range) throws ClusterException;
 
-  /** Deletes all its keys in one step. */
+  /** Deletes the range in one request. */
   void delete(KeyRange range) throws ClusterException;
 }

@@ -1,19 +1,18 @@
 package org.etcdbench.core.cluster;
 
 /**
- * Whether members may still apply writes of ours: those that ended without an answer, as at their
- * deadline, may wait in the sockets of a member that stands still, until it goes on. Safe for use
- * by several threads.
+ * Records whether unacknowledged writes may still be applied. A timed-out write can wait in a
+ * stalled member's socket buffer until the member resumes. Thread-safe.
  */
 public final class LateWrites {
   private volatile boolean expected;
 
-  /** A write ended without an answer. */
+  /** Records that a write ended without a response. */
   public void expect() {
     expected = true;
   }
 
-  /** Whether one did. */
+  /** Whether any write ended without a response. */
   public boolean expected() {
     return expected;
   }

@@ -3,10 +3,10 @@ package org.etcdbench.core.cluster;
 import java.util.Objects;
 
 /**
- * Who leads, since which election.
+ * The cluster's leader and Raft term.
  *
  * @param leader the leader's name
- * @param term the term; equal terms mean that no election took place between
+ * @param term unchanged as long as no election takes place
  */
 public record Leadership(String leader, long term) {
   public Leadership {

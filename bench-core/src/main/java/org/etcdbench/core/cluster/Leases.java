@@ -15,10 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.etcdbench.core.driver.GrpcFailures;
 
-/**
- * Leases without keys, by ids that both sides know: a lease says nothing but that its holder is
- * still there. Safe for use by several threads.
- */
+/** Keyless leases with well-known IDs, which show that their holder is alive. Thread-safe. */
 public final class Leases {
   private final Calls calls;
 
@@ -30,7 +27,7 @@ public final class Leases {
     return Calls.within(Calls.SMALL, LeaseGrpc.newBlockingStub(channel));
   }
 
-  /** Whether somebody holds it. */
+  /** Whether the lease exists and has not expired. */
   public boolean held(long id) throws ClusterException {
     LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
     return calls.any("look up a lease", channel -> lease(channel).leaseTimeToLive(request)).getTTL()
@@ -38,9 +35,9 @@ public final class Leases {
   }
 
   /**
-   * Takes it, or takes it on if we have it.
+   * Renews the lease, or grants it if it does not exist.
    *
-   * @param ttl after which it is lost unless it is held on to; whole seconds
+   * @param ttl the time to live, in whole seconds
    */
   public void hold(long id, Duration ttl) throws ClusterException {
     LeaseGrantRequest request =
@@ -51,12 +48,12 @@ public final class Leases {
     }
   }
 
-  /** Holds on to it; returns false if it is lost. */
+  /** Renews the lease; returns false if it has expired. */
   boolean renew(long id) throws ClusterException {
     return calls.any("renew a lease", channel -> keepAlive(channel, id)) > 0;
   }
 
-  /** A member that did not answer in time may have granted it nevertheless. */
+  /** An existing lease counts as success: an attempt that timed out may have granted it. */
   private static boolean granted(ManagedChannel channel, LeaseGrantRequest request) {
     try {
       return lease(channel).leaseGrant(request).getTTL() > 0;
@@ -68,7 +65,7 @@ public final class Leases {
     }
   }
 
-  /** Returns the seconds that it lasts from now on; 0 if nobody holds it. */
+  /** Returns the new TTL in seconds, or 0 if the lease does not exist. */
   private static long keepAlive(ManagedChannel channel, long id) {
     CompletableFuture<Long> ttl = new CompletableFuture<>();
     StreamObserver<LeaseKeepAliveRequest> requests =
@@ -103,7 +100,7 @@ public final class Leases {
     }
   }
 
-  /** Gives it back. */
+  /** Revokes the lease. */
   public void release(long id) throws ClusterException {
     LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
     calls.any("revoke a lease", channel -> lease(channel).leaseRevoke(request));

@@ -7,12 +7,11 @@ import java.util.Optional;
 import org.etcdbench.core.driver.Endpoint;
 
 /**
- * A member that a cluster says it has.
+ * An entry in the cluster's member list.
  *
- * @param id as etcdctl prints it
- * @param name empty until it has been started
- * @param clientUrls where it says that clients reach it; none until it has been started
- * @param learner whether it has no vote
+ * @param id hexadecimal, as etcdctl prints it
+ * @param name empty until the member has started
+ * @param clientUrls the advertised client URLs; empty until the member has started
  */
 public record ListedMember(String id, String name, List<String> clientUrls, boolean learner) {
   public ListedMember {
@@ -21,12 +20,12 @@ public record ListedMember(String id, String name, List<String> clientUrls, bool
     clientUrls = List.copyOf(clientUrls);
   }
 
-  /** Its name, or its id while it has none. */
+  /** Returns the member's name, or its ID if it has no name yet. */
   public String label() {
     return name.isEmpty() ? "member " + id : name;
   }
 
-  /** Where it can be asked; empty if it does not say, or says something else. */
+  /** Returns the first advertised client URL; empty if it is missing or invalid. */
   public Optional<Endpoint> endpoint() {
     if (name.isEmpty() || clientUrls.isEmpty()) {
       return Optional.empty();

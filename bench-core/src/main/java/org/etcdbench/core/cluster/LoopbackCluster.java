@@ -14,9 +14,8 @@ import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 
 /**
- * A stand-in for a cluster that others use: all its members are one server in this process, which
- * answers as etcd does and stores nothing. The load generator can be warmed up with it at full
- * speed, with no effect on anybody.
+ * A fake cluster for warming up the load generator at full speed without affecting a real one. All
+ * members share one in-process server that stores nothing.
  */
 public final class LoopbackCluster implements Cluster, ControlPlane {
   private final LoopbackServer server;
@@ -30,8 +29,8 @@ public final class LoopbackCluster implements Cluster, ControlPlane {
   /**
    * Starts the server.
    *
-   * @param members the names of the members that it stands for, at least one; the first leads
-   * @throws ClusterException if it cannot listen
+   * @param members at least one member name; the first is the leader
+   * @throws ClusterException if no loopback port can be bound
    */
   public static LoopbackCluster start(List<String> members) throws ClusterException {
     try {
@@ -90,7 +89,7 @@ public final class LoopbackCluster implements Cluster, ControlPlane {
 
   @Override
   public void keepLogs(Path directory) {
-    // it logs nothing
+    // the fake server has no logs
   }
 
   @Override
@@ -103,7 +102,7 @@ public final class LoopbackCluster implements Cluster, ControlPlane {
     return new Leadership(endpoints.get(0).member(), 1);
   }
 
-  /** Has reads find a value like those that would have been written. */
+  /** Makes every read return the first value. */
   @Override
   public void prefill(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values) {
     server.serve(values.apply(0));

@@ -24,7 +24,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Gives everybody every lease, lock and election at once. */
+/** Fake lease, lock and election services that grant every request immediately. */
 final class LoopbackLeases {
   private LoopbackLeases() {}
 
@@ -37,7 +37,6 @@ final class LoopbackLeases {
     to.onCompleted();
   }
 
-  /** Grants all that is asked for. */
   private static final class Leases extends LeaseGrpc.LeaseImplBase {
     private static final long TTL_SECONDS = 60;
 
@@ -73,7 +72,7 @@ final class LoopbackLeases {
 
         @Override
         public void onError(Throwable failure) {
-          // the client has gone
+          // the client disconnected
         }
 
         @Override
@@ -84,12 +83,11 @@ final class LoopbackLeases {
     }
   }
 
-  /** The key of whoever asks. */
+  /** Returns the ownership key for a lock or election. */
   private static ByteString key(ByteString name, long lease) {
     return name.concat(ByteString.copyFromUtf8("/" + Long.toHexString(lease)));
   }
 
-  /** Lets nobody wait. */
   private static final class Locks extends LockGrpc.LockImplBase {
     @Override
     public void lock(LockRequest request, StreamObserver<LockResponse> to) {
@@ -103,7 +101,6 @@ final class LoopbackLeases {
     }
   }
 
-  /** Has everybody win. */
   private static final class Elections extends ElectionGrpc.ElectionImplBase {
     @Override
     public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> to) {

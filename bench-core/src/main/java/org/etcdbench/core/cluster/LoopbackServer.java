@@ -24,8 +24,8 @@ import java.net.URISyntaxException;
 import java.util.Collections;
 
 /**
- * Answers requests as etcd does, at once and on the loopback address alone. Stores nothing: each
- * finds its key, with the value that was set last.
+ * A fake etcd server on loopback that responds immediately and stores nothing. Every read returns
+ * the requested key with the value passed to {@link #serve}.
  */
 final class LoopbackServer implements AutoCloseable {
   private static final ResponseHeader HEADER =
@@ -36,7 +36,7 @@ final class LoopbackServer implements AutoCloseable {
           .setRaftTerm(1)
           .build();
 
-  /** Many answers are under way at a time, in the generator's own memory. */
+  /** Kept small, because many responses are in flight in the generator's own memory. */
   private static final int LARGEST_PAGE_BYTES = 256 << 10;
 
   private final Server server;
@@ -54,7 +54,6 @@ final class LoopbackServer implements AutoCloseable {
     return new LoopbackServer();
   }
 
-  /** Where it listens. */
   URI uri() {
     String host = InetAddress.getLoopbackAddress().getHostAddress();
     try {
@@ -65,12 +64,12 @@ final class LoopbackServer implements AutoCloseable {
     }
   }
 
-  /** Sets the value that ranges find from now on. */
+  /** Sets the value that subsequent reads return. */
   void serve(byte[] found) {
     value = ByteString.copyFrom(found);
   }
 
-  /** The calls that make up a load. */
+  /** Implements the KV calls that workloads use. */
   private final class KeyValues extends KVGrpc.KVImplBase {
     private final PutResponse written = PutResponse.newBuilder().setHeader(HEADER).build();
     private final TxnResponse changed =

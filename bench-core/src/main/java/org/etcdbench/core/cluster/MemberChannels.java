@@ -12,10 +12,9 @@ public final class MemberChannels {
   private MemberChannels() {}
 
   /**
-   * Opens them; each connects when it is used first.
+   * Opens channels that connect on first use.
    *
-   * @param tls how those with {@code https} URLs are secured
-   * @param tokens what each request carries
+   * @param tls applies to {@code https} URLs
    */
   public static List<ManagedChannel> open(
       List<Endpoint> endpoints, TlsMaterial tls, Tokens tokens) {

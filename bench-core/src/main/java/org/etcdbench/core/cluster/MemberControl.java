@@ -1,31 +1,25 @@
 package org.etcdbench.core.cluster;
 
 /**
- * Does to members of ours what otherwise a fault does. Members are called by their names; others
- * than those of {@link Cluster#endpoints()} are refused with an {@link IllegalArgumentException}.
- * Safe for use by several threads.
+ * Injects faults into managed members. A name that is not in {@link Cluster#endpoints()} causes an
+ * {@link IllegalArgumentException}. Thread-safe.
  */
 public interface MemberControl {
 
   /**
-   * Stops a member from running, as a host that hangs: connections stay open, nothing answers.
+   * Freezes a member like a hung host: connections stay open but get no responses.
    *
-   * @throws ClusterException if it cannot be done, as for a member that is gone
+   * @throws ClusterException on failure, for example if the member has exited
    */
   void pause(String member) throws ClusterException, InterruptedException;
 
   /**
-   * Lets a paused member run again.
+   * Resumes a paused member.
    *
-   * @throws ClusterException if it cannot be done, as for a member that is gone
+   * @throws ClusterException on failure, for example if the member has exited
    */
   void resume(String member) throws ClusterException, InterruptedException;
 
-  /**
-   * Ends a member without warning, paused or not, and waits until it is gone; it does not come
-   * back.
-   *
-   * @throws ClusterException if it cannot be done
-   */
+  /** Kills a member, even a paused one, and waits for it to exit. Does not restart it. */
   void kill(String member) throws ClusterException, InterruptedException;
 }

@@ -5,21 +5,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.etcdbench.core.driver.Endpoint;
 
-/** Facts that members do not tell over etcd's API, but elsewhere, as in their metrics. */
+/** Supplies member details that etcd's API lacks, for example from metrics. */
 @FunctionalInterface
 public interface MemberFacts {
-  /** Nothing is known of anybody. */
+  /** Supplies no details for any member. */
   MemberFacts NONE = member -> Optional.empty();
 
-  /** What this member tells; empty if it tells nothing, or cannot be asked. */
+  /** Returns the member's details, or empty if they are unavailable. */
   Optional<Facts> of(Endpoint member) throws InterruptedException;
 
   /**
-   * What a member tells.
+   * The details that one member reports.
    *
-   * @param quotaBytes size of its database beyond which it refuses writes; empty if it does not say
-   * @param peers whether it is connected to another member, by that one's id as etcdctl prints it;
-   *     members of which it does not tell are missing
+   * @param quotaBytes the database quota; empty if not reported
+   * @param peers whether each reported peer is connected, by hexadecimal member ID
    */
   record Facts(OptionalLong quotaBytes, Map<String, Boolean> peers) {
     public Facts {

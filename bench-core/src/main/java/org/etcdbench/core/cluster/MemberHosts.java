@@ -18,10 +18,12 @@ public interface MemberHosts {
 
   /** An observation of all hosts. */
   interface Watch extends AutoCloseable {
-    /** Ends it, and returns the placement with what was observed. Call it while no load runs. */
+    /**
+     * Stops observing and returns the hosts with their observations. Call it while no load runs.
+     */
     List<MemberHost> end();
 
-    /** Ends it without a result. */
+    /** Stops observing and discards the observations. */
     @Override
     void close();
   }

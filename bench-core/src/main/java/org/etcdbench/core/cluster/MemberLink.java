@@ -55,35 +55,33 @@ import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.time.Time;
 
 /**
- * One member and the connection to it. If it is known who is meant, an answer of another member is
- * none. Safe for use by several threads.
+ * A connection to one member. If a member ID is expected, a response from any other member counts
+ * as a failure. Thread-safe.
  */
 public final class MemberLink implements AutoCloseable {
-  /** As long as etcdctl waits. */
+  /** The default request timeout; the same as etcdctl's. */
   public static final Duration ASKED = Duration.ofSeconds(5);
 
-  /** A member reads all of its data for it. */
+  /** The timeout for calls that read the member's entire database. */
   private static final Duration HASHED = Duration.ofSeconds(60);
 
-  /** A member copies all of its data; it goes on with it also if nobody waits. */
+  /** The timeout for calls that copy the database. The member continues after a timeout. */
   private static final Duration DEFRAGMENTED = Duration.ofMinutes(15);
 
-  /** The key that etcdctl reads to see whether a member serves; it need not exist. */
+  /** The key that etcdctl reads as a health check; it need not exist. */
   private static final ByteString HEALTH_KEY = ByteString.copyFromUtf8("health");
 
   private final MemberAddress address;
   private final ManagedChannel channel;
   private final Caller caller;
 
-  /** Whether it has ever answered: what only a first answer needs, it has done by then. */
+  /** Whether the member has ever responded, which means connection setup is complete. */
   private volatile boolean answered;
 
   /**
-   * Who asks.
+   * The client state that all links share.
    *
-   * @param access how the members let us in
-   * @param tokens what each request carries
-   * @param names of members that may answer for another, by their ids
+   * @param names member names by ID, to identify an unexpected responder
    */
   record Caller(Access access, Tokens tokens, Time time, Map<String, String> names) {
     Caller {
@@ -91,14 +89,14 @@ public final class MemberLink implements AutoCloseable {
     }
   }
 
-  /** A connection that is there, or will be when it is used; closed by us. */
+  /** Takes ownership of the channel. */
   MemberLink(MemberAddress address, ManagedChannel channel, Caller caller) {
     this.address = address;
     this.channel = channel;
     this.caller = caller;
   }
 
-  /** The same, to whoever answers there, as nobody. */
+  /** Wraps a channel without checking the member ID or renewing tokens. */
   public MemberLink(Endpoint endpoint, ManagedChannel channel, Access access, Time time) {
     this(
         new MemberAddress(endpoint, null),
@@ -111,12 +109,11 @@ public final class MemberLink implements AutoCloseable {
     return address.endpoint();
   }
 
-  /** Its client URL. */
   public String url() {
     return address.url().toString();
   }
 
-  /** Which member is meant, to stand before what is said of it; empty if that is who answers. */
+  /** Returns a message prefix that names the expected member; empty if any is accepted. */
   String subject() {
     return address.id() == null ? "" : "member " + endpoint().member() + ": ";
   }
@@ -125,7 +122,7 @@ public final class MemberLink implements AutoCloseable {
     return answered;
   }
 
-  /** What it says of itself. */
+  /** Requests the member's status. */
   public CompletableFuture<Answer<StatusResponse>> status() {
     return statusWithin(ASKED);
   }
@@ -193,39 +190,39 @@ public final class MemberLink implements AutoCloseable {
     return timed(() -> kv(limit).range(request), RangeResponse::getHeader);
   }
 
-  /** The member list, as it has it. */
+  /** Requests this member's copy of the member list. */
   public CompletableFuture<Answer<MemberListResponse>> members() {
     return timed(
         () -> cluster().memberList(MemberListRequest.getDefaultInstance()),
         MemberListResponse::getHeader);
   }
 
-  /** Has the cluster add a learner, which others reach at this URL; it is yet to be started. */
+  /** Adds a learner with this peer URL to the member list, without starting it. */
   public CompletableFuture<Answer<MemberAddResponse>> addLearner(String peerUrl) {
     MemberAddRequest request =
         MemberAddRequest.newBuilder().addPeerURLs(peerUrl).setIsLearner(true).build();
     return timed(() -> cluster().memberAdd(request), MemberAddResponse::getHeader);
   }
 
-  /** Has the cluster make a learner a voter; refused while it has too little of the log. */
+  /** Promotes a learner to a voter. Fails until the learner has caught up. */
   public CompletableFuture<Answer<MemberPromoteResponse>> promote(long id) {
     MemberPromoteRequest request = MemberPromoteRequest.newBuilder().setID(id).build();
     return timed(() -> cluster().memberPromote(request), MemberPromoteResponse::getHeader);
   }
 
-  /** Has the cluster take a member out, which then ends. */
+  /** Removes a member from the cluster, which makes its process exit. */
   public CompletableFuture<Answer<MemberRemoveResponse>> remove(long id) {
     MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(id).build();
     return timed(() -> cluster().memberRemove(request), MemberRemoveResponse::getHeader);
   }
 
-  /** Has this one, which leads, hand over to another. */
+  /** Transfers leadership to another member. This member must be the leader. */
   public CompletableFuture<Answer<MoveLeaderResponse>> moveLeader(long id) {
     MoveLeaderRequest request = MoveLeaderRequest.newBuilder().setTargetID(id).build();
     return timed(() -> maintenance(ASKED).moveLeader(request), MoveLeaderResponse::getHeader);
   }
 
-  /** Reads all of its data, as for a backup, and throws it away; how many bytes there were. */
+  /** Streams and discards a snapshot, and returns its size in bytes. */
   public CompletableFuture<Answer<Long>> readSnapshot() {
     return blocking(
         over -> {
@@ -242,10 +239,10 @@ public final class MemberLink implements AutoCloseable {
   }
 
   /**
-   * A page of the keys in a range, with their values.
+   * Reads one page of key-value pairs.
    *
-   * @param revision that this member must have already; 0 for the latest that the cluster has,
-   *     which a member that cannot reach the others does not know
+   * @param revision a revision that this member has applied, or 0 for a linearizable read of the
+   *     latest
    */
   CompletableFuture<Answer<RangeResponse>> page(KeyRange range, long revision, int most) {
     RangeRequest request =
@@ -261,7 +258,7 @@ public final class MemberLink implements AutoCloseable {
         RangeResponse::getHeader);
   }
 
-  /** The hash over its data at a revision; at the latest if that is 0. */
+  /** Requests the hash of the member's data at a revision; 0 means the latest. */
   public CompletableFuture<Answer<HashKVResponse>> hash(long revision) {
     return timed(
         () -> maintenance(HASHED).hashKV(HashKVRequest.newBuilder().setRevision(revision).build()),
@@ -273,7 +270,7 @@ public final class MemberLink implements AutoCloseable {
     return timed(() -> maintenance(ASKED).alarm(request), AlarmResponse::getHeader);
   }
 
-  /** Has it copy its database without what is free; it serves nothing meanwhile. */
+  /** Defragments the member, which serves no requests meanwhile. */
   public CompletableFuture<Answer<DefragmentResponse>> defragment() {
     return timed(
         () -> maintenance(DEFRAGMENTED).defragment(DefragmentRequest.getDefaultInstance()),
@@ -281,9 +278,8 @@ public final class MemberLink implements AutoCloseable {
   }
 
   /**
-   * Drops the history of all keys before a revision. It answers when this member has removed it
-   * from its database; also if it was dropped before, and it then refuses ({@link
-   * Answer#ofCompacted}).
+   * Compacts the history before a revision. Completes once this member has physically removed it,
+   * even if the call fails as already compacted ({@link Answer#ofCompacted}).
    */
   CompletableFuture<Answer<CompactionResponse>> compact(long revision, Duration limit) {
     return timed(
@@ -294,7 +290,7 @@ public final class MemberLink implements AutoCloseable {
         CompactionResponse::getHeader);
   }
 
-  /** Another call, which blocks the thread that makes it. */
+  /** Runs a blocking call on the current thread. */
   public <T> CompletableFuture<Answer<T>> blocking(Function<ManagedChannel, T> call) {
     return timed(
         () -> {
@@ -322,8 +318,8 @@ public final class MemberLink implements AutoCloseable {
   }
 
   /**
-   * A request that is refused for its token was not carried out, so it is sent once more; not by
-   * the thread that brings the new token, which others need.
+   * Times a call, and retries once if its token was rejected, which means it had no effect. The
+   * retry runs asynchronously so that it cannot block the token renewal thread.
    */
   private <T> CompletableFuture<Answer<T>> timed(
       Supplier<ListenableFuture<T>> call, Function<T, ResponseHeader> header) {
@@ -358,7 +354,7 @@ public final class MemberLink implements AutoCloseable {
     return future;
   }
 
-  /** Ends when there is another token, or none for a while. */
+  /** Completes with true when the token is replaced, or with false on timeout. */
   private CompletableFuture<Boolean> replaced(String token) {
     CompletableFuture<Boolean> replaced = new CompletableFuture<>();
     caller.tokens().whenReplaced(token, () -> replaced.complete(true));

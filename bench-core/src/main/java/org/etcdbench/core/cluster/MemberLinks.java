@@ -17,15 +17,13 @@ import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The members that are asked, each over a connection of its own. Safe for use by several threads.
- */
+/** Connections to a set of members, one each. Thread-safe. */
 public final class MemberLinks implements AutoCloseable {
   private final List<MemberLink> links;
   private final AskingOrder order;
   private final @Nullable GrpcLoop loop;
 
-  /** Over these connections, at least one. */
+  /** Wraps one or more existing connections. */
   public MemberLinks(List<MemberLink> links) {
     this(links, null);
   }
@@ -36,12 +34,7 @@ public final class MemberLinks implements AutoCloseable {
     this.order = new AskingOrder(links.size());
   }
 
-  /**
-   * Connects to members when they are asked.
-   *
-   * @param access how they let us in
-   * @param tokens what each request carries
-   */
+  /** Creates links that connect on first use. */
   public static MemberLinks open(
       List<MemberAddress> addresses, Access access, Tokens tokens, Time time) {
     GrpcLoop loop = new GrpcLoop(new GrpcChannels(access.tls(), tokens));
@@ -59,7 +52,7 @@ public final class MemberLinks implements AutoCloseable {
     return new MemberLinks(links, loop);
   }
 
-  /** All of them, in the order in which they were named. */
+  /** Returns the links in their original order. */
   public List<MemberLink> links() {
     return links;
   }
@@ -67,11 +60,11 @@ public final class MemberLinks implements AutoCloseable {
   /** A call to a member. */
   public interface Call<T> extends Function<MemberLink, CompletableFuture<Answer<T>>> {}
 
-  /** Asks all at once, and returns their answers in the members' order, whoever gave them. */
+  /** Calls all members concurrently and returns the outcomes in member order. */
   public <T> List<Answer<T>> ask(Call<T> call) throws InterruptedException {
     List<CompletableFuture<Answer<T>>> pending = links.stream().map(call).toList();
     List<Answer<T>> answers = new ArrayList<>();
-    // from the last on, so that of those that answer the first one is asked first from now on
+    // iterate backwards, so that the first responding member is tried first next time
     for (int i = links.size() - 1; i >= 0; i--) {
       Answer<T> answer = await(pending.get(i));
       if (answer instanceof Answer.Given) {
@@ -82,15 +75,12 @@ public final class MemberLinks implements AutoCloseable {
     return answers;
   }
 
-  /**
-   * The same answers, but refusals where one is of no further member of one cluster: what a member
-   * says at a second URL, or one of another cluster, says nothing of the member that is meant.
-   */
+  /** Replaces responses from duplicate members or other clusters with failures. */
   public <T> List<Answer<T>> distinct(List<Answer<T>> answers) {
     return DistinctMembers.only(links, answers);
   }
 
-  /** Asks all at once and shows each answer, in the members' order, if it is {@link #distinct}. */
+  /** Calls all members concurrently, applies {@link #distinct} and maps each outcome in order. */
   public <T, R> List<R> all(Call<T> call, BiFunction<MemberLink, Answer<T>, R> show)
       throws InterruptedException {
     List<Answer<T>> answers = distinct(ask(call));
@@ -102,12 +92,11 @@ public final class MemberLinks implements AutoCloseable {
   }
 
   /**
-   * Asks one after the other until one answers, first the one that answered last: another may be
-   * down.
+   * Tries each member until one succeeds, starting with the one that responded last.
    *
-   * @param what is asked, as in "cannot …"
-   * @throws NotPermittedException if our user may not ask this: all members hold the same users
-   * @throws ClusterException if none does
+   * @param what the action, to complete the message "cannot …"
+   * @throws NotPermittedException on the first denial, because all members share permissions
+   * @throws ClusterException if the call fails on every member
    */
   public <T> T first(String what, Call<T> call) throws ClusterException, InterruptedException {
     List<String> failures = new ArrayList<>();
@@ -126,7 +115,7 @@ public final class MemberLinks implements AutoCloseable {
     throw new ClusterException("cannot " + what + " " + String.join("; ", failures));
   }
 
-  /** Waits for an answer; each comes, be it that the deadline is over. */
+  /** Waits for a call's outcome, at most until its deadline. */
   public static <T> Answer<T> await(CompletableFuture<Answer<T>> answer)
       throws InterruptedException {
     try {

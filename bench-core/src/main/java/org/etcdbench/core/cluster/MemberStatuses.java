@@ -5,14 +5,14 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.MemberStatus;
 import org.jspecify.annotations.Nullable;
 
-/** Makes our record of what a member answers when it is asked for its status. */
+/** Converts etcd status responses to {@link MemberStatus}. */
 public final class MemberStatuses {
   /** Number of the field {@code dbSizeQuota}. */
   private static final int DB_SIZE_QUOTA = 12;
 
   private MemberStatuses() {}
 
-  /** Of a member that was asked. */
+  /** Converts the outcome of a status request, successful or not. */
   public static MemberStatus of(Endpoint endpoint, Answer<StatusResponse> answer) {
     if (answer instanceof Answer.Given<StatusResponse> given) {
       return answered(endpoint, given.value());
@@ -20,7 +20,7 @@ public final class MemberStatuses {
     return silent(endpoint, answer.reason());
   }
 
-  /** Of a member that answered. */
+  /** Converts a successful status response. */
   public static MemberStatus answered(Endpoint endpoint, StatusResponse status) {
     long id = status.getHeader().getMemberId();
     return new MemberStatus(
@@ -40,7 +40,7 @@ public final class MemberStatuses {
         quotaBytes(status));
   }
 
-  /** Which etcd tells since 3.6, in a field that our library does not know yet. */
+  /** etcd 3.6 and later report the quota in a field that jetcd does not define yet. */
   private static @Nullable Long quotaBytes(StatusResponse status) {
     return status.getUnknownFields().getField(DB_SIZE_QUOTA).getVarintList().stream()
         .filter(quota -> quota > 0)
@@ -48,7 +48,7 @@ public final class MemberStatuses {
         .orElse(null);
   }
 
-  /** Of one that did not, for this reason. */
+  /** Returns the status of a member that did not respond. */
   public static MemberStatus silent(Endpoint endpoint, String reason) {
     String url = endpoint.uri().toString();
     return MemberStatus.silent(endpoint.member(), url, reason);

@@ -14,9 +14,7 @@ import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 
-/**
- * No members at all, for the driver that sends nothing: a run then measures the generator alone.
- */
+/** Provides placeholder clusters without members, to measure the generator alone. */
 public final class NoClusters implements ClusterProvider {
 
   @Override
@@ -52,7 +50,7 @@ public final class NoClusters implements ClusterProvider {
     // nothing was prepared
   }
 
-  /** Names without members behind them. */
+  /** A cluster whose endpoints are placeholders. */
   private record NoCluster(List<Endpoint> endpoints) implements Cluster, ControlPlane {
 
     @Override
@@ -97,7 +95,7 @@ public final class NoClusters implements ClusterProvider {
 
     @Override
     public void keepLogs(Path directory) {
-      // nobody logs
+      // there are no logs
     }
 
     @Override

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.time.Time;
 
 /**
- * What this process has seen of the keys under a prefix, also of those that are gone. All members
- * are watched, so that one that stands still holds up nothing. Safe for use by several threads.
+ * A local record of the keys seen under a prefix, including deleted ones. Watches every member, so
+ * that a stalled member delays no updates. Thread-safe.
  */
 public final class Notices {
   private final Calls calls;
@@ -36,11 +36,11 @@ public final class Notices {
   private volatile CountDownLatch change = new CountDownLatch(1);
 
   /**
-   * A key, which is written once.
+   * A key that is written once.
    *
-   * @param revision of that write
-   * @param seenNs reading of the clock when it came
-   * @param gone whether it was deleted since, or its lease has ended
+   * @param revision the revision of the write
+   * @param seenNs the clock reading when the key was first seen
+   * @param gone whether the key has since been deleted or has expired
    */
   public record Notice(String text, long revision, long seenNs, boolean gone) {
     private Notice removed() {
@@ -54,25 +54,22 @@ public final class Notices {
     this.time = time;
   }
 
-  /** That of a name; empty if it never came. */
+  /** Returns the named notice, or empty if it was never seen. */
   public Optional<Notice> get(String name) {
     return Optional.ofNullable(seen.get(name));
   }
 
-  /** Whether it came, be it gone or not. */
+  /** Whether the notice was ever seen, even if since deleted. */
   public boolean came(String name) {
     return seen.containsKey(name);
   }
 
-  /** Whether it came and went. */
+  /** Whether the notice was seen and then deleted. */
   public boolean gone(String name) {
     return get(name).filter(Notice::gone).isPresent();
   }
 
-  /**
-   * Waits until something holds, which is asked at each change and each second; returns whether it
-   * does.
-   */
+  /** Waits for a condition, checked on each change and every second. False on timeout. */
   public boolean await(BooleanSupplier condition, Duration limit) throws InterruptedException {
     long beganNs = time.nanoTime();
     for (CountDownLatch next = change; !condition.getAsBoolean(); next = change) {
@@ -84,7 +81,7 @@ public final class Notices {
     return true;
   }
 
-  /** Watches those members that it does not, or no more; by one thread at a time. */
+  /** Starts a watch on each member that lacks one. Must not be called concurrently. */
   void connect() throws ClusterException {
     List<MemberLink> members = calls.members().links();
     if (watched.containsAll(members)) {
@@ -127,7 +124,7 @@ public final class Notices {
     return pair.getKey().substring(prefix.size()).toStringUtf8();
   }
 
-  /** The first counts: a worker that comes again is lost all the same. */
+  /** The first write wins, so a lost worker stays lost even if it returns. */
   private void written(KeyValue pair) {
     seen.putIfAbsent(
         name(pair),

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * Writes many pairs, as many at once as members take. Members do not tell their {@code
- * --max-txn-ops} and {@code --max-request-bytes}, so it begins with what etcd's defaults (128, and
- * 1.5 MiB) allow, and halves that whenever a member refuses it.
+ * Writes key-value pairs in batched transactions. Members do not report {@code --max-txn-ops} or
+ * {@code --max-request-bytes}, so batches start within etcd's defaults (128 and 1.5 MiB) and are
+ * halved whenever one is rejected.
  */
 final class PairWriter {
   private static final int MOST_PAIRS = 100;
@@ -24,12 +24,11 @@ final class PairWriter {
     this.transactions = transactions;
   }
 
-  /** Carries out transactions. */
   interface Transactions {
     /**
-     * Carries these puts out, all or none.
+     * Commits the puts atomically.
      *
-     * @return false if they are more, or larger, than a member takes at once; never for one alone
+     * @return false if the batch exceeds the member's limits; never for a single put
      */
     boolean commit(List<RequestOp> puts) throws ClusterException;
   }

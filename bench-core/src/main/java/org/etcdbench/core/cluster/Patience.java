@@ -4,25 +4,21 @@ import java.time.Duration;
 import java.util.function.Predicate;
 import org.etcdbench.core.time.Time;
 
-/**
- * Asks again before a cluster is refused for what may pass in a moment: a machine that is busy, an
- * election, a member that starts anew.
- */
+/** Retries requests to ride out transient failures, such as an election or a restart. */
 public final class Patience {
   private static final int TRIES = 3;
 
-  /** A connection that was refused is tried again after about as long. */
+  /** Roughly gRPC's reconnect backoff. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private Patience() {}
 
-  /** A question to members. */
+  /** A blocking request that can be retried. */
   public interface Question<T, E extends Exception> {
-    /** Asks it; blocks. */
     T ask() throws E, InterruptedException;
   }
 
-  /** Asks up to three times, until an answer is good enough; returns the last one. */
+  /** Makes up to three attempts to get an acceptable result, and returns the last result. */
   public static <T, E extends Exception> T ask(
       Time time, Question<T, E> question, Predicate<T> good) throws E, InterruptedException {
     T answer = question.ask();
@@ -33,7 +29,7 @@ public final class Patience {
     return answer;
   }
 
-  /** Asks up to three times, until it does not fail. */
+  /** Makes up to three attempts. A permission error is not retried. */
   public static <T> T ask(Time time, Question<T, ClusterException> question)
       throws ClusterException, InterruptedException {
     for (int i = 1; i < TRIES; i++) {

@@ -26,15 +26,15 @@ import java.util.stream.LongStream;
 import org.etcdbench.core.driver.GrpcFailures;
 import org.etcdbench.core.time.Time;
 
-/** Keys that are ours: writes them before a load, and counts and deletes those under a prefix. */
+/** Writes, counts and deletes the benchmark's keys. */
 public final class PrefixKeys {
-  /** Prefixes that are listed at the most: each costs members a walk through those behind it. */
+  /** The maximum number of prefixes listed. Each costs a scan of all later keys. */
   public static final int MOST_PARTS = 100;
 
   /** The highest rate of paced deletions, in keys per second. */
   public static final int DELETIONS_PER_SEC = 5_000;
 
-  /** Single puts under way at a time: enough to share a sync of the log. */
+  /** The number of concurrent single puts; enough to share a WAL sync. */
   private static final int AT_ONCE = 32;
 
   private static final Duration READ = Duration.ofMillis(1_500);
@@ -52,7 +52,7 @@ public final class PrefixKeys {
     this.leases = new Leases(calls);
   }
 
-  /** Whether members may still apply writes of ours, also those of a load. */
+  /** Returns the tracker of unacknowledged writes, which the load also updates. */
   public LateWrites lateWrites() {
     return lateWrites;
   }
@@ -65,7 +65,7 @@ public final class PrefixKeys {
     paced = on;
   }
 
-  /** What tells others that somebody still uses the keys. */
+  /** Returns the leases that mark key prefixes as in use. */
   public Leases leases() {
     return leases;
   }
@@ -80,7 +80,7 @@ public final class PrefixKeys {
     new PairWriter(this::commit).write(count, keys, values);
   }
 
-  /** The same with a request, and so a revision, for each pair. */
+  /** Like {@link #write}, but with one request, and thus one revision, per pair. */
   void writeSingly(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
       throws ClusterException {
     for (long from = 0; from < count; from += AT_ONCE) {
@@ -137,7 +137,7 @@ public final class PrefixKeys {
     }
   }
 
-  /** In etcd's words, and in those of its gRPC server for what is larger still. */
+  /** Matches the size limit errors of etcd and of its gRPC server. */
   private static boolean tooLarge(String message) {
     return message.contains("too many operations in txn request")
         || message.contains("request is too large")
@@ -145,10 +145,10 @@ public final class PrefixKeys {
   }
 
   /**
-   * Asks whether the user may read, write and delete keys under a prefix: members check that for
-   * all of a transaction, also for the part that is not carried out.
+   * Checks that the user may read, write and delete under a prefix. Changes nothing, because etcd
+   * also authorizes the transaction branch that is not taken.
    *
-   * @throws NotPermittedException if not
+   * @throws NotPermittedException if a permission is missing
    */
   public void tryPermission(String prefix) throws ClusterException {
     ByteString key = ByteString.copyFromUtf8(prefix);
@@ -177,8 +177,8 @@ public final class PrefixKeys {
   }
 
   /**
-   * Why members, in their order, do not serve a linearizable read; empty where they do, or could if
-   * the user were allowed to.
+   * Returns each member's error for a linearizable read, in member order. An entry is empty if the
+   * read succeeded or only lacked permission.
    */
   public List<Optional<String>> failures() throws InterruptedException {
     return calls.members().ask(member -> member.readWithin(READ)).stream()
@@ -200,8 +200,7 @@ public final class PrefixKeys {
   }
 
   /**
-   * What stands under a prefix up to the next slash, and how many keys there are under each, in
-   * their order; at the most {@link #MOST_PARTS}.
+   * Counts the keys by the path segment after the prefix, for up to {@link #MOST_PARTS} segments.
    */
   public SortedMap<String, Long> parts(String prefix) throws ClusterException {
     Members members = new Members("look for keys under " + prefix);
@@ -212,7 +211,7 @@ public final class PrefixKeys {
       ByteString part = part(first.get().key(), prefix);
       left = new KeyRange(KeyRange.behind(part), left.to());
       Optional<KeyStore.First> next = members.first(left);
-      // others may write meanwhile
+      // concurrent writes can make the two counts inconsistent
       long behind = next.map(KeyStore.First::count).orElse(0L);
       parts.put(part.toStringUtf8(), Math.max(1, first.get().count() - behind));
       first = next;
@@ -241,9 +240,9 @@ public final class PrefixKeys {
     }
   }
 
-  /** Any member that answers. */
+  /** A key store backed by any responding member. */
   private final class Members implements KeyStore {
-    /** Is asked of them, as in "cannot …". */
+    /** The action, to complete the message "cannot …". */
     private final String what;
 
     private Duration pause = Duration.ZERO;

@@ -1,14 +1,14 @@
 package org.etcdbench.core.cluster;
 
-/** How full we let databases of members get that are not ours, as shares of their quota. */
+/** Limits on how much of an existing cluster's database quota a run may use. */
 public final class QuotaLimits {
-  /** A database that is fuller than this share of its quota, in percent, is left alone. */
+  /** A run does not start if a database exceeds this percentage of its quota. */
   public static final int START_PCT = 80;
 
   /** No load may fill a database further than this share of its quota, in percent. */
   public static final int STOP_PCT = 95;
 
-  /** How a user makes an unknown quota known. */
+  /** Advice to show when the quota is unknown. */
   public static final String HOW_TO_STATE =
       "set --metrics-urls if the members serve metrics on another port, or specify the quota"
           + " with --quota";
@@ -23,7 +23,7 @@ public final class QuotaLimits {
 
   private QuotaLimits() {}
 
-  /** So many percent of a quota, in bytes. */
+  /** Returns a percentage of the quota, in bytes. */
   public static long shareBytes(long quotaBytes, int pct) {
     return quotaBytes / PERCENT * pct;
   }

@@ -61,8 +61,8 @@ record ReadTimes(MemberLinks links, Time time) {
   }
 
   /**
-   * One member after the other, so that they do not wait for each other. A member refuses a user
-   * without permission only after it has done the same work.
+   * Reads from one member at a time, to avoid interference. A denied read is a valid sample,
+   * because etcd does the same work before checking permissions.
    */
   private boolean read(MemberLinks.Call<RangeResponse> call, Map<String, Long> shortestNs)
       throws InterruptedException {

@@ -4,18 +4,17 @@ import java.util.List;
 import org.etcdbench.core.driver.Endpoint;
 
 /**
- * That members share a machine, with the generator or with each other.
+ * Describes members that share a machine with each other or with the generator.
  *
- * @param membersHere names of the members that run on the generator's machine; empty if it is
- *     another machine that they share
- * @param text who shares a machine with whom, as a sentence
+ * @param membersHere the members on the generator's machine; empty if they share another one
+ * @param text a description for the user
  */
 public record SharedHost(List<String> membersHere, String text) {
   public SharedHost {
     membersHere = List.copyOf(membersHere);
   }
 
-  /** That all these members run on the generator's machine. */
+  /** Describes members that all run on the generator's machine. */
   public static SharedHost ofAll(List<Endpoint> members, String text) {
     return new SharedHost(members.stream().map(Endpoint::member).toList(), text);
   }

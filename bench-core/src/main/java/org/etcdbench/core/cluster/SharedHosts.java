@@ -18,7 +18,7 @@ public final class SharedHosts {
 
   private SharedHosts() {}
 
-  /** Who shares a machine with whom; empty if nobody does, as far as is known. */
+  /** Returns empty if no shared machine is detected. */
   public static Optional<SharedHost> among(List<Endpoint> endpoints) {
     Map<String, List<String>> byAddress = new HashMap<>();
     List<String> here = new ArrayList<>();

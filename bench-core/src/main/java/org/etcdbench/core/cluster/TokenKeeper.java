@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets the tokens of one user, one at a time for all who need it: each costs the member that gives
- * it some 50 ms of CPU. A token that says when it expires is replaced well before; etcd's simple
- * ones live on with each use, so they are replaced when a member has refused one.
+ * Obtains and renews one user's token. All callers share it, because a login costs the member about
+ * 50 ms of CPU. A JWT is renewed well before it expires; a simple token stays valid while in use
+ * and is renewed only when rejected.
  */
 // a renewal handles its own failures
 @SuppressWarnings("FutureReturnValueIgnored")
@@ -29,8 +29,8 @@ final class TokenKeeper implements Tokens, AutoCloseable {
   private static final Duration SOONEST = Duration.ofSeconds(1);
 
   /**
-   * When a token that seems to have expired before it came is replaced: members' clocks are not
-   * ours then, and one that really expires is replaced when it is refused.
+   * The renewal delay for a token that appears expired on arrival, which indicates clock skew. If
+   * the token really expires sooner, its rejection triggers a renewal.
    */
   private static final Duration BY_ANOTHER_CLOCK = Duration.ofSeconds(30);
 
@@ -40,17 +40,16 @@ final class TokenKeeper implements Tokens, AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1, TokenKeeper::thread, new ThreadPoolExecutor.DiscardPolicy());
 
-  /** The refused token whose replacement is under way. */
+  /** The rejected token that is being replaced. */
   private final AtomicReference<@Nullable String> renewing = new AtomicReference<>();
 
-  /** Those that wait for another token; guards the change to it, so that none waits in vain. */
+  /** Callbacks awaiting a new token. Also the lock for token changes, so that none is missed. */
   private final List<Runnable> waiting = new ArrayList<>();
 
   private volatile @Nullable String current;
 
-  /** How a token is had. */
+  /** Obtains a new token with a blocking login. */
   interface Authentication {
-    /** Asks for a new token; blocks. */
     String token() throws ClusterException;
   }
 
@@ -77,7 +76,7 @@ final class TokenKeeper implements Tokens, AutoCloseable {
     }
   }
 
-  /** Gets another token than this one, unless somebody else just did; blocks. */
+  /** Replaces the token, unless another thread already has. Blocks. */
   synchronized void replace(@Nullable String old) throws ClusterException {
     String now = current;
     if (now != null && !now.equals(old)) {
@@ -112,7 +111,7 @@ final class TokenKeeper implements Tokens, AutoCloseable {
     }
   }
 
-  /** After what time a token that came now, and expires then, is to be replaced. */
+  /** Returns the delay before renewing a newly received token. */
   static Duration pauseBeforeNext(Instant now, Instant expiry) {
     Duration left = Duration.between(now, expiry);
     Duration pause = left.multipliedBy(2).dividedBy(3);

@@ -29,7 +29,7 @@ public final class Headroom {
     return sizes;
   }
 
-  /** By how much the database may grow that has the least room; empty if that of none is known. */
+  /** Returns the smallest remaining database space of any member; empty if unknown. */
   public static OptionalLong freeBytes(ClusterSnapshot before, Map<String, Long> stopAtBytes) {
     return before.members().stream()
         .filter(member -> stopAtBytes.containsKey(member.name()))

@@ -15,24 +15,21 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
 
-/** How many keys a run of a scenario writes, and by how much each makes members' databases grow. */
+/** Estimates a scenario's writes and the resulting database growth. */
 public final class ScenarioWrites {
-  /**
-   * What etcd adds to each version of a key: the revision that is its key in the database, the
-   * fields and lengths of the record, the database's own entry.
-   */
+  /** etcd's overhead per key version: the revision key, record fields and bbolt element. */
   private static final long RECORD_BYTES = 100;
 
-  /** Our prefix, at its longest. */
+  /** The maximum length of the run's key prefix. */
   private static final long PREFIX_BYTES = 100;
 
-  /** Pages are not full, and a page that is changed is written anew before the old one is free. */
+  /** The overhead factor for partly filled pages and copy-on-write. */
   private static final double PAGES = 1.5;
 
-  /** A page; larger values have pages of their own, the last of which is not full. */
+  /** The database page size. Large values occupy whole pages, the last only partly filled. */
   private static final long PAGE_BYTES = 4096;
 
-  /** An API server's first keys, its first leases and their ends, and a compaction. */
+  /** Raft entries for an API server's initial keys, lease grants and expiries, and a compaction. */
   private static final int API_SERVER_START = 10;
 
   private static final int KEYS_PER_DELETION = 1_000;
@@ -44,7 +41,7 @@ public final class ScenarioWrites {
 
   private ScenarioWrites() {}
 
-  /** What a request of its load adds on average, and a deletion later, in bytes; 0 for reads. */
+  /** Returns the mean database growth per request, including cleanup, in bytes; 0 for reads. */
   public static double bytesPerRequest(Scenario scenario) {
     return perRequest(scenario, data -> bytesEach(data));
   }
@@ -64,7 +61,7 @@ public final class ScenarioWrites {
     return scenario.mixed().isEmpty() || scenario.partOfMix();
   }
 
-  /** What one write of a key adds, and its deletion later, in bytes. */
+  /** Returns the database growth from writing and later deleting one key, in bytes. */
   private static double bytesEach(Data data) {
     long key = data.keySizeBytes() + PREFIX_BYTES + RECORD_BYTES;
     long value = data.valueSizeBytes();
@@ -72,7 +69,7 @@ public final class ScenarioWrites {
     return PAGES * (key + value + pages);
   }
 
-  /** What a run writes before its load and by it, as far as it is foreseen, in bytes. */
+  /** Returns the predictable database growth from a run's prefill and load, in bytes. */
   public static double bytes(Scenario scenario) {
     double expiring = expiringLeases(scenario) * 2 * bytesEach(scenario.data());
     return bytesBefore(scenario)
@@ -80,19 +77,19 @@ public final class ScenarioWrites {
         + sum(scenario, kind -> kind.operation().writes() ? bytesEach(kind.data()) : 0);
   }
 
-  /** What is written before a run's load, in bytes. */
+  /** Returns the database growth from the prefill, in bytes. */
   static double bytesBefore(Scenario scenario) {
     return prefilled(scenario).mapToDouble(data -> data.keySpace() * bytesEach(data)).sum();
   }
 
-  /** The keys that are written before a run's load, set by set. */
+  /** Returns the key sets that are prefilled before the load. */
   public static Stream<Data> prefilled(Scenario scenario) {
     return alike(scenario)
         ? Stream.of(scenario).filter(one -> one.operation().needsKeys()).map(Scenario::data)
         : scenario.mixed().stream().flatMap(mix -> mix.prefilled().stream()).map(Call::data);
   }
 
-  /** What it adds to delete as many keys as so many writes have made, in bytes. */
+  /** Returns the size in bytes of the tombstones needed to clean up after this many writes. */
   static double deletionBytes(Scenario scenario, long writes) {
     Stream<Data> sets =
         alike(scenario)
@@ -106,18 +103,18 @@ public final class ScenarioWrites {
         .sum();
   }
 
-  /** How many writes a run makes at the most; infinite if that cannot be foreseen. */
+  /** Returns the maximum number of writes in a run; infinite if unpredictable. */
   static double most(Scenario scenario) {
     boolean known = !scenario.writes() || foreseen(scenario);
     return known ? count(scenario) : Double.POSITIVE_INFINITY;
   }
 
-  /** How many keys are written before a run's load. */
+  /** Returns the number of prefilled keys. */
   static long before(Scenario scenario) {
     return prefilled(scenario).mapToLong(Data::keySpace).sum();
   }
 
-  /** How many keys are written before a run's load and by it; its keys are deleted once each. */
+  /** Returns the predictable number of writes in a run's prefill and load. */
   public static double count(Scenario scenario) {
     return before(scenario) + sum(scenario, kind -> kind.operation().writes() ? 1 : 0);
   }
@@ -171,7 +168,7 @@ public final class ScenarioWrites {
     return before(scenario) + load + CHANCE_SIGMAS * Math.sqrt(load) + sessions + deletions;
   }
 
-  /** How long its load lasts, as far as that is set by time. */
+  /** Returns the total duration of the fixed-time iterations. */
   private static double seconds(Scenario scenario) {
     return Stream.of(scenario.warmup(), scenario.measurement())
         .mapToDouble(
@@ -182,7 +179,7 @@ public final class ScenarioWrites {
         .sum();
   }
 
-  /** How many requests its load has, as far as that is foreseen. */
+  /** Returns the predictable number of requests, including warm-up. */
   private static double requests(Scenario scenario) {
     double measured =
         scenario.phases().isEmpty()
@@ -210,7 +207,7 @@ public final class ScenarioWrites {
     return meanPerSec * phase.length().toNanos() * SECONDS_PER_NS;
   }
 
-  /** Whether it can be said before how many these are. */
+  /** Whether the number of requests is known in advance. */
   public static boolean foreseen(Scenario scenario) {
     return scenario.load() instanceof OpenLoad
         || (byRequests(scenario.warmup()) && byRequests(scenario.measurement()));

@@ -17,20 +17,20 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
 /**
- * Whether what a load has written fits into the members' databases, also what they do not show yet:
- * the watch looks now and then, and a member counts only what it has committed to its disk. Used by
- * the thread that drives the load.
+ * Stops a load before it fills a database. Accounts for writes that reported sizes do not show yet,
+ * because sizes are polled and include only committed data. Confined to the thread that drives the
+ * load.
  */
 public final class WriteRoom {
-  /** A member commits every 100 ms, and may be late with that. */
+  /** etcd's commit interval of 100 ms, plus a margin for late commits. */
   private static final Duration UNCOMMITTED = Duration.ofMillis(250);
 
   private static final Duration LONGEST_CHECK_INTERVAL = Duration.ofMillis(100);
 
-  /** Fewer writes than this may be sent before anybody looks. */
+  /** An upper bound on the writes sent before the first size check. */
   private static final long UNSEEN_WRITES = 1000;
 
-  /** More than this is not written before anybody looks, however large the values are. */
+  /** An upper bound on the bytes written before the first size check. */
   private static final long UNSEEN_BYTES = 16L << 20;
 
   private final Time time;
@@ -44,9 +44,9 @@ public final class WriteRoom {
   private record Sent(long atNs, long count) {}
 
   /**
-   * Of a load that is about to begin.
+   * Creates a guard for a load that is about to start.
    *
-   * @param sent how many requests were sent so far
+   * @param sent supplies the number of requests sent so far
    */
   public WriteRoom(Time time, Scenario scenario, ClusterWatch watch, LongSupplier sent) {
     this.time = time;
@@ -57,10 +57,10 @@ public final class WriteRoom {
   }
 
   /**
-   * Refuses what would fill a database before anybody can look at it: keys that are written before
-   * the load, or the first moments of a load.
+   * Rejects a scenario whose prefill or first writes could fill a database before the first size
+   * check.
    *
-   * @param freeBytes by how much the database may grow that has the least room
+   * @param freeBytes the smallest remaining database space of any member
    */
   public static void require(Scenario scenario, long freeBytes) throws ClusterException {
     double keys = ScenarioWrites.before(scenario);
@@ -92,7 +92,7 @@ public final class WriteRoom {
     lookTogether(List.of(this));
   }
 
-  /** The same for loads that share one watch, and therefore the remaining space. */
+  /** Like {@link #look}, for loads that share one watch and thus the remaining space. */
   public static void lookTogether(List<WriteRoom> loads) {
     Optional<Room> room = loads.isEmpty() ? Optional.empty() : loads.get(0).watch.room();
     if (room.isEmpty()) {
@@ -133,7 +133,7 @@ public final class WriteRoom {
         + ScenarioWrites.deletionBytes(scenario, count + sinceLast);
   }
 
-  /** How many were sent at a moment, or shortly before; what was before it is forgotten. */
+  /** Returns the last request count recorded by this time, and discards older samples. */
   private long countAt(long atNs) {
     Sent last = history.removeFirst();
     while (!history.isEmpty() && history.getFirst().atNs() - atNs <= 0) {

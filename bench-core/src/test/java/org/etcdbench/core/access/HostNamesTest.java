@@ -10,7 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which hosts a certificate is good for. */
 class HostNamesTest {
   private static final HostNames NAMES =
       new HostNames(

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.core.tier.Components;
 
-/** Makes keys and certificates as operators do: with openssl. */
+/** Generates keys and certificates with openssl, as operators do. */
 public final class OpenSsl {
   private OpenSsl() {}
 
-  /** Runs it in this directory. */
+  /** Runs openssl in the given directory. */
   public static void run(Path directory, String... args) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(Components.program("openssl").toString()));
     command.addAll(List.of(args));
@@ -25,7 +25,7 @@ public final class OpenSsl {
     assertThat(process.waitFor()).as(said).isZero();
   }
 
-  /** {@code NAME.key} and {@code NAME.crt}, which is its own authority and valid for two days. */
+  /** Writes {@code NAME.key} and a self-signed {@code NAME.crt} that is valid for two days. */
   public static void selfSigned(Path directory, String name, String... algorithm)
       throws IOException, InterruptedException {
     List<String> args =
@@ -36,8 +36,8 @@ public final class OpenSsl {
   }
 
   /**
-   * {@code ca.crt}, and {@code expired.crt} and {@code expired.key} of an authority's member whose
-   * certificate was valid on the first of January 2020 alone.
+   * Writes {@code ca.crt}, {@code expired.key} and a CA-signed {@code expired.crt} that was valid
+   * only on 1 January 2020.
    */
   public static void expired(Path directory, String ip) throws IOException, InterruptedException {
     selfSigned(directory, "ca", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256");

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Secrets where users put them, and text that only looks alike. */
+/** Tests that misplaced secrets are redacted and similar text is left alone. */
 class SecretsTest {
 
   @ParameterizedTest

@@ -18,7 +18,7 @@ class BoundedDeletionTest {
 
   private final Store store = new Store();
 
-  /** Keys as a member has them; it walks through a whole range whatever it is asked of it. */
+  /** An in-memory key store that, like etcd, scans the whole range of every request. */
   private static final class Store implements KeyStore {
     private static final Comparator<ByteString> ORDER =
         ByteString.unsignedLexicographicalComparator();
@@ -105,7 +105,7 @@ class BoundedDeletionTest {
 
     deleteAll();
 
-    // with a listing of each thousand that would be fifty times their number
+    // listing pages of 1,000 keys would scan each key 50 times on average
     assertThat(store.walked).isLessThan(25L * count);
     assertThat(store.questions).isLessThan(10 * count / 1_000);
   }
@@ -116,7 +116,7 @@ class BoundedDeletionTest {
         List.of("/p", "/o/z", "/p0", "/q/1").stream().map(ByteString::copyFromUtf8).toList();
     store.keys.addAll(others);
     store.keys.add(PREFIX);
-    // many keys that begin with another one
+    // many keys that are prefixes of each other
     IntStream.range(0, 1_500).forEach(i -> add("a" + "b".repeat(i)));
     IntStream.range(0, 3_000).forEach(i -> add("" + i));
     for (int i = 0; i < 256; i++) {

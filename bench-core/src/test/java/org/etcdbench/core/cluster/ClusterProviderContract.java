@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every provider promises that starts members of ours, wherever they run. */
+/** Contract tests for every provider of managed clusters. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 public abstract class ClusterProviderContract {
 
   /** A new provider; several may be open at a time. */
   protected abstract ClusterProvider provider() throws Exception;
 
-  /** Fails if anything of clusters that were closed is left. */
+  /** Fails if a closed cluster left any resources behind. */
   protected abstract void requireNothingLeft() throws Exception;
 
   @Test
@@ -133,7 +133,7 @@ public abstract class ClusterProviderContract {
 
       members.pause("m2");
       Await.until("m2 is silent", () -> answering(cluster).equals(List.of("m1", "m3")));
-      // it may have led
+      // the paused member may have been the leader
       Await.until("the others have a leader", () -> led(cluster, "m2"));
       assertThat(cluster.gone()).isEmpty();
       requireService(cluster, List.of(cluster.endpoints().get(0)));
@@ -188,7 +188,7 @@ public abstract class ClusterProviderContract {
     }
   }
 
-  /** Whether another member leads. */
+  /** Whether a member other than {@code gone} is the leader. */
   private static boolean led(Cluster cluster, String gone) {
     try {
       return !cluster.control().leadership().leader().equals(gone);

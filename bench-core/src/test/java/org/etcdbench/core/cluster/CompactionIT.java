@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Real members that take seconds to remove history, as others do that have millions of revisions.
- */
+/** Tests compaction on real members that are slowed down to mimic millions of revisions. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 @SystemTest
@@ -56,14 +54,14 @@ class CompactionIT {
     clusters.close();
   }
 
-  /** A thousand revisions, which take a hundred pauses. */
+  /** Writes 1,000 key versions, which take 100 batches to compact. */
   private void writeHistory() {
     for (int i = 0; i < 10; i++) {
       raw.putAll(KEYS, "value" + i);
     }
   }
 
-  /** How often members say that they have removed all that was compacted. */
+  /** Counts the finished compactions in each member's log. */
   private List<Integer> removals() throws Exception {
     List<Integer> removals = new ArrayList<>();
     for (Path log : cluster.logs().values()) {
@@ -90,7 +88,7 @@ class CompactionIT {
     assertThat(raw.get(KEYS.get(0))).containsExactly("value9");
   }
 
-  /** Without a key that lives, etcd's hashes are also over what awaits removal. */
+  /** Without a live key, etcd's hash includes revisions that are pending removal. */
   @Test
   void findsDataEqualWhileMembersRemoveHistoryAndNoKeyLives() throws Exception {
     writeHistory();
@@ -100,7 +98,7 @@ class CompactionIT {
     List<URI> urls = cluster.endpoints().stream().map(Endpoint::uri).toList();
 
     try (Operator operator = Operator.open(urls, Access.OPEN, Time.SYSTEM)) {
-      // of the compacted revision itself members may know the hash of before
+      // advance the revision, because members may have cached the hash of the compacted one
       raw.put("later", "value");
       raw.deleteAll();
 

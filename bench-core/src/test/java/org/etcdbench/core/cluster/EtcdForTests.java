@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The etcd binaries that tests run, found or fetched once, and where members of tests live. */
+/** Provides etcd binaries, resolved once per JVM, and work directories for tests. */
 public final class EtcdForTests {
   private static final Logger log = LoggerFactory.getLogger(EtcdForTests.class);
   private static final Map<String, EtcdBinary> FOUND = new HashMap<>();
@@ -40,7 +40,7 @@ public final class EtcdForTests {
 
   private EtcdForTests() {}
 
-  /** The default etcd, or whichever can be had; a test without one fails. */
+  /** Returns the default etcd or any fallback; fails if there is none. */
   public static EtcdBinary any() throws EtcdNotFoundException, InterruptedException {
     return find("");
   }
@@ -79,7 +79,7 @@ public final class EtcdForTests {
     }
   }
 
-  /** Makes the temporary directories of tests where the work roots are: on a real disk. */
+  /** Creates temporary directories beside the work roots, so that they are on a real disk. */
   public static final class TempDirs implements TempDirFactory {
     @Override
     public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
@@ -88,12 +88,12 @@ public final class EtcdForTests {
     }
   }
 
-  /** The work root of a test; tests that are under way at the same time need different names. */
+  /** Returns a test's work root. Concurrent tests must use different names. */
   public static Path workRoot(String name) {
     return Path.of("target", "its", name).toAbsolutePath();
   }
 
-  /** Members of this binary under this root. */
+  /** Returns settings for members with this binary and work root. */
   public static LocalSettings settings(EtcdBinary etcd, Path workRoot, String... etcdArgs) {
     return new LocalSettings(
         etcd.path(),
@@ -103,7 +103,7 @@ public final class EtcdForTests {
         workRoot("logs-of-" + workRoot.getFileName()).resolve("failed"));
   }
 
-  /** The same, secured, with passwords that members check in a moment. */
+  /** Returns settings for secured members, with a low bcrypt cost for fast logins. */
   public static LocalSettings secured(
       EtcdBinary etcd, Path workRoot, LocalSecurity security, String... etcdArgs) {
     List<String> args = new ArrayList<>(List.of("--bcrypt-cost=4"));
@@ -113,7 +113,7 @@ public final class EtcdForTests {
         open.etcd(), open.origin(), open.args(), workRoot, open.failedLogs(), security);
   }
 
-  /** The same, kept apart. */
+  /** Returns a copy of the settings with a peer delay. */
   public static LocalSettings apart(LocalSettings near, PeerDelay delay) {
     return new LocalSettings(
         near.etcd(),
@@ -125,7 +125,7 @@ public final class EtcdForTests {
         new MemberMachine(CpuShare.Rule.SHARED, delay));
   }
 
-  /** Local clusters of any etcd, under the root of this name. */
+  /** Returns a provider that uses any available etcd and the named work root. */
   public static LocalClusters clusters(String name)
       throws EtcdNotFoundException, ClusterException, InterruptedException {
     return LocalClusters.prepare(settings(any(), workRoot(name)), Time.SYSTEM);

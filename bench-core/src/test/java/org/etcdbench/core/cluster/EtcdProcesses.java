@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/** The processes of members, which the product hides, found by their command lines. */
+/** Finds and signals member processes by their command lines. */
 public final class EtcdProcesses {
   private static final long LIMIT_SECONDS = 30;
 
   private EtcdProcesses() {}
 
-  /** The process of the member of this name, of which only one may run under this root. */
+  /** Returns the named member's process, which must be unique under this work root. */
   public static ProcessHandle member(Path workRoot, String name) {
     List<ProcessHandle> found =
         etcds(workRoot).stream().filter(p -> commandLine(p).contains("--name=" + name)).toList();
@@ -27,13 +27,13 @@ public final class EtcdProcesses {
     return found.get(0);
   }
 
-  /** The etcd processes under this root, whoever started them. */
+  /** Returns all etcd processes under this work root. */
   public static List<ProcessHandle> etcds(Path workRoot) {
-    // a shell that guards a member has the member's arguments too, and its own before them
+    // exclude guard shells, whose command lines also contain the member's arguments
     return all(workRoot).stream().filter(p -> !commandLine(p).contains(" -c ")).toList();
   }
 
-  /** All processes that have this root in their command line, whoever started them. */
+  /** Returns all processes with a data directory under this work root, including guard shells. */
   public static List<ProcessHandle> all(Path workRoot) {
     return ProcessHandle.allProcesses()
         .filter(p -> p.pid() != ProcessHandle.current().pid())
@@ -45,10 +45,10 @@ public final class EtcdProcesses {
     return process.info().commandLine().orElse("");
   }
 
-  /** Stops a process from running, with all its threads, until {@link #resume}. */
+  /** Suspends all threads of a process until {@link #resume}. */
   public static void pause(ProcessHandle process) {
     signal("STOP", process);
-    // the signal is on its way when it has been sent, and a busy thread may still answer
+    // signal delivery is asynchronous, so a busy thread may still respond
     Path threads = Path.of("/proc", Long.toString(process.pid()), "task");
     while (Files.isDirectory(threads) && !allStopped(threads)) {
       Thread.onSpinWait();
@@ -59,7 +59,7 @@ public final class EtcdProcesses {
     try (Stream<Path> each = Files.list(threads)) {
       for (Path thread : each.toList()) {
         String stat = Files.readString(thread.resolve("stat"));
-        // the state stands behind the name, which is in parentheses
+        // the state field follows the parenthesized name
         if (stat.charAt(stat.lastIndexOf(')') + 2) != 'T') {
           return false;
         }
@@ -70,7 +70,7 @@ public final class EtcdProcesses {
     }
   }
 
-  /** Lets a process run again. */
+  /** Resumes a paused process. */
   public static void resume(ProcessHandle process) {
     signal("CONT", process);
   }
@@ -93,7 +93,7 @@ public final class EtcdProcesses {
     awaitEnd(processes);
   }
 
-  /** Waits for the end of all, for a limited time. */
+  /** Waits, with a timeout, for all of the processes to exit. */
   public static void awaitEnd(List<ProcessHandle> processes)
       throws InterruptedException, ExecutionException, TimeoutException {
     CompletableFuture<?>[] ends =

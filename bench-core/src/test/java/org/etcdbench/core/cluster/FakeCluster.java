@@ -23,7 +23,7 @@ import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Members m1, m2, … that say what a test wants them to say; m1 leads in term 2 at first. */
+/** A scriptable cluster with members m1, m2, …. Initially m1 leads in term 2. */
 public final class FakeCluster implements Cluster, ControlPlane {
   private static final Long QUOTA_BYTES = 8L << 30;
 
@@ -47,7 +47,6 @@ public final class FakeCluster implements Cluster, ControlPlane {
   private volatile String keyPrefix = "/p/";
   private volatile int comparisons;
 
-  /** A cluster of this size. */
   public FakeCluster(int members) {
     this.endpoints =
         IntStream.rangeClosed(1, members)
@@ -55,48 +54,48 @@ public final class FakeCluster implements Cluster, ControlPlane {
             .toList();
   }
 
-  /** Says who leads from now on. */
+  /** Sets the current leader and term. */
   public void lead(String leader, long term) {
     leadership = new Leadership(leader, term);
   }
 
-  /** Lists the answers to the next questions who leads, before {@link #lead} is heeded again. */
+  /** Queues leadership responses that take precedence over {@link #lead} until consumed. */
   public void answerNext(Leadership... next) {
     leaderships.addAll(List.of(next));
   }
 
-  /** Lists what the cluster looks like the next times. */
+  /** Queues the next snapshots to return. */
   public void lookNext(ClusterSnapshot... next) {
     snapshots.addAll(List.of(next));
   }
 
-  /** Has all members complain of this from now on. */
+  /** Sets the errors that every member reports in its status. */
   public void complain(String... errors) {
     complaints = List.of(errors);
   }
 
-  /** Says how large each member's database is from now on. */
+  /** Sets every member's database size. */
   public void grow(long dbSizeBytes) {
     sizeBytes = dbSizeBytes;
   }
 
-  /** Says up to which entry all members have committed and applied from now on. */
+  /** Sets the committed and applied index of every member. */
   public void commit(long index) {
     committed = index;
     applied.clear();
   }
 
-  /** Says up to which entry one member has applied. */
+  /** Sets the applied index of one member. */
   public void apply(String member, long index) {
     applied.put(member, index);
   }
 
-  /** Ends a member's process. */
+  /** Marks a member as exited for the given reason. */
   public void kill(String member, String how) {
     gone.put(member, how);
   }
 
-  /** Keeps a member from answering, or lets it answer again. */
+  /** Sets whether a member is unresponsive. */
   public void silence(String member, boolean silence) {
     if (silence) {
       silent.add(member);
@@ -105,37 +104,37 @@ public final class FakeCluster implements Cluster, ControlPlane {
     }
   }
 
-  /** Says from now on that all data is ours, as that of members that we start is. */
+  /** Makes this a managed cluster. */
   public void isOurs() {
     keyPrefix = "";
   }
 
-  /** How often members were asked whether they hold the same data. */
+  /** Returns how often data hashes were requested. */
   public int comparisons() {
     return comparisons;
   }
 
-  /** Does this whenever it is tidied. */
+  /** Sets an action to run on each cleanup. */
   public void whenTidied(Runnable action) {
     tidying = action;
   }
 
-  /** Cannot be prefilled for this reason. */
+  /** Makes the prefill fail with this reason. */
   public void cannotBePrefilled(String reason) {
     unwritable = reason;
   }
 
-  /** Cannot tell what its members logged, for this reason. */
+  /** Makes saving the logs fail with this reason. */
   public void cannotKeepLogs(String reason) {
     unreadable = reason;
   }
 
-  /** Says that this was done when it was tidied. */
+  /** Sets the message that the cleanup returns. */
   public void doneWhenTidied(String sentence) {
     done = List.of(sentence);
   }
 
-  /** Cannot be tidied for this reason; null if it can be. */
+  /** Makes the cleanup fail with this reason, or succeed if it is null. */
   public void cannotBeTidied(@Nullable String reason) {
     untidy = reason;
   }
@@ -145,7 +144,6 @@ public final class FakeCluster implements Cluster, ControlPlane {
     return prefilled;
   }
 
-  /** Whether it was closed. */
   public boolean closed() {
     return closed;
   }
@@ -176,7 +174,7 @@ public final class FakeCluster implements Cluster, ControlPlane {
     return snapshots.isEmpty() ? look(List.of()) : snapshots.remove();
   }
 
-  /** The cluster as it is, with these alarms; null if it does not tell of any. */
+  /** Returns a snapshot of the current state with these alarms; null means unknown. */
   public ClusterSnapshot look(@Nullable List<ActiveAlarm> alarms) {
     List<MemberEntry> listed =
         endpoints.stream()

@@ -31,7 +31,7 @@ public final class LearnerProcess implements AutoCloseable {
     this.endpoint = endpoint;
   }
 
-  /** Adds it and waits until it tells its status. */
+  /** Adds and starts a learner, and waits until it responds to status requests. */
   public static LearnerProcess join(EtcdBinary etcd, Path directory, Endpoint member)
       throws Exception {
     int[] ports = {FreePorts.next(), FreePorts.next()};
@@ -57,7 +57,7 @@ public final class LearnerProcess implements AutoCloseable {
     return learner;
   }
 
-  /** What it must be told of the cluster. */
+  /** Adds the learner to the member list and returns its initial cluster configuration. */
   private static String add(Endpoint member, String peer) {
     ManagedChannel channel =
         ManagedChannelBuilder.forAddress(member.uri().getHost(), member.uri().getPort())
@@ -93,7 +93,6 @@ public final class LearnerProcess implements AutoCloseable {
     }
   }
 
-  /** Where it is. */
   public Endpoint endpoint() {
     return endpoint;
   }

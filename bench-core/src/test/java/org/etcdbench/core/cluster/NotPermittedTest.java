@@ -30,8 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Members of releases that tell their status and alarms to root alone. None of these can be had
- * here, so a server refuses in their words.
+ * Tests etcd releases that restrict status and alarms to the root role. No such binary is available
+ * to the tests, so a fake server returns the same errors.
  */
 class NotPermittedTest {
   private Server server;

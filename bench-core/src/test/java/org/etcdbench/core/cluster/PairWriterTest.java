@@ -14,7 +14,7 @@ class PairWriterTest {
   private final List<String> written = new ArrayList<>();
   private int refused;
 
-  /** As a member with these limits does. */
+  /** Simulates a member with these transaction limits. */
   private boolean commit(List<RequestOp> puts, int mostOps, int mostBytes) {
     int bytes = puts.stream().mapToInt(RequestOp::getSerializedSize).sum();
     if (puts.size() > 1 && (puts.size() > mostOps || bytes > mostBytes)) {
@@ -43,7 +43,7 @@ class PairWriterTest {
 
     assertThat(written)
         .containsExactlyElementsOf(IntStream.range(0, 1_001).mapToObj(String::valueOf).toList());
-    // what a member has refused is not tried again
+    // a rejected batch size is not tried again
     assertThat(refused).isEqualTo(refusals);
   }
 }

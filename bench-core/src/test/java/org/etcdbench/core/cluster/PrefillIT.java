@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is written before reads are measured, read back by other means. */
+/** Verifies prefilled data with an independent client. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SystemTest
 class PrefillIT {

@@ -46,9 +46,9 @@ import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.access.Tls;
 import org.etcdbench.core.driver.Endpoint;
 
-/** Speaks to one member without any code of the product, to check what that did. */
+/** A client for one member that is independent of the product, to verify its effects. */
 public final class RawEtcd implements AutoCloseable {
-  /** As first key and as end of a range it means all keys. */
+  /** Selects all keys when used as both key and range end. */
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
   private static final long LIMIT_SECONDS = 20;
@@ -58,12 +58,12 @@ public final class RawEtcd implements AutoCloseable {
   private final Access access;
   private final ManagedChannel channel;
 
-  /** Connects to this member, which lets everybody in. */
+  /** Connects without TLS or credentials. */
   public RawEtcd(Endpoint endpoint) {
     this(endpoint, Access.OPEN);
   }
 
-  /** Connects to this member, with the files and as the user that are said. */
+  /** Connects with the given TLS files and credentials. */
   public RawEtcd(Endpoint endpoint, Access access) {
     this.endpoint = endpoint;
     this.access = access;
@@ -99,7 +99,7 @@ public final class RawEtcd implements AutoCloseable {
     return limited.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
-  /** A new one each time, so that none can be too old. */
+  /** Logs in on every call, so that the token is never stale. */
   private String token() {
     return AuthGrpc.newBlockingStub(channel)
         .withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS)
@@ -133,7 +133,7 @@ public final class RawEtcd implements AutoCloseable {
     }
   }
 
-  /** Sets a user's password, be it to what it was: the members forget all tokens of the user. */
+  /** Sets a user's password. This invalidates the user's tokens even if it is unchanged. */
   public void setPassword(Credentials user) {
     auth()
         .userChangePassword(
@@ -155,7 +155,6 @@ public final class RawEtcd implements AutoCloseable {
     return as(MaintenanceGrpc.newBlockingStub(channel));
   }
 
-  /** Writes a pair. */
   public void put(String key, String value) {
     kv().put(
             PutRequest.newBuilder()
@@ -178,12 +177,10 @@ public final class RawEtcd implements AutoCloseable {
     kv().txn(txn.build());
   }
 
-  /** Deletes a key. */
   public void delete(String key) {
     kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
   }
 
-  /** Deletes all keys. */
   public void deleteAll() {
     kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).build());
   }
@@ -206,7 +203,7 @@ public final class RawEtcd implements AutoCloseable {
         .toList();
   }
 
-  /** The value under a key as the member has it itself, be it old. */
+  /** Returns a key's value from a serializable read, which may be stale. */
   public List<String> getStale(String key) {
     return kv()
         .range(
@@ -255,22 +252,22 @@ public final class RawEtcd implements AutoCloseable {
     return maintenance().hashKV(HashKVRequest.newBuilder().setRevision(revision).build()).getHash();
   }
 
-  /** Raises the alarm of a full disk for this member. */
+  /** Raises the NOSPACE alarm for this member. */
   public void raiseNoSpace() {
     alarm(AlarmType.NOSPACE_VALUE, AlarmRequest.AlarmAction.ACTIVATE);
   }
 
-  /** Takes the alarm of a full disk back. */
+  /** Disarms the NOSPACE alarm for this member. */
   public void clearNoSpace() {
     alarm(AlarmType.NOSPACE_VALUE, AlarmRequest.AlarmAction.DEACTIVATE);
   }
 
-  /** Whether the member takes any member for the leader. */
+  /** Whether the member reports any leader. */
   public boolean knowsLeader() {
     return maintenance().status(StatusRequest.getDefaultInstance()).getLeader() != 0;
   }
 
-  /** Whether the member takes itself for the leader. */
+  /** Whether the member reports itself as the leader. */
   public boolean leads() {
     StatusResponse status = maintenance().status(StatusRequest.getDefaultInstance());
     return status.getLeader() == status.getHeader().getMemberId();
@@ -292,7 +289,7 @@ public final class RawEtcd implements AutoCloseable {
                 .build());
   }
 
-  /** How many calls of this method of etcd's KV service the member has ever begun to serve. */
+  /** Returns how many calls of this KV method the member has received. */
   public long started(String method) throws IOException, InterruptedException {
     return counter(
         "grpc_server_started_total{grpc_method=\""

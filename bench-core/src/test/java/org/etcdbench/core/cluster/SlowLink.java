@@ -39,7 +39,7 @@ public final class SlowLink implements AutoCloseable {
     return to(member, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
   }
 
-  /** The same on this address. */
+  /** Listens on the given address. */
   public static SlowLink to(URI member, InetSocketAddress address) throws IOException {
     return new SlowLink(new ServerSocket(address.getPort(), 50, address.getAddress()), member);
   }
@@ -121,7 +121,7 @@ public final class SlowLink implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // nothing more can be done for it
+      // closing is best effort
     }
   }
 

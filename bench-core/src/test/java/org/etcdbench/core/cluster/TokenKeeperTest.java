@@ -14,14 +14,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 
-/** Asks for as few tokens as will do. */
 class TokenKeeperTest {
   private static final String FAILURE = "";
   private static final Instant NOW = Instant.parse("2026-01-31T12:00:00Z");
 
   private final AtomicInteger asked = new AtomicInteger();
 
-  /** A keeper that gets these tokens in turn, or a failure. */
+  /** Returns a keeper whose logins yield these tokens or failures in order. */
   private TokenKeeper keeper(String... answers) {
     Deque<String> left = new ArrayDeque<>(Arrays.asList(answers));
     return new TokenKeeper(

@@ -27,7 +27,7 @@ class WriteRoomTest {
   private final FakeCluster cluster = new FakeCluster(3);
   private long sent;
 
-  /** Of 8 bytes of key and 64 of value: 408 bytes for each put. */
+  /** With 8-byte keys and 64-byte values, each put is estimated at 408 bytes. */
   private static Scenario puts(IterationLength length) {
     return Scenarios.put(3, Target.ALL, new ClosedLoad(1, 1), 0, 1, length);
   }
@@ -70,7 +70,7 @@ class WriteRoomTest {
     try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB))) {
       time.awaitAnotherThreadsSleep();
       WriteRoom room = new WriteRoom(time, putsForSeconds(), watch, () -> sent);
-      // far more than would fit at once, and no more is there to be deleted than 1000 keys
+      // far more writes than fit at once, while cleanup is bounded by the 1,000 keys
       for (int i = 0; i < 100; i++) {
         sent += 100;
         time.sleep(Duration.ofMillis(20));
@@ -107,7 +107,7 @@ class WriteRoomTest {
         .hasMessageContaining(
             "a database can grow by only 398.4 KiB before it reaches its size limit")
         .hasMessageContaining("the first writes may need 398.4 KiB");
-    // what writes little needs little
+    // a short load needs space only for its own requests
     WriteRoom.require(puts(new IterationLength.Requests(10)), 4_080);
   }
 

@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What this machine is configured to fetch packages from, and which other releases that has. */
+/** Reads this machine's apt sources and derives sources for other Debian releases. */
 final class AptMachine {
-  /** Debian's releases with an etcd worth measuring, by how likely they have what is missing. */
+  /**
+   * Debian releases with a usable etcd, ordered by how likely they are to have a missing version.
+   */
   private static final List<String> RELEASES = List.of("trixie", "forky", "sid", "bookworm");
 
   private static final Set<String> ALIASES =
@@ -20,11 +22,6 @@ final class AptMachine {
 
   private final Path root;
 
-  /**
-   * A machine.
-   *
-   * @param root the root of its file system
-   */
   AptMachine(Path root) {
     this.root = root;
   }
@@ -40,10 +37,10 @@ final class AptMachine {
   }
 
   /**
-   * The text of a {@code .sources} file that has the machine's own mirrors and keys, but another
-   * release: without updates, security, backports and third parties, which that need not have.
+   * Returns a {@code .sources} file for another release, with this machine's mirrors and keys.
+   * Omits updates, security, backports and third-party sources, which that release may lack.
    *
-   * @throws UnavailableException if the machine has no source to derive it from
+   * @throws UnavailableException if no Debian mirror is configured
    */
   String sourcesFor(String release) throws IOException, UnavailableException {
     Set<String> releases = new HashSet<>(ALIASES);

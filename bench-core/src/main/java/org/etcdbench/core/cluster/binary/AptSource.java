@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  */
 record AptSource(Map<String, String> fields) {
 
-  /** Makes the names ignore case. */
   AptSource {
     SortedMap<String, String> copy = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     copy.putAll(fields);
@@ -27,7 +26,9 @@ record AptSource(Map<String, String> fields) {
     return words("Suites");
   }
 
-  /** Whether this is an enabled source of binary packages of the main part of one of these. */
+  /**
+   * Whether this source is enabled and has {@code main} binary packages for one of the releases.
+   */
   boolean isReleaseOf(Set<String> releases) {
     return !"no".equalsIgnoreCase(fields.getOrDefault("Enabled", "yes").strip())
         && words("Types").contains("deb")
@@ -35,7 +36,7 @@ record AptSource(Map<String, String> fields) {
         && suites().stream().anyMatch(releases::contains);
   }
 
-  /** A stanza of the same source with only its binary packages of another suite. */
+  /** Returns this source as a deb822 stanza for another suite's binary packages. */
   String stanzaFor(String suite) {
     Stream<String> kept =
         fields.entrySet().stream()

@@ -8,10 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads both forms of apt's package sources, sources.list(5). What it cannot read it leaves out:
- * apt itself tells users about broken files.
- */
+/** Parses both formats of sources.list(5). Skips invalid entries, which apt itself reports. */
 final class AptSourcesParser {
   private static final Pattern EMPTY_LINE = Pattern.compile("(?m)^[ \\t]*$");
   private static final Pattern FIELD = Pattern.compile("([A-Za-z][A-Za-z0-9-]*):\\s*(.*)");

@@ -17,7 +17,7 @@ final class AptView {
   private static final Duration LOOK_UP_LIMIT = Duration.ofMinutes(1);
   private static final Duration DOWNLOAD_LIMIT = Duration.ofMinutes(10);
 
-  /** Hooks that administrators hang on an update concern the machine's lists, not ours. */
+  /** Disables the system's update hooks, which should not run for private package lists. */
   private static final String NO_HOOKS =
       """
       #clear APT::Update::Pre-Invoke;
@@ -49,7 +49,7 @@ final class AptView {
     return new AptView(commands, directory, options);
   }
 
-  /** The same sources as a machine of this Debian architecture sees them. */
+  /** Returns a view of the same sources for another Debian architecture. */
   AptView forArchitecture(String architecture) {
     // without the last two, apt would rebuild the machine's own cache for this architecture
     return with(
@@ -61,7 +61,7 @@ final class AptView {
             "Dir::Cache::srcpkgcache="));
   }
 
-  /** The same sources with lists of our own, which {@link #update} fills. */
+  /** Returns a view with private package lists, which {@link #update} fills. */
   AptView withPrivateLists(String name) throws IOException {
     Path home = Files.createDirectories(directory.resolve(name));
     Path lists = home.resolve("lists");
@@ -71,7 +71,7 @@ final class AptView {
     return with(home, options("Dir::State::lists=" + lists, "Dir::Cache=" + cache));
   }
 
-  /** Lists of our own for these sources instead of the machine's. */
+  /** Returns a view with the given sources and private package lists. */
   AptView withSources(String name, String deb822) throws IOException {
     AptView view = withPrivateLists(name);
     Path empty = Files.createDirectories(view.directory.resolve("empty"));
@@ -90,7 +90,7 @@ final class AptView {
     run(UPDATE_LIMIT, "apt-get", "update");
   }
 
-  /** The versions of a package that can be had, newest first. */
+  /** Returns the available versions of a package, newest first. */
   List<String> versions(String packageName) throws UnavailableException, InterruptedException {
     // a line of madison: etcd-server | 3.5.16-4 | <mirror> trixie/main amd64 Packages
     return run(LOOK_UP_LIMIT, "apt-cache", "madison", packageName)

@@ -11,9 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The user's cache: {@code <cache>/etcd/<version>/etcd}, several versions side by side, each with a
- * note of where it came from. A version appears whole or not at all, also while several processes
- * install at once.
+ * Caches binaries at {@code <cache>/etcd/<version>/etcd}, each with a note of its origin.
+ * Installation is atomic, even across processes.
  */
 final class BinaryCache {
   private static final String EXECUTABLE = "etcd";
@@ -22,11 +21,7 @@ final class BinaryCache {
   private final Path root;
   private final Probe probe;
 
-  /**
-   * A cache.
-   *
-   * @param cacheDir the directory that is all ours; need not exist
-   */
+  /** Uses etcd-bench's cache directory, which need not exist yet. */
   BinaryCache(Path cacheDir, VersionProbe probe) {
     this(cacheDir, "etcd", probe::versionOf);
   }
@@ -37,13 +32,13 @@ final class BinaryCache {
     this.probe = probe;
   }
 
-  /** Tells the version of a binary. */
+  /** Determines the version of a binary. */
   @FunctionalInterface
   interface Probe {
     EtcdVersion versionOf(Path executable) throws UnavailableException, InterruptedException;
   }
 
-  /** Lays an etcd's files out in a directory that is empty. */
+  /** Unpacks an etcd distribution into an empty directory. */
   @FunctionalInterface
   interface Unpacking {
     /** Unpacks and returns the etcd executable among the files. */
@@ -60,7 +55,7 @@ final class BinaryCache {
     return root.resolve(version.toString()).resolve(EXECUTABLE);
   }
 
-  /** Where the version's binary came from; empty if somebody put it there by hand. */
+  /** Returns the binary's origin; empty if it was added manually. */
   Optional<String> origin(EtcdVersion version) {
     try {
       String note = Files.readString(executable(version).resolveSibling(ORIGIN)).strip();
@@ -132,7 +127,7 @@ final class BinaryCache {
     }
   }
 
-  /** The entry was there first: the other process's, unless it is broken. */
+  /** Verifies the entry that another process installed first. */
   private void useExisting(EtcdVersion version, Path target)
       throws UnavailableException, InterruptedException {
     try {

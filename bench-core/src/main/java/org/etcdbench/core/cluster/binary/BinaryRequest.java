@@ -4,25 +4,24 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which etcd is wanted.
+ * Specifies which etcd binary to use.
  *
- * @param explicitPath the value of {@code --etcd}; null if it was not given
- * @param version the value of {@code --etcd-version}: {@code 3.5} for any 3.5.x, {@code 3.5.16} for
- *     exactly that; empty for {@link EtcdBinaries#DEFAULT_VERSION}, or any other if that cannot be
- *     had
+ * @param explicitPath the value of {@code --etcd}; null if not given
+ * @param version the value of {@code --etcd-version}: {@code 3.5} for any 3.5.x, or an exact
+ *     version; empty to prefer {@link EtcdBinaries#DEFAULT_VERSION} but accept any
  */
 public record BinaryRequest(@Nullable Path explicitPath, String version) {
 
   /**
-   * Checks the form of the version.
+   * Validates the version.
    *
-   * @throws IllegalArgumentException if the version has another form than those named above
+   * @throws IllegalArgumentException if the version is malformed
    */
   public BinaryRequest {
     VersionPrefix.parse(version);
   }
 
-  /** The default version, or another if that cannot be had, from wherever there is one. */
+  /** Prefers the default version but accepts any, from any source. */
   public static BinaryRequest any() {
     return new BinaryRequest(null, "");
   }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an earlier run, or the user, put into the cache: the newest that was asked for. */
+/** Finds the newest matching version in the cache. */
 final class CacheSource implements EtcdSource {
   private static final int MAX_REASONS = 6;
 

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Runs other programs: found on the environment's PATH, bounded in time, and killed with their
- * children when the time is over or the waiting thread is interrupted. Safe for several threads.
+ * Runs external programs with a timeout. On timeout or interrupt, kills the program and its
+ * children. Thread-safe.
  */
 final class Commands {
   private static final int MAX_LINE_CHARS = 200;
@@ -27,10 +27,10 @@ final class Commands {
     this.environment = Map.copyOf(environment);
   }
 
-  /** What a program that succeeded has written; at most 1 MiB of each. */
+  /** The output of a successful program; at most 1 MiB per stream. */
   record Output(String stdout, String stderr) {
 
-    /** Its first line that says something; empty if there is none. */
+    /** Returns the first non-blank line, or an empty string. */
     String firstLine() {
       return line(stdout).or(() -> line(stderr)).orElse("");
     }
@@ -38,7 +38,7 @@ final class Commands {
 
   /** Every executable file of this name on the PATH, in the PATH's order. */
   List<Path> findAll(String program) {
-    // an empty entry would mean the working directory: nobody wants that by accident
+    // skip empty entries, which would search the working directory
     return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
         .filter(entry -> !entry.isEmpty())
         .map(entry -> Path.of(entry).resolve(program).toAbsolutePath().normalize())
@@ -59,14 +59,14 @@ final class Commands {
   }
 
   /**
-   * Runs a program to its end.
+   * Runs a program to completion.
    *
    * @throws UnavailableException if it cannot be started, fails, or takes longer than the limit
    */
   Output run(Duration limit, Path directory, List<String> command)
       throws UnavailableException, InterruptedException {
     String name = Path.of(command.get(0)).getFileName() + " " + firstWord(command);
-    // files, not pipes: a grandchild that keeps a pipe open must not keep us waiting
+    // use files, because reading a pipe would block while a grandchild keeps it open
     try (Scratch scratch = Scratch.temporary()) {
       File stdout = scratch.path().resolve("stdout").toFile();
       File stderr = scratch.path().resolve("stderr").toFile();
@@ -128,7 +128,7 @@ final class Commands {
     }
   }
 
-  /** The first error that apt or dpkg marks as such, otherwise the first line with a text. */
+  /** Returns the first apt error line, or else the first non-blank line. */
   private static Optional<String> line(String text) {
     List<String> lines = text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
     return lines.stream()

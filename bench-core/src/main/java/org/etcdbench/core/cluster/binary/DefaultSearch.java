@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The search for the default version, where nobody said which etcd to take: it is looked for
- * everywhere before another one takes its place, so that what happens to lie about does not decide
- * what is measured.
+ * Finds etcd when no version is specified. Tries every source for the default version before
+ * falling back, so that results do not depend on what happens to be installed.
  */
 final class DefaultSearch {
   private static final VersionPrefix WANTED = new VersionPrefix(EtcdBinaries.DEFAULT_VERSION);
@@ -17,10 +16,10 @@ final class DefaultSearch {
   private final FailedFetch failed;
 
   /**
-   * A search.
+   * Creates a search.
    *
-   * @param here sources that have a binary at once, or not at all
-   * @param elsewhere those that fetch it
+   * @param here local sources
+   * @param elsewhere sources that download
    */
   DefaultSearch(Sources here, Sources elsewhere, FailedFetch failed) {
     this.here = here;
@@ -29,7 +28,7 @@ final class DefaultSearch {
   }
 
   /**
-   * The default version; else the newest that is still maintained; else any.
+   * Prefers the default version, then the newest maintained one, then any.
    *
    * @param reasons gets a line for each source that does not have the default version
    */
@@ -57,7 +56,7 @@ final class DefaultSearch {
     return maintained.isPresent() ? instead(maintained, why) : instead(fetchOther(other), why);
   }
 
-  /** Another one that is maintained; else what is here; else any. */
+  /** Prefers downloading a maintained version, then the old local binary, then any download. */
   private Optional<EtcdBinary> fetchOther(Optional<EtcdBinary> old)
       throws EtcdNotFoundException, InterruptedException {
     Optional<EtcdBinary> fetched = elsewhere.first(VersionPrefix.MAINTAINED, new ArrayList<>());

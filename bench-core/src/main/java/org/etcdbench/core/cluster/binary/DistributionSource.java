@@ -12,9 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The package {@code etcd-server} of Debian or Ubuntu, unpacked into the cache: nothing is
- * installed, no service is started, no root is needed. Debian's other releases are asked for a
- * version that the machine's own does not have.
+ * Unpacks Debian's or Ubuntu's {@code etcd-server} package into the cache, without root,
+ * installation or a service. Searches other Debian releases if this one lacks the version.
  */
 final class DistributionSource implements EtcdSource {
   private static final String PACKAGE = "etcd-server";
@@ -59,7 +58,7 @@ final class DistributionSource implements EtcdSource {
     return search(wanted, Search::run);
   }
 
-  /** Fetches the newest version of all releases; empty unless the test accepts that version. */
+  /** Fetches the newest version in any release; empty if the predicate rejects that version. */
   Optional<EtcdBinary> newest(Predicate<EtcdVersion> worthFetching)
       throws UnavailableException, InterruptedException {
     return search(VersionPrefix.LATEST, search -> search.newest(worthFetching));
@@ -86,7 +85,7 @@ final class DistributionSource implements EtcdSource {
     }
   }
 
-  /** One search through the releases; collects why each had nothing. */
+  /** One search through the releases, which records why each had no match. */
   private final class Search {
     private final AptView own;
     private final VersionPrefix wanted;
@@ -182,7 +181,7 @@ final class DistributionSource implements EtcdSource {
       try {
         view.update();
       } catch (UnavailableException e) {
-        // one broken source among several fails an update whose other lists are there
+        // one broken source fails the update, but the other lists may still be usable
         reasons.add(name + ": " + e.reason());
       }
       try {
@@ -193,7 +192,7 @@ final class DistributionSource implements EtcdSource {
       }
     }
 
-    /** Empty if the package is there, but not in a version that was asked for. */
+    /** Returns empty if the package exists only in other versions. */
     private Optional<EtcdBinary> take(AptView view, String name, String ofRelease)
         throws IOException, UnavailableException, InterruptedException {
       List<String> offered = view.versions(PACKAGE);

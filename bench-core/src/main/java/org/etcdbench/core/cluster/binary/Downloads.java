@@ -47,7 +47,7 @@ final class Downloads {
             .authenticator(proxies.authenticator())
             .build();
     HttpRequest request = HttpRequest.newBuilder(uri).timeout(ANSWER_LIMIT).build();
-    // the request's own limit ends with the headers, so the body needs one too
+    // the request timeout covers only the headers, so the body needs its own
     CompletableFuture<HttpResponse<T>> answer = client.sendAsync(request, handler);
     try {
       HttpResponse<T> response = answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);

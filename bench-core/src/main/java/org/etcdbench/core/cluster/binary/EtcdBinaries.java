@@ -11,13 +11,12 @@ import java.util.function.Predicate;
 import org.etcdbench.core.time.Time;
 
 /**
- * Finds an etcd binary, in this order: the path that the user names ({@code --etcd}), the variable
- * ETCD_BENCH_ETCD, the PATH, the cache, the distribution's package, upstream's release. Where
- * nobody names a version, all of them are asked for the default one before another is taken. Safe
- * for several threads, and several processes may share a cache.
+ * Finds an etcd binary, in this order: {@code --etcd}, ETCD_BENCH_ETCD, the PATH, the cache, the
+ * distribution's package, the upstream release. If no version is specified, every source is tried
+ * for the default version first. Thread-safe; processes may share a cache.
  */
 public final class EtcdBinaries {
-  /** The version that is run if nobody names one: the same every night, on every machine. */
+  /** The default etcd version, pinned so that results are comparable across days and machines. */
   public static final String DEFAULT_VERSION = "3.5.16";
 
   private static final String OPTION = "--etcd";
@@ -45,13 +44,12 @@ public final class EtcdBinaries {
   }
 
   /**
-   * The usual sources.
+   * Creates a resolver with the standard sources.
    *
-   * @param environment the environment variables: ETCD_BENCH_ETCD, PATH and the proxy variables are
-   *     read, and every program that is run sees exactly these
-   * @param cacheDir where fetched binaries are kept; need not exist
-   * @param progress told, on one line, before each step that may take seconds; called by the thread
-   *     that resolves
+   * @param environment supplies ETCD_BENCH_ETCD, PATH and the proxy variables, and is the entire
+   *     environment of child processes
+   * @param cacheDir stores downloaded binaries; need not exist
+   * @param progress receives a line before each slow step, on the resolving thread
    */
   public static EtcdBinaries of(
       Map<String, String> environment, Path cacheDir, Consumer<String> progress) {
@@ -97,7 +95,7 @@ public final class EtcdBinaries {
   }
 
   private static Path userCache(Map<String, String> environment) {
-    // the XDG base directory specification tells to ignore a relative path
+    // the XDG Base Directory Specification requires ignoring relative paths
     return value(environment, "XDG_CACHE_HOME")
         .map(Path::of)
         .filter(Path::isAbsolute)
@@ -113,7 +111,7 @@ public final class EtcdBinaries {
   }
 
   /**
-   * Finds a binary, fetching it if no source before has one; may take minutes then.
+   * Finds a binary and downloads it if necessary, which may take minutes.
    *
    * @throws EtcdNotFoundException if no source has one, or if the path that the user named is wrong
    */

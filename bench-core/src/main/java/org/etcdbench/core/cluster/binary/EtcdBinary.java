@@ -5,13 +5,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An etcd server binary that answered {@code --version} on this machine.
+ * An etcd server binary with a known version.
  *
- * @param path the executable, absolute
- * @param version its full version as it prints it, like {@code 3.5.16}
- * @param origin where it came from, in words that follow "etcd 3.5.16, "
- * @param notice that it is not the version that was looked for, and why, as a sentence for whoever
- *     runs it; null if it is
+ * @param path the absolute path of the executable
+ * @param version the full version, such as {@code 3.5.16}
+ * @param origin a phrase that can follow "etcd 3.5.16, "
+ * @param notice explains a fallback to another version; null if there was none
  */
 public record EtcdBinary(Path path, String version, String origin, @Nullable String notice) {
 
@@ -29,7 +28,7 @@ public record EtcdBinary(Path path, String version, String origin, @Nullable Str
     }
   }
 
-  /** One of the version that was looked for. */
+  /** Creates a binary without a fallback notice. */
   public EtcdBinary(Path path, String version, String origin) {
     this(path, version, origin, null);
   }

@@ -1,8 +1,8 @@
 package org.etcdbench.core.cluster.binary;
 
 /**
- * There is no usable etcd binary. The message is complete for the user: what was looked at, what
- * was wrong with it, and every way to fix it; it may have several lines.
+ * Thrown if no usable etcd binary is found. The message lists the sources tried and the possible
+ * fixes, and may span several lines.
  */
 public final class EtcdNotFoundException extends Exception {
   private static final long serialVersionUID = 1L;

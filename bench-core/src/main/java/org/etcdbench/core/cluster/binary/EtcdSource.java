@@ -4,15 +4,14 @@ package org.etcdbench.core.cluster.binary;
 sealed interface EtcdSource
     permits ExplicitSource, SearchPathSource, CacheSource, DistributionSource, ReleaseSource {
 
-  /** What this source is, in the user's words; heads its line in the error. */
+  /** Returns the source's label in error messages. */
   String name();
 
   /**
-   * Finds a binary, fetching it if that is this source's way.
+   * Finds or downloads a binary.
    *
-   * @throws UnavailableException if this source has none, so that the next one is to be asked
-   * @throws EtcdNotFoundException if the user named this source and it is wrong, so that no other
-   *     may take its place
+   * @throws UnavailableException if there is none, and the next source should be tried
+   * @throws EtcdNotFoundException if the user's explicit choice is invalid, which ends the search
    */
   EtcdBinary find(VersionPrefix wanted)
       throws UnavailableException, EtcdNotFoundException, InterruptedException;

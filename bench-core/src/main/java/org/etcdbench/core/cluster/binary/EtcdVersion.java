@@ -6,13 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A full etcd version. Ordered by number; a pre-release such as {@code 3.6.0-rc.1} comes before its
- * release, and suffixes are ordered as text.
+ * A full etcd version, ordered numerically. A pre-release such as {@code 3.6.0-rc.1} precedes its
+ * release, and suffixes are compared as text.
  *
- * @param major first number
- * @param minor second number
- * @param patch third number
- * @param suffix what follows the numbers, with its leading sign: {@code -rc.1}; mostly empty
+ * @param suffix includes the leading sign, as in {@code -rc.1}; usually empty
  */
 record EtcdVersion(int major, int minor, int patch, String suffix)
     implements Comparable<EtcdVersion> {
@@ -26,7 +23,7 @@ record EtcdVersion(int major, int minor, int patch, String suffix)
           .thenComparing(version -> !version.suffix.startsWith("-"))
           .thenComparing(EtcdVersion::suffix);
 
-  /** The version that the text spells; empty if it spells none. */
+  /** Returns empty if the text is not a full version. */
   static Optional<EtcdVersion> parse(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
@@ -42,8 +39,8 @@ record EtcdVersion(int major, int minor, int patch, String suffix)
   }
 
   /**
-   * The upstream version inside a Debian package's version: {@code 3.4.23} of {@code
-   * 1:3.4.23+dfsg-4+b4}; empty if it holds none.
+   * Extracts the upstream version from a Debian package version, such as {@code 3.4.23} from {@code
+   * 1:3.4.23+dfsg-4+b4}; empty if there is none.
    */
   static Optional<EtcdVersion> ofPackage(String packageVersion) {
     String upstream = packageVersion.replaceFirst("^\\d+:", "").replaceFirst("-[^-]*$", "");
@@ -55,7 +52,7 @@ record EtcdVersion(int major, int minor, int patch, String suffix)
     return ORDER.compare(this, other);
   }
 
-  /** As etcd prints it. */
+  /** Formats the version as etcd prints it. */
   @Override
   public String toString() {
     return major + "." + minor + "." + patch + suffix;

@@ -3,17 +3,16 @@ package org.etcdbench.core.cluster.binary;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The binary that the user named: nothing may silently take its place. */
+/** A binary that the user specified. If it is unusable, there is no fallback. */
 final class ExplicitSource implements EtcdSource {
   private final String name;
   private final @Nullable Path path;
   private final VersionProbe probe;
 
   /**
-   * A path named by the user.
+   * Creates the source for an option or environment variable.
    *
-   * @param name the option or variable that names it
-   * @param path what it names; null if the user did not
+   * @param path null if it is not set
    */
   ExplicitSource(String name, @Nullable Path path, VersionProbe probe) {
     this.name = name;

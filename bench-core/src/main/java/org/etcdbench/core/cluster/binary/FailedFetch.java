@@ -9,10 +9,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.etcdbench.core.time.Time;
 
-/**
- * Remembers in the cache that a version could not be fetched, so that not every start waits for the
- * same failure.
- */
+/** Records a failed download in the cache, so that later invocations do not wait for it again. */
 final class FailedFetch {
   private static final Duration KEPT = Duration.ofHours(1);
   private static final int MAX_CHARS = 300;
@@ -20,22 +17,17 @@ final class FailedFetch {
   private final Path file;
   private final Time time;
 
-  /**
-   * What is remembered of a version.
-   *
-   * @param directory the cache's; need not exist
-   */
   FailedFetch(Path directory, String version, Time time) {
     this.file = directory.resolve(".not-fetched-" + version);
     this.time = time;
   }
 
-  /** When and why it last failed, in words; empty if it never did, or over an hour ago. */
+  /** Describes the last failure; empty if there was none in the past hour. */
   Optional<String> recent() {
     try {
       String[] parts = Files.readString(file).split("\n", 2);
       Duration passed = Duration.between(Instant.parse(parts[0]), time.now());
-      // a clock that was set back must not keep us from trying for longer
+      // a clock that was set back must not postpone the next attempt
       if (parts.length < 2 || passed.isNegative() || passed.compareTo(KEPT) >= 0) {
         return Optional.empty();
       }
@@ -51,7 +43,7 @@ final class FailedFetch {
     }
   }
 
-  /** Remembers that it failed just now; returns that in words. */
+  /** Records a failure and returns its description. */
   String now(String reason) {
     String line = reason.replaceAll("\\s+", " ");
     String said = line.length() > MAX_CHARS ? line.substring(0, MAX_CHARS) + "…" : line;
@@ -64,17 +56,17 @@ final class FailedFetch {
       Files.createDirectories(file.getParent());
       Files.writeString(file, text);
     } catch (IOException e) {
-      // the next start waits for the failure once more, and that is all
+      // harmless: the next invocation just tries the download again
       return;
     }
   }
 
-  /** Forgets it: it was fetched. */
+  /** Clears the record after a successful download. */
   void forget() {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      // it is forgotten by itself after an hour
+      // the record expires after an hour anyway
       return;
     }
   }

@@ -39,7 +39,7 @@ public enum LinuxArch {
     return Stream.of(values()).filter(arch -> arch.uname.equals(machine)).findFirst();
   }
 
-  /** Its name in Go and in etcd's release files. */
+  /** Returns the architecture name used by Go and in etcd's release files. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -20,7 +20,7 @@ public final class LinuxBinaries {
   private final URI releases;
 
   /**
-   * The usual sources.
+   * Creates a resolver with the standard sources.
    *
    * @param progress receives a line before each download
    */

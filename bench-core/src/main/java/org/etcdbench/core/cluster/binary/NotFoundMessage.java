@@ -3,14 +3,12 @@ package org.etcdbench.core.cluster.binary;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * What the user reads when no source has an etcd: what was looked at, and what to do; one screen.
- */
+/** Builds the one-screen error for a missing etcd binary: the sources tried and possible fixes. */
 final class NotFoundMessage {
   private NotFoundMessage() {}
 
   /**
-   * The message.
+   * Returns the message.
    *
    * @param reasons a line for each source that was asked
    * @param cacheRoot the directory of the cached versions

@@ -4,14 +4,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What upstream calls a kind of machine in the names of its release files.
+ * An operating system and architecture, as named in upstream release files.
  *
  * @param os {@code linux} or {@code darwin}
  * @param arch {@code amd64}, {@code arm64}, {@code ppc64le} or {@code s390x}
  */
 record Platform(String os, String arch) {
 
-  /** The platform of these values of the properties os.name and os.arch; empty if unknown. */
+  /** Maps the os.name and os.arch properties to a platform; empty if unsupported. */
   static Optional<Platform> of(String osName, String osArch) {
     String os = osName.toLowerCase(Locale.ROOT);
     Optional<String> upstreamOs =

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /** Upstream's release files, checked against the checksums published beside them. */
 final class ReleaseSource implements EtcdSource {
-  /** Where upstream publishes: {@code v<version>/<file>} below it. */
+  /** The base URL of upstream releases, followed by {@code v<version>/<file>}. */
   static final URI UPSTREAM = URI.create("https://github.com/etcd-io/etcd/releases/download/");
 
   private static final Pattern RELEASE_FILE = Pattern.compile("etcd-v(\\d+\\.\\d+\\.\\d+)-linux-");
@@ -35,10 +35,10 @@ final class ReleaseSource implements EtcdSource {
   private final Downloads downloads;
 
   /**
-   * Releases.
+   * Creates the source.
    *
-   * @param base where they are published, ending in a slash
-   * @param platform this machine's kind; empty if upstream has no name for it
+   * @param base the release URL, ending in a slash
+   * @param platform empty if upstream does not support this machine
    */
   ReleaseSource(
       URI base,

@@ -8,7 +8,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** A private temporary directory that vanishes with everything in it when closed. */
+/** A private temporary directory that is deleted recursively when closed. */
 final class Scratch implements AutoCloseable {
   private final Path directory;
 
@@ -16,12 +16,12 @@ final class Scratch implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** One in the system's temporary directory. */
+  /** Creates a directory in the system's temporary directory. */
   static Scratch temporary() throws IOException {
     return new Scratch(Files.createTempDirectory("etcd-bench-"));
   }
 
-  /** One inside a directory, so on its file system; hidden by its name. */
+  /** Creates a hidden directory in the parent, and thus on the same file system. */
   static Scratch inside(Path parent) throws IOException {
     Files.createDirectories(parent);
     return new Scratch(Files.createTempDirectory(parent, ".unpacking-"));
@@ -36,7 +36,7 @@ final class Scratch implements AutoCloseable {
     try {
       Files.walkFileTree(directory, new Deleting());
     } catch (IOException leftover) {
-      // what could not be deleted is out of everybody's way, and hiding the real outcome is worse
+      // leftovers are harmless, and throwing would mask the real outcome
       directory.toFile().deleteOnExit();
     }
   }

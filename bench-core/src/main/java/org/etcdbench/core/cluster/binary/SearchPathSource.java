@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An {@code etcd} on the PATH: the first one that has the version asked for. */
+/** Finds the first {@code etcd} on the PATH with a matching version. */
 final class SearchPathSource implements EtcdSource {
   private final Commands commands;
   private final VersionProbe probe;

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Places that an etcd binary may come from, in the order in which they are asked. */
+/** The sources of etcd binaries, in search order. */
 record Sources(List<EtcdSource> inOrder) {
 
   Sources {
@@ -13,7 +13,7 @@ record Sources(List<EtcdSource> inOrder) {
   }
 
   /**
-   * The binary of the first that has one; empty if none has.
+   * Returns the first matching binary, if any.
    *
    * @param reasons gets a line for each source that had none
    */
@@ -29,7 +29,7 @@ record Sources(List<EtcdSource> inOrder) {
     return Optional.empty();
   }
 
-  /** The newest binary of all, of equal ones the first; empty if there is none. */
+  /** Returns the newest matching binary, if any. The earlier source wins a tie. */
   Optional<EtcdBinary> newest(VersionPrefix wanted)
       throws EtcdNotFoundException, InterruptedException {
     List<EtcdBinary> found = new ArrayList<>();

@@ -1,6 +1,6 @@
 package org.etcdbench.core.cluster.binary;
 
-/** Why something is not to be had, on one line, for the user; the next source may still have it. */
+/** Thrown if one source cannot supply a binary. The message is a single line for users. */
 final class UnavailableException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -12,7 +12,6 @@ final class UnavailableException extends Exception {
     super(reason, cause);
   }
 
-  /** The reason. */
   String reason() {
     return String.valueOf(getMessage());
   }

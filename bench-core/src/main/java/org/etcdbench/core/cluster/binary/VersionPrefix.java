@@ -3,19 +3,17 @@ package org.etcdbench.core.cluster.binary;
 import java.util.regex.Pattern;
 
 /**
- * The versions that somebody asked for, as a prefix by whole numbers: {@code 3.5} takes 3.5.16 but
- * not 3.50.1; three numbers take exactly that version; the empty text takes any.
- *
- * @param text as asked for
+ * A version requirement. {@code 3.5} matches 3.5.16 but not 3.50.1, a full version matches exactly,
+ * and an empty string matches any version.
  */
 public record VersionPrefix(String text) {
-  /** Takes any version. */
+  /** Matches any version. */
   public static final VersionPrefix ANY = new VersionPrefix("");
 
-  /** Takes those that still get fixes, by which an unnamed version is chosen. */
+  /** Matches versions that still receive fixes, the preferred fallback for the default. */
   static final VersionPrefix MAINTAINED = new VersionPrefix("3.5 or newer");
 
-  /** Takes any release, of which the search then picks the newest. */
+  /** Matches any final release; the search then picks the newest. */
   static final VersionPrefix LATEST = new VersionPrefix("latest");
 
   private static final EtcdVersion OLDEST_MAINTAINED = new EtcdVersion(3, 5, 0, "");
@@ -24,9 +22,9 @@ public record VersionPrefix(String text) {
       Pattern.compile("(0|[1-9]\\d{0,5})(\\.(0|[1-9]\\d{0,5}))?");
 
   /**
-   * Reads what the user wrote.
+   * Parses a version requirement.
    *
-   * @throws IllegalArgumentException if it is no version
+   * @throws IllegalArgumentException if it is malformed
    */
   public static VersionPrefix parse(String text) {
     VersionPrefix prefix = new VersionPrefix(text);
@@ -42,17 +40,16 @@ public record VersionPrefix(String text) {
     return prefix;
   }
 
-  /** Whether every version will do. */
+  /** Whether every version matches. */
   boolean isAny() {
     return text.isEmpty();
   }
 
-  /** Whether exactly one version will do. */
+  /** Whether exactly one version matches. */
   boolean isFull() {
     return EtcdVersion.parse(text).isPresent();
   }
 
-  /** Whether this version was asked for. */
   boolean matches(EtcdVersion version) {
     if (equals(LATEST)) {
       return !version.suffix().startsWith("-");
@@ -66,7 +63,7 @@ public record VersionPrefix(String text) {
     return (version + ".").startsWith(text + ".");
   }
 
-  /** Whether this version was asked for; a text that is no version was not. */
+  /** Whether the text is a valid version that meets this requirement. */
   public boolean matches(String version) {
     return EtcdVersion.parse(version).filter(this::matches).isPresent();
   }

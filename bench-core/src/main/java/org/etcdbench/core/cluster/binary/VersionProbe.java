@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Asks a binary whether it is an etcd that runs on this machine, and which one. */
+/** Runs a binary to verify that it is etcd and to read its version. */
 final class VersionProbe {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Pattern ANSWER = Pattern.compile("etcd Version: (\\S+)");
@@ -21,10 +21,10 @@ final class VersionProbe {
   }
 
   /**
-   * The full version of an etcd binary.
+   * Returns the full version of an etcd binary.
    *
-   * @throws UnavailableException if the file is missing, no executable or no etcd; the reason reads
-   *     on after the path
+   * @throws UnavailableException if the file is missing, not executable or not etcd; the reason is
+   *     phrased to follow the path
    */
   EtcdVersion versionOf(Path executable) throws UnavailableException, InterruptedException {
     if (!Files.exists(executable)) {

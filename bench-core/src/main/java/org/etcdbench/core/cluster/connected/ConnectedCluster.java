@@ -10,7 +10,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.result.ClusterSnapshot;
 
-/** What every cluster does over its control plane. Safe for use by several threads. */
+/** Base class for clusters with a gRPC control plane. Thread-safe. */
 public abstract class ConnectedCluster implements Cluster {
   private final List<Endpoint> endpoints;
   private final Access access;
@@ -18,12 +18,9 @@ public abstract class ConnectedCluster implements Cluster {
   private final Snapshots snapshots;
 
   /**
-   * A cluster with these members.
+   * Takes ownership of the control plane.
    *
-   * @param endpoints the members that can be reached, in a fixed order
-   * @param access how they let us in
-   * @param control the connection to them, which is closed with this
-   * @param snapshots looks at them
+   * @param endpoints the reachable members, in a fixed order
    */
   protected ConnectedCluster(
       List<Endpoint> endpoints, Access access, GrpcControlPlane control, Snapshots snapshots) {
@@ -58,7 +55,7 @@ public abstract class ConnectedCluster implements Cluster {
     return snapshots.take(compareData);
   }
 
-  /** Ends the connection. */
+  /** Closes the control plane. */
   @Override
   public void close() throws ClusterException {
     control.close();

@@ -22,8 +22,8 @@ import org.etcdbench.core.time.Time;
 /**
  * Changes a managed cluster through etcd's API, wherever its members run.
  *
- * @param <M> what runs a member
- * @param <P> where a member runs
+ * @param <M> a running member
+ * @param <P> a member's location
  */
 public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChanges {
   private final List<M> processes;
@@ -38,11 +38,11 @@ public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChang
   private Path newestBinary;
 
   /**
-   * Of members that run.
+   * Manages members that are already running.
    *
-   * @param processes what runs them, which is kept up to date; safe for use by several threads
-   * @param places where they are, in the same order
-   * @param etcd the binary that they started with
+   * @param processes a thread-safe list of the members, which this object updates
+   * @param places their locations, in the same order
+   * @param etcd their initial binary
    */
   protected OwnChanges(List<M> processes, List<P> places, Path etcd, Access access, Time time) {
     this.processes = processes;
@@ -64,7 +64,7 @@ public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChang
   /** The member's name and client URL. */
   protected abstract Endpoint endpoint(P place);
 
-  /** Where other members reach it. */
+  /** Returns the member's advertised peer URL. */
   protected abstract String peerUrl(P place);
 
   /** Starts a member of a running cluster, and returns as soon as its process runs. */
@@ -74,7 +74,7 @@ public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChang
   /** Shuts a member down gracefully, and waits until it has ended. */
   protected abstract void terminate(M member) throws ClusterException, InterruptedException;
 
-  /** Where the members are now. Takes no lock. */
+  /** Returns the current member locations without locking. */
   protected final List<P> places() {
     return Collections.unmodifiableList(places);
   }
@@ -126,7 +126,7 @@ public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChang
   public synchronized void remove(String member) throws ClusterException, InterruptedException {
     int index = index(member);
     long id = id(member);
-    // the member itself may end before it can say that it was removed
+    // use another member, because the removed one may exit before it responds
     try (GrpcControlPlane others = control(member)) {
       others.links().first("remove member " + member, link -> link.remove(id));
     }
@@ -155,7 +155,7 @@ public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChang
     if (processes.get(index).gone().isEmpty()) {
       throw new ClusterException("member " + member + " is already running");
     }
-    // a member that has data knows the others from there
+    // a restarted member reads the actual membership from its data directory
     Map<String, String> peerUrls = new HashMap<>();
     places.forEach(place -> peerUrls.put(name(place), peerUrl(place)));
     processes.set(index, launch(places.get(index), peerUrls));
@@ -207,7 +207,7 @@ public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChang
     }
   }
 
-  /** Any member that runs; one that is asked in vain costs five seconds. */
+  /** Calls any running member. Skips stopped ones, which could each cost five seconds. */
   private <T> T ask(String what, MemberLinks.Call<T> call)
       throws ClusterException, InterruptedException {
     try (GrpcControlPlane control = control()) {
@@ -215,7 +215,7 @@ public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChang
     }
   }
 
-  /** This member and no other. */
+  /** Calls one specific member. */
   private static <T> T one(
       GrpcControlPlane control, String member, String what, MemberLinks.Call<T> call)
       throws ClusterException, InterruptedException {
@@ -262,7 +262,7 @@ public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChang
     return running;
   }
 
-  /** As the cluster has it; a member that was never started has no name there yet. */
+  /** Looks up the member ID by peer URL, because an unstarted member has no name yet. */
   private long id(String name) throws ClusterException, InterruptedException {
     P place = place(name);
     try (GrpcControlPlane control = control()) {

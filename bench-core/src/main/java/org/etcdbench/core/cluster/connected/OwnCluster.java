@@ -13,19 +13,19 @@ import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.cluster.operate.Snapshots;
 
 /**
- * Managed members, all of whose data is ours.
+ * Base class for managed clusters, which etcd-bench starts and stops.
  *
- * @param <M> what runs a member
+ * @param <M> a running member
  */
 public abstract class OwnCluster<M extends OwnMember> extends ConnectedCluster {
   private final List<M> members;
   private final Optional<SharedHost> sharing;
 
   /**
-   * Of members that share this machine with the generator.
+   * Creates a cluster whose members share this machine with the generator.
    *
-   * @param members may change later, but for the endpoints that loads know
-   * @param sharing who shares the machine, as a sentence
+   * @param members may change later; the load endpoints stay fixed
+   * @param sharing describes the shared machine to the user
    */
   protected OwnCluster(
       List<M> members,
@@ -42,7 +42,7 @@ public abstract class OwnCluster<M extends OwnMember> extends ConnectedCluster {
   }
 
   /**
-   * Of members on any machines.
+   * Creates a cluster whose members may run on any machine.
    *
    * @param sharing empty if each member and the generator have their own machine
    */
@@ -57,7 +57,7 @@ public abstract class OwnCluster<M extends OwnMember> extends ConnectedCluster {
     this.sharing = sharing;
   }
 
-  /** What runs the members now, in their order. */
+  /** Returns the current members, in order. */
   public final List<M> members() {
     return members;
   }

@@ -6,41 +6,29 @@ import java.util.OptionalLong;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.Endpoint;
 
-/** A member that we have started. Safe for use by several threads. */
+/** A managed member, started by etcd-bench. Thread-safe. */
 public interface OwnMember {
 
-  /** Its name, and where it lets clients in. */
+  /** Returns the member's name and client URL. */
   Endpoint endpoint();
 
-  /** How it ended; empty while it is there, paused or not. */
+  /** Describes how the member exited; empty while it is running or paused. */
   Optional<String> gone();
 
-  /** The id of its process on this machine; empty if it is not known, or gone. */
+  /** Returns the local process ID; empty if it is unknown or the member has exited. */
   default OptionalLong processId() {
     return OptionalLong.empty();
   }
 
-  /** The file with what it logs, while it lives. */
+  /** Returns the log file, which exists for the member's lifetime. */
   Path log();
 
-  /**
-   * Stops it from running.
-   *
-   * @throws ClusterException if it cannot be done
-   */
+  /** Suspends the member's process. */
   void pause() throws ClusterException, InterruptedException;
 
-  /**
-   * Lets it run again.
-   *
-   * @throws ClusterException if it cannot be done
-   */
+  /** Resumes a paused member. */
   void resume() throws ClusterException, InterruptedException;
 
-  /**
-   * Ends it without warning, if it has not ended, and waits until it is gone.
-   *
-   * @throws ClusterException if it cannot be done
-   */
+  /** Kills the member if it is alive, and waits for it to exit. */
   void end() throws ClusterException, InterruptedException;
 }

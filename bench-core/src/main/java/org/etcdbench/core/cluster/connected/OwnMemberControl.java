@@ -4,7 +4,7 @@ import java.util.List;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberControl;
 
-/** Finds the member that is to be paused or killed, and refuses what one that is gone cannot do. */
+/** Pauses, resumes and kills managed members by name. */
 record OwnMemberControl(List<? extends OwnMember> members) implements MemberControl {
 
   @Override

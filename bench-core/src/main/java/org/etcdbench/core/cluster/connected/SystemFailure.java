@@ -7,15 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Why the operating system made a member end, which a member tells in its log alone: etcd ends when
- * it cannot write.
- */
+/** Finds the system error, such as a full disk, that made a member exit. Only its log has it. */
 final class SystemFailure {
-  /** A stack trace may follow. */
+  /** Leaves room for a stack trace after the error. */
   private static final int LAST_BYTES = 256 << 10;
 
-  /** As Go names the errors of system calls. */
+  /** Go's messages for system call errors. */
   private static final List<String> FAILURES =
       List.of(
           "no space left on device",
@@ -26,13 +23,13 @@ final class SystemFailure {
           "too many open files",
           "cannot allocate memory");
 
-  /** Such a line is written at the end, others may have been got over. */
+  /** Markers of fatal log lines. The member may have recovered from other errors. */
   private static final List<String> GRAVE =
       List.of("\"level\":\"fatal\"", "\"level\":\"panic\"", "panic: ", "fatal error: ");
 
   private SystemFailure() {}
 
-  /** The reason that a member's log gives for its end; empty if it gives none of these. */
+  /** Returns the fatal system error in the log, if any. */
   static Optional<String> in(Path log) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       file.seek(Math.max(0, file.length() - LAST_BYTES));

@@ -10,7 +10,7 @@ final class Commands {
   private Commands() {}
 
   /**
-   * Runs one to its end, even if the thread is interrupted, so that no change is left half done.
+   * Runs a command to completion, ignoring interrupts so that no change is left half done.
    *
    * @throws IOException with the command's error output, if it fails
    */

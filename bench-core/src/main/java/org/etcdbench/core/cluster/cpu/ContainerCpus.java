@@ -7,35 +7,34 @@ import org.etcdbench.core.scenario.CpuShare;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each member in a container gets of the CPUs, for its engine to enforce.
+ * The CPU limit that the container engine enforces for each member.
  *
- * @param memberCpus the same for people
- * @param limit null where members share all CPUs, see {@link #quota()}
+ * @param memberCpus the limit as recorded in the result
+ * @param limit null if members share all CPUs
  */
 public record ContainerCpus(MemberCpus memberCpus, @Nullable Quota limit) {
 
   /**
-   * What an engine is told.
+   * A container's CPU quota.
    *
-   * @param quotaUs time that the container may run in each period, in microseconds
-   * @param periodUs the period's length, in microseconds
-   * @param threads that run Go code at a time (GOMAXPROCS), as if these were all CPUs
+   * @param quotaUs CPU time per period, in microseconds
+   * @param periodUs the period, in microseconds
+   * @param threads the value of GOMAXPROCS
    */
   public record Quota(long quotaUs, long periodUs, int threads) {}
 
   /**
-   * Shares out the CPUs of this machine.
+   * Divides this machine's CPUs among the members.
    *
-   * @param largest size of the largest cluster
-   * @param enforced whether the engine can hold a container to a quota
-   * @throws IllegalArgumentException if a number of CPUs was asked for that members cannot have, or
-   *     cannot be held to
+   * @param largest the size of the largest cluster
+   * @param enforced whether the engine supports CPU quotas
+   * @throws IllegalArgumentException if the requested CPU count is unavailable or unenforceable
    */
   public static ContainerCpus of(CpuShare asked, int largest, boolean enforced) {
     return of(CpuDemand.of(asked, largest), enforced);
   }
 
-  /** The same for everything that a plan needs. */
+  /** Divides this machine's CPUs according to a whole plan's demand. */
   public static ContainerCpus of(CpuDemand demand, boolean enforced) {
     CpuShare asked = demand.asked();
     if (asked == CpuShare.Rule.SHARED) {
@@ -59,7 +58,7 @@ public record ContainerCpus(MemberCpus memberCpus, @Nullable Quota limit) {
         new Quota(share.quotaUs(), share.periodUs(), share.threads()));
   }
 
-  /** What the engine is told; empty where members share all CPUs. */
+  /** Returns the quota; empty if members share all CPUs. */
   public Optional<Quota> quota() {
     return Optional.ofNullable(limit);
   }

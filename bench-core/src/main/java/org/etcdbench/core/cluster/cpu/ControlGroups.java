@@ -16,16 +16,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Each member runs in a control group of its own with a CPU quota. That needs root, or a container
- * that may write its groups. The kernel keeps a group when its last process has ended, so all are
- * below one directory, which {@link GroupGuard} removes if we are killed.
+ * Runs each member in its own cgroup with a CPU quota. Requires root or a container with writable
+ * cgroups. Empty cgroups persist, so all share one parent, which {@link GroupGuard} removes even if
+ * this process is killed.
  *
- * <p>See the kernel's documents cgroup-v2, cgroup-v1 and sched-bwc.
+ * <p>See the kernel documents cgroup-v2, cgroup-v1 and sched-bwc.
  */
 final class ControlGroups implements CpuLimits {
   private static final Logger log = LoggerFactory.getLogger(ControlGroups.class);
 
-  /** A group is busy for some 100 ms after its last process has ended. */
+  /** A cgroup stays busy for about 100 ms after its last process exits. */
   private static final Duration RETRY = Duration.ofMillis(10);
 
   private static final int MOST_TRIES = 200;
@@ -46,9 +46,9 @@ final class ControlGroups implements CpuLimits {
   }
 
   /**
-   * Makes the directory for members' groups, and tries one.
+   * Creates the parent cgroup and verifies that a quota takes effect.
    *
-   * @throws IOException if we may not, or the kernel has no quotas
+   * @throws IOException if permission or kernel support is missing
    */
   static ControlGroups open(CpuQuotas machine, Share share, Time time)
       throws IOException, InterruptedException {
@@ -93,7 +93,7 @@ final class ControlGroups implements CpuLimits {
     if (held.contains(cluster)) {
       limit(group);
     }
-    // Go looks for its group once, when it starts, so the process moves there before
+    // join the cgroup before exec, because Go looks it up only at startup
     List<String> whole =
         new ArrayList<>(
             List.of(
@@ -141,7 +141,7 @@ final class ControlGroups implements CpuLimits {
     Files.writeString(group.resolve(file), value);
   }
 
-  /** What was not used in one period may be used later: since Linux 5.14. */
+  /** Writes an optional setting, such as the CPU burst that Linux 5.14 added. */
   static void writeIfThere(Path group, String file, long value) throws IOException {
     if (Files.exists(group.resolve(file))) {
       write(group, file, Long.toString(value));

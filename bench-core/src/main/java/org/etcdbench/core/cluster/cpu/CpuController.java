@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  */
 final class CpuController {
   /**
-   * Holds the processes of the group in which we enabled the controller. Even when it is empty, it
-   * tells the last {@link GroupGuard} there to disable the controller again.
+   * The cgroup that takes over its parent's processes when the controller is enabled. Even if
+   * empty, it signals the last {@link GroupGuard} to disable the controller again.
    */
   static final String MOVED = "etcd-bench-moved";
 
@@ -33,8 +33,9 @@ final class CpuController {
   private CpuController() {}
 
   /**
-   * The group to create ours in. In version 2 that is the topmost writable one: the root of the
-   * machine, of a container or of a delegated subtree. The groups below it belong to its manager.
+   * Returns the cgroup under which to create new ones. In version 2 this is the topmost writable
+   * one: the root of the machine, container or delegated subtree. Lower cgroups belong to its
+   * manager.
    */
   static Path home(Place place) throws IOException {
     List<Path> writable = place.upwards().filter(Files::isWritable).toList();

@@ -7,54 +7,51 @@ import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.time.Time;
 
-/** Holds each managed member to its share of the CPUs. Safe for use by several threads. */
+/** Limits each managed member to its CPU share. Thread-safe. */
 public interface CpuLimits extends AutoCloseable {
 
-  /** Members take what the others leave, as was asked for. */
+  /** No limits, because the user asked for members to share all CPUs. */
   CpuLimits NONE = new Unlimited(MemberCpus.SHARED_ON_REQUEST.how());
 
-  /** How much each member can use, and by what means. */
+  /** Describes each member's CPU share and how it is enforced. */
   MemberCpus memberCpus();
 
   /**
-   * The command that starts a member within its share.
+   * Wraps a member's command to run within its CPU share.
    *
-   * @param cluster tells its cluster from all others that are open; a file name
-   * @param member its slot, from 0, which no other running member of the cluster has
-   * @param command starts it without a limit
+   * @param cluster a valid file name, unique among open clusters
+   * @param member a zero-based slot, unique among the cluster's running members
    * @throws IOException if the limit cannot be set
    */
   List<String> within(String cluster, int member, List<String> command) throws IOException;
 
   /**
-   * Holds the members of this cluster to their shares from now on, as all are ready: before that
-   * they may take more, where that can be changed, since starting would take long. A member that
-   * joins or restarts afterwards is limited from its start.
+   * Starts enforcing the limits once a cluster is ready. Where possible, members run unlimited
+   * until then to speed up startup. Members that join or restart later are limited immediately.
    *
    * @throws IOException if the limits cannot be set
    */
   void hold(String cluster) throws IOException;
 
-  /** Removes what was set for a cluster whose members have ended. */
+  /** Removes a cluster's limits after its members have exited. */
   void release(String cluster) throws InterruptedException;
 
-  /** Removes all that is left. */
+  /** Removes all remaining limits. */
   @Override
   void close();
 
   /**
-   * Finds the first means that works on this machine.
+   * Selects the first limiting mechanism that works on this machine.
    *
-   * @param asked the share, as the profile says it
-   * @param largest size of the largest cluster
-   * @throws IllegalArgumentException if a number of CPUs was asked for that this machine does not
-   *     have, or cannot hold members to
+   * @param asked the share requested in the profile
+   * @param largest the size of the largest cluster
+   * @throws IllegalArgumentException if the requested CPU count is unavailable or unenforceable
    */
   static CpuLimits prepare(CpuShare asked, int largest, Time time) throws InterruptedException {
     return prepare(CpuDemand.of(asked, largest), time);
   }
 
-  /** The same for everything that a plan needs. */
+  /** Selects a limiting mechanism for a whole plan's demand. */
   static CpuLimits prepare(CpuDemand demand, Time time) throws InterruptedException {
     return demand.asked() == CpuShare.Rule.SHARED
         ? NONE

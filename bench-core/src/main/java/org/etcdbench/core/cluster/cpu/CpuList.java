@@ -17,7 +17,7 @@ import org.etcdbench.core.result.CpuTopology;
 
 /** The CPUs that processes may run on, and which of them are threads of one core. */
 public final class CpuList {
-  /** This machine's. */
+  /** The CPUs of this machine. */
   static final CpuList HERE = new CpuList(Path.of("/"));
 
   private static final String ALLOWED = "Cpus_allowed_list:";
@@ -27,12 +27,12 @@ public final class CpuList {
 
   private final Path root;
 
-  /** Of the machine whose {@code /proc} and {@code /sys} are in this directory. */
+  /** Reads {@code /proc} and {@code /sys} under the given root. */
   CpuList(Path root) {
     this.root = root;
   }
 
-  /** What this process could run on before any pinning; empty if the system does not report it. */
+  /** Returns the CPUs available to this process before any pinning; empty if unknown. */
   public static Optional<CpuTopology> topologyHere() {
     return AT_START;
   }
@@ -63,9 +63,9 @@ public final class CpuList {
   }
 
   /**
-   * Cores of one kind all of whose threads this process may use, each with its threads.
+   * Returns the hardware threads of each core that is fully available to this process.
    *
-   * @throws IOException if there are cores of several kinds, as members must have equal ones
+   * @throws IOException if the cores differ in type, because members need equal ones
    */
   List<List<Integer>> cores() throws IOException {
     List<Integer> allowed = allowed("self");
@@ -89,7 +89,7 @@ public final class CpuList {
     return Files.exists(siblings) ? parse(text(siblings)) : List.of(cpu);
   }
 
-  /** Arm's big and little cores tell how strong they are. */
+  /** Reads the relative capacity that distinguishes Arm's big and little cores. */
   private String capacity(int cpu) throws IOException {
     Path capacity = ofCpu(cpu).resolve("cpu_capacity");
     return Files.exists(capacity) ? text(capacity) : "";
@@ -121,7 +121,7 @@ public final class CpuList {
     }
   }
 
-  /** Writes it as {@code taskset} takes it. */
+  /** Formats a CPU list for {@code taskset}. */
   static String format(List<Integer> cpus) {
     return cpus.stream().map(String::valueOf).collect(Collectors.joining(","));
   }

@@ -9,36 +9,31 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A control group of Linux that may have only so much of the CPUs' time in each period; processes
- * that have used it up stand still until the next.
+ * The CPU quota of a Linux cgroup. Processes that exhaust it are throttled until the next period.
  *
- * @param group its directory
- * @param cpus how many CPUs it can keep busy, greater than 0
+ * @param group the cgroup's directory
+ * @param cpus the quota in CPUs, greater than 0
  */
 public record CpuQuota(Path group, double cpus) {
   private static final String NO_LIMIT = "max";
   private static final double ROUNDING = 0.01;
 
   /**
-   * How often it was used up since the group was made.
+   * Throttling counters since the cgroup was created.
    *
-   * @param periods in which the group ran
-   * @param throttled of these, in which its processes were made to stand still
-   * @param throttledNs for how long, added up over CPUs
+   * @param periods the number of periods in which the cgroup ran
+   * @param throttled the number of periods in which it was throttled
+   * @param throttledNs the throttled time, summed over CPUs
    */
   public record Use(long periods, long throttled, long throttledNs) {
-    /** What was added since an earlier reading. */
+    /** Returns the increase since an earlier reading. */
     public Use since(Use before) {
       return new Use(
           periods - before.periods, throttled - before.throttled, throttledNs - before.throttledNs);
     }
   }
 
-  /**
-   * That of a group.
-   *
-   * @return empty if it has none, or none that can be read
-   */
+  /** Reads a cgroup's quota; empty if it is unlimited or unreadable. */
   static Optional<CpuQuota> of(Path group) {
     try {
       Path unified = group.resolve("cpu.max");
@@ -48,7 +43,7 @@ public record CpuQuota(Path group, double cpus) {
             ? Optional.empty()
             : of(group, quotaAndPeriod[0], quotaAndPeriod[1]);
       }
-      // version 1: a quota of -1 is none
+      // cgroup v1, where -1 means unlimited
       return of(
           group, text(group.resolve("cpu.cfs_quota_us")), text(group.resolve("cpu.cfs_period_us")));
     } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException e) {
@@ -61,7 +56,7 @@ public record CpuQuota(Path group, double cpus) {
     return cpus > 0 ? Optional.of(new CpuQuota(group, cpus)) : Optional.empty();
   }
 
-  /** Whether it lets processes keep this many CPUs busy, but for what the kernel rounds. */
+  /** Whether the quota equals this number of CPUs, allowing for kernel rounding. */
   boolean isOf(double wanted) {
     return Math.abs(cpus - wanted) <= ROUNDING * wanted;
   }
@@ -70,7 +65,7 @@ public record CpuQuota(Path group, double cpus) {
     return Files.readString(file, StandardCharsets.US_ASCII).strip();
   }
 
-  /** How often it was used up; empty if that cannot be read. */
+  /** Reads the throttling counters; empty if they are unreadable. */
   public Optional<Use> use() {
     try {
       Map<String, Long> counts = new HashMap<>();

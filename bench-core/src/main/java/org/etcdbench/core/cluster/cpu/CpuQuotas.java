@@ -10,32 +10,31 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the CPU quota that holds for a process: the least of its control group and of all groups
- * above, as far as they can be seen from here. Both versions of control groups are known, also side
- * by side; see the kernel's documents cgroup-v2 and sched-bwc, and proc(5) for the files that tell
- * which group a process is in and where its files are.
+ * Finds a process's effective CPU quota: the lowest of its cgroup and all visible ancestors.
+ * Supports cgroup v1, v2 and hybrid setups. See proc(5) and the kernel documents cgroup-v2 and
+ * sched-bwc.
  */
 public final class CpuQuotas {
   private static final String SELF = "self";
 
   private final Path root;
 
-  /** Of the machine whose {@code /proc} and {@code /sys} are in this directory. */
+  /** Reads {@code /proc} and {@code /sys} under the given root. */
   public CpuQuotas(Path root) {
     this.root = root;
   }
 
-  /** Of this machine. */
+  /** Returns the quota reader for this machine. */
   public static CpuQuotas here() {
     return new CpuQuotas(Path.of("/"));
   }
 
-  /** That of this process; empty if it has none, or where that cannot be told. */
+  /** Returns this process's quota; empty if it is unlimited or unknown. */
   public Optional<CpuQuota> ofSelf() {
     return of(SELF);
   }
 
-  /** That of another process of this machine. */
+  /** Returns a local process's quota; empty if it is unlimited or unknown. */
   public Optional<CpuQuota> of(long processId) {
     return of(Long.toString(processId));
   }
@@ -57,14 +56,14 @@ public final class CpuQuotas {
   }
 
   /**
-   * Where groups can be seen.
+   * A cgroup file system mount.
    *
-   * @param top the group whose files are there: a container sees its own alone
-   * @param options of the file system, which name the controllers of version 1
+   * @param top the cgroup at the mount point; in a container, its own
+   * @param options the mount options, which list the controllers in version 1
    */
   private record Mount(Path top, Path point, String type, List<String> options) {
     static Mount parse(String line) {
-      // between these and the others there may be further fields
+      // a variable number of optional fields precedes the separator
       String[] halves = line.split(" - ", 2);
       String[] before = halves[0].split(" ", -1);
       String[] after = halves[1].split(" ", -1);
@@ -80,14 +79,14 @@ public final class CpuQuotas {
   }
 
   /**
-   * Where a process's group is.
+   * The location of a process's cgroup.
    *
-   * @param top the topmost group whose files can be seen from here
-   * @param directory its own group, that or one below
-   * @param unified whether they are of version 2
+   * @param top the topmost visible cgroup
+   * @param directory the process's cgroup, at or below {@code top}
+   * @param unified whether this is cgroup v2
    */
   record Place(Path top, Path directory, boolean unified) {
-    /** The group and those above it, itself first. */
+    /** Returns this cgroup followed by its ancestors. */
     Stream<Path> upwards() {
       return Stream.iterate(directory, group -> group.startsWith(top), Path::getParent);
     }
@@ -103,7 +102,7 @@ public final class CpuQuotas {
                     .min(Comparator.comparing(CpuQuota::cpus)));
   }
 
-  /** Where the group of this process is; empty where that cannot be told. */
+  /** Locates this process's cgroup; empty if unknown. */
   Optional<Place> placeOfSelf() {
     return place(SELF);
   }
@@ -112,7 +111,7 @@ public final class CpuQuotas {
     try {
       List<Membership> memberships =
           lines("proc/" + process + "/cgroup").map(Membership::parse).toList();
-      // where version 1 has the controller, version 2 does not
+      // a controller bound to cgroup v1 is unavailable in v2
       Optional<Membership> membership =
           memberships.stream()
               .filter(one -> one.controllers().contains("cpu"))
@@ -138,7 +137,7 @@ public final class CpuQuotas {
 
   private Place place(Mount mount, Membership membership) {
     Path top = root.resolve(Path.of("/").relativize(mount.point()));
-    // a group that lies elsewhere is seen as the topmost
+    // use the mount's root for a cgroup outside the mount
     Path below =
         membership.path().startsWith(mount.top())
             ? mount.top().relativize(membership.path())

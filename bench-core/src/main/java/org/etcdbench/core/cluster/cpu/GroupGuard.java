@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the directory with our control groups when we end, however we end: a shell holds the
- * other end of a pipe from this process. Should that be killed too, the next one to come removes
- * the directory, which has our process id and the time of our start in its name.
+ * Removes the members' cgroups when this process exits for any reason, using a shell that waits for
+ * a pipe to close. If the shell is killed too, the next invocation recognizes the stale directory
+ * by the process ID and start time in its name.
  */
 final class GroupGuard implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(GroupGuard.class);
@@ -26,8 +26,8 @@ final class GroupGuard implements AutoCloseable {
   private static final long END_SECONDS = 10;
 
   /**
-   * Ctrl-C reaches the shell too, which must outlive us. Groups are busy for a moment after their
-   * last process has ended.
+   * The shell ignores Ctrl-C, because it must outlive this process. It retries because a cgroup
+   * stays busy briefly after its last process exits.
    */
   private static final String SCRIPT =
       "trap '' INT HUP TERM; cat >/dev/null; n=0;"
@@ -54,7 +54,7 @@ final class GroupGuard implements AutoCloseable {
     this.shell = shell;
   }
 
-  /** Begins to guard a directory, which need not be there yet. */
+  /** Starts guarding a directory, which need not exist yet. */
   static GroupGuard start(Path directory) throws IOException {
     Path moved = directory.resolveSibling(CpuController.MOVED);
     return new GroupGuard(
@@ -70,12 +70,12 @@ final class GroupGuard implements AutoCloseable {
     return "etcd-bench-" + us.pid() + "-" + mark(us).orElse(0L) + "-" + NAMES.incrementAndGet();
   }
 
-  /** When a process started; ids are used again. */
+  /** Returns the start time, which distinguishes processes with a reused ID. */
   private static Optional<Long> mark(ProcessHandle process) {
     return process.info().startInstant().map(Instant::toEpochMilli);
   }
 
-  /** Removes directories whose process has ended; one with living members stays. */
+  /** Removes cgroups whose owner has exited, unless they still contain processes. */
   static void removeAbandoned(Path above) throws IOException {
     try (DirectoryStream<Path> found = Files.newDirectoryStream(above, "etcd-bench-*")) {
       for (Path directory : found) {

@@ -9,17 +9,16 @@ import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.time.Time;
 
 /**
- * Looks for a means to limit members, the best first: CPUs of their own disturb them least; the
- * user's systemd needs no rights; control groups need root, or a container that may write them.
+ * Selects a mechanism to limit members' CPUs. Prefers dedicated CPUs, which distort results least,
+ * then the systemd user instance, which needs no privileges, then writable cgroups.
  */
 record Means(CpuQuotas machine, Time time) {
 
-  /** A means that may not be there. */
   private interface Candidate {
     /**
-     * Prepares it.
+     * Sets up the mechanism.
      *
-     * @throws IOException if this machine does not have it; the message says why
+     * @throws IOException if it is unavailable on this machine
      */
     CpuLimits open() throws IOException, InterruptedException;
   }

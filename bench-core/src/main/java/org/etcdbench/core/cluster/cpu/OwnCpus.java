@@ -10,15 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pins each member to cores that neither the generator nor another member of its cluster uses. This
- * needs no privileges and throttles nobody. All clusters get the same cores, so only one may be
+ * Pins each member to cores that neither the generator nor another member of its cluster uses.
+ * Needs no privileges and causes no throttling. All clusters get the same cores, so only one may be
  * under load at a time.
  */
 final class OwnCpus implements CpuLimits {
   private static final Logger log = LoggerFactory.getLogger(OwnCpus.class);
   private static final String MEANS = "taskset";
 
-  /** taskset fails if a thread ends while it goes through them. */
+  /** taskset fails if a thread exits while it iterates over the threads. */
   private static final int MOST_TRIES = 3;
 
   private final Share share;
@@ -33,9 +33,9 @@ final class OwnCpus implements CpuLimits {
   }
 
   /**
-   * Gives members the last cores and leaves the first, where interrupts land, to the generator.
+   * Gives members the last cores, and the generator the first, which handle interrupts.
    *
-   * @throws IOException if there are too few, or they cannot be given away
+   * @throws IOException if there are too few cores or pinning fails
    */
   static OwnCpus open(CpuList cpus, Share share) throws IOException, InterruptedException {
     int each = (int) share.cpus();
@@ -78,9 +78,7 @@ final class OwnCpus implements CpuLimits {
     }
   }
 
-  /**
-   * The CPUs of each member, on cores that nobody else uses. One core is kept for the generator.
-   */
+  /** Assigns exclusive cores to each member, leaving at least one for the generator. */
   static List<List<Integer>> split(List<List<Integer>> cores, int each, int members)
       throws IOException {
     int threads = cores.isEmpty() ? 1 : cores.get(0).size();
@@ -134,7 +132,7 @@ final class OwnCpus implements CpuLimits {
 
   @Override
   public void hold(String cluster) {
-    // they have nothing but their CPUs from the beginning
+    // the affinity applies from process start
   }
 
   @Override

@@ -6,34 +6,34 @@ import java.util.List;
 import org.etcdbench.core.result.MemberCpus;
 
 /**
- * What each member gets.
+ * The CPU share of each member.
  *
- * @param cpus CPUs that it can keep busy, greater than 0
- * @param largest size of the largest cluster
- * @param method which tests it applies to
+ * @param cpus the number of CPUs, greater than 0
+ * @param largest the size of the largest cluster
+ * @param method determines which tests the share applies to
  */
 record Share(double cpus, int largest, MemberCpus.Method method) {
 
   /**
-   * A quota is used up in one piece of this length. With the least that the kernel allows, 1 ms, a
-   * nearly idle member was held back in one period of twenty, as a put takes it about as long.
+   * The target CPU time per period. At the kernel's minimum of 1 ms, about the cost of one put, a
+   * nearly idle member was throttled in 5% of periods.
    */
   private static final long QUOTA_US = 4_000;
 
   /** The longest period that the kernel allows. */
   private static final long LONGEST_PERIOD_US = 1_000_000;
 
-  /** What a member may use in each period, in microseconds. */
+  /** Returns a member's CPU time per period, in microseconds. */
   long quotaUs() {
     return Math.round(periodUs() * cpus);
   }
 
-  /** How long it has to wait for more once it has used that up, at most, in microseconds. */
+  /** Returns the period in microseconds, which bounds how long a throttled member waits. */
   long periodUs() {
     return Math.min(LONGEST_PERIOD_US, Math.max(QUOTA_US, Math.round(QUOTA_US / cpus)));
   }
 
-  /** The quota, in words. */
+  /** Formats the quota for display. */
   String text() {
     return ms(quotaUs()) + " ms per " + ms(periodUs()) + " ms";
   }
@@ -43,8 +43,8 @@ record Share(double cpus, int largest, MemberCpus.Method method) {
   }
 
   /**
-   * Runs a command with as many threads as it has CPUs, also at the smaller size. Go would count
-   * those of the machine, and spend the share on threads that look for work.
+   * Sets GOMAXPROCS to match the share at every cluster size. Go would otherwise count all of the
+   * machine's CPUs and waste the quota on spinning threads.
    */
   List<String> withThreads(List<String> command) {
     List<String> whole = new ArrayList<>(List.of("env", "GOMAXPROCS=" + threads()));
@@ -52,7 +52,7 @@ record Share(double cpus, int largest, MemberCpus.Method method) {
     return whole;
   }
 
-  /** Threads that run Go code at a time. */
+  /** Returns the value of GOMAXPROCS. */
   int threads() {
     return (int) Math.max(1, Math.round(cpus));
   }

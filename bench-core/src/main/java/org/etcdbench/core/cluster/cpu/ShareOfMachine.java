@@ -11,9 +11,9 @@ import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.Pairing;
 
 /**
- * Shares out the CPUs of this machine.
+ * Divides this machine's CPUs among members.
  *
- * @param usable CPUs that this process and what it starts can keep busy
+ * @param usable the CPUs available to this process and its children
  * @param topology the cores and threads that they may run on
  */
 record ShareOfMachine(double usable, CpuTopology topology) {
@@ -28,7 +28,7 @@ record ShareOfMachine(double usable, CpuTopology topology) {
 
   private static final double STEPS_PER_CPU = 20;
 
-  /** Above which only whole CPUs are given, because Go runs a whole number of threads. */
+  /** Larger shares are rounded to whole CPUs, because Go runs a whole number of threads. */
   private static final double WHOLE = 1;
 
   /**
@@ -43,12 +43,12 @@ record ShareOfMachine(double usable, CpuTopology topology) {
    */
   private static final int MOST_EQUAL_CPUS = 4;
 
-  /** Of a machine with one thread in each core. */
+  /** Assumes one hardware thread per core. */
   ShareOfMachine(double usable) {
     this(usable, new CpuTopology((int) Math.ceil(usable), (int) Math.ceil(usable)));
   }
 
-  /** Of all CPUs that this process may use. */
+  /** Divides all CPUs available to this process. */
   static ShareOfMachine here() {
     double quota = CpuQuotas.here().ofSelf().map(CpuQuota::cpus).orElse(Double.POSITIVE_INFINITY);
     double usable = Math.min(quota, Runtime.getRuntime().availableProcessors());
@@ -58,15 +58,15 @@ record ShareOfMachine(double usable, CpuTopology topology) {
         .orElseGet(() -> new ShareOfMachine(usable));
   }
 
-  /** Where an equal share would be too small to live on. */
+  /** The fallback when an equal share would be too small to run a member. */
   private Unlimited tooMany(int largest) {
     return new Unlimited(largest + " members are too many for equal shares of " + text() + " CPUs");
   }
 
   /**
-   * CPUs for each member; empty if an equal share is too small to live on.
+   * Returns the CPUs per member; empty if an equal share would be too small.
    *
-   * @throws IllegalArgumentException if a member is to have more than there are
+   * @throws IllegalArgumentException if more CPUs are requested than are available
    */
   OptionalDouble of(CpuShare asked, int largest) {
     if (asked instanceof CpuShare.Cpus cpus) {

@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 
-/**
- * Starts a process as a member would be, and looks whether its limit holds: some means drop limits
- * without an error.
- */
+/** Verifies a CPU limit on a test process, because some mechanisms silently ignore limits. */
 final class Trial {
   private static final String NAME = "trial";
   private static final String READY = "ready";
@@ -18,10 +15,10 @@ final class Trial {
   private Trial() {}
 
   /**
-   * Tries the limits and removes them again.
+   * Applies, checks and removes the limits.
    *
-   * @param holds tells of a process id whether the limit holds for it
-   * @param means names it in messages
+   * @param holds tests whether the process with a given ID is limited
+   * @param means the mechanism's name in messages
    * @throws IOException if the process does not start or is not limited
    */
   static void require(CpuLimits limits, LongPredicate holds, String means)

@@ -4,9 +4,9 @@ import java.util.List;
 import org.etcdbench.core.result.MemberCpus;
 
 /**
- * Members share all CPUs.
+ * Lets members share all CPUs.
  *
- * @param why there is no limit, as part of a sentence
+ * @param why the reason, as a sentence fragment
  */
 record Unlimited(String why) implements CpuLimits {
   @Override

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.core.result.MemberCpus;
 
 /**
- * Each member runs in a scope of the user's own systemd with a CPU quota. Needs no rights: since
- * version 252, systemd lets users' managers have the CPU controller. A scope ends with its member.
+ * Runs each member in a systemd user scope with a CPU quota. Needs no privileges, because systemd
+ * 252 and later delegate the CPU controller to users. A scope ends with its member.
  *
  * <p>See systemd-run(1), systemd.resource-control(5) and user@.service(5).
  */
@@ -45,7 +45,7 @@ final class UserSystemd implements CpuLimits {
   }
 
   /**
-   * Looks for the user's manager, and tries it.
+   * Finds the systemd user instance and verifies that a quota takes effect.
    *
    * @throws IOException if there is none, or it may not limit CPUs
    */

@@ -23,20 +23,20 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees to databases that a load has filled, or nearly, once our keys are deleted: drops history,
- * defragments and takes the alarm back, each only if it is allowed, and says what is left to do.
+ * Reclaims space in full or nearly full databases after the run's keys are deleted. Compacts,
+ * defragments and disarms the alarm where allowed, and reports the remaining manual steps.
  */
 final class Aftercare {
   private static final DefragListener NOBODY =
       new DefragListener() {
         @Override
         public void begins(String endpoint, boolean leader, long sizeBytes) {
-          // the outcome says enough
+          // only the final report is needed
         }
 
         @Override
         public void ended(DefragStep step) {
-          // the outcome says enough
+          // only the final report is needed
         }
       };
 
@@ -60,7 +60,7 @@ final class Aftercare {
     void upTo(long revision) throws ClusterException;
   }
 
-  /** Does it, and returns what was done and what is left to do; nothing if nothing is full. */
+  /** Returns messages about completed and remaining steps; empty if no database is full. */
   List<String> run(Compaction compaction) throws ClusterException, InterruptedException {
     ClusterSnapshot cluster = snapshots.take(false);
     if (noSpace(cluster).isEmpty() && fullest(cluster, QuotaLimits.START_PCT).isEmpty()) {
@@ -136,7 +136,7 @@ final class Aftercare {
     return bytes == null ? "an unknown size" : Units.bytes(bytes);
   }
 
-  /** Only the alarm that a load can have raised, and only if it would not be raised again. */
+  /** Disarms only NOSPACE, and only if there is enough space for it to stay off. */
   private void disarm(Operator operator) throws ClusterException, InterruptedException {
     ClusterSnapshot cluster = snapshots.take(false);
     List<ActiveAlarm> raised = noSpace(cluster);

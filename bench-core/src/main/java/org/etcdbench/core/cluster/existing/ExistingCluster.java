@@ -18,7 +18,7 @@ import org.etcdbench.core.cluster.internal.AwaitsMembers;
 import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.driver.Endpoint;
 
-/** One run's view of members that are not ours. */
+/** One run's connection to an existing cluster. */
 final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
   private final ExistingSettings settings;
   private final RunLease lease;
@@ -72,7 +72,7 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
 
   @Override
   public void keepLogs(Path directory) {
-    // the members and their logs are not ours
+    // the logs of an existing cluster are not accessible
   }
 
   @Override
@@ -115,7 +115,7 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
     return aftercare.run(control()::compact);
   }
 
-  /** A full database needs it all the more where keys could not be deleted. */
+  /** Reclaims space even after a failed deletion, when a full database needs it most. */
   private List<String> aftercareAnyway() throws InterruptedException {
     try {
       return aftercare.run(control()::compact);

@@ -34,8 +34,8 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that are there already, and may be somebody's production: all keys are written under a
- * prefix of our own, which must be empty before and is deleted afterwards; nothing else is touched.
+ * Connects to an existing cluster, which may be in production. A run writes only under its own
+ * prefix, which must start empty and is deleted afterwards.
  */
 public final class ExistingClusters implements ClusterProvider {
   private final ExistingSettings settings;
@@ -46,24 +46,16 @@ public final class ExistingClusters implements ClusterProvider {
   private final Map<String, Long> limitsWithoutQuota = new HashMap<>();
   private boolean prefixIsOurs;
 
-  /**
-   * Members that are there.
-   *
-   * @param access how they let us in
-   * @param facts what they tell elsewhere than over etcd's API
-   * @param time for waiting until members have caught up
-   */
+  /** Creates a provider that does not check for keys left by other runs. */
   public ExistingClusters(ExistingSettings settings, Access access, MemberFacts facts, Time time) {
     this(settings, access, facts, time, null);
   }
 
   /**
-   * Members that are there.
+   * Creates a provider without connecting.
    *
-   * @param access how they let us in
-   * @param facts what they tell elsewhere than over etcd's API
-   * @param time for waiting until members have caught up
-   * @param leftovers looks for keys of other runs before anything is written; null for nobody
+   * @param facts supplies details that etcd's API lacks
+   * @param leftovers checks for other runs' keys before the first write; null to skip the check
    */
   public ExistingClusters(
       ExistingSettings settings,
@@ -133,9 +125,9 @@ public final class ExistingClusters implements ClusterProvider {
   }
 
   /**
-   * What each member says of itself, named by host and port.
+   * Returns each endpoint's status, named by host and port.
    *
-   * @throws ClusterException if one does not answer
+   * @throws ClusterException if an endpoint does not respond
    */
   public List<MemberStatus> statuses() throws ClusterException {
     try (GrpcControlPlane unnamed = connect(unnamed())) {
@@ -162,7 +154,7 @@ public final class ExistingClusters implements ClusterProvider {
       control.keys().paceDeletions(true);
       Snapshots snapshots = new Snapshots(endpoints, access, time, facts, settings.hashUpToBytes());
       requireFit(control, endpoints, snapshots);
-      // a member that is full or away refuses this question too, and is told of as such
+      // after the health check, because a full or unavailable member fails this check too
       requirePermission(control);
       requireNoForeignKeys(control);
       RunPrefix prefix = new RunPrefix(settings.prefix());
@@ -208,7 +200,7 @@ public final class ExistingClusters implements ClusterProvider {
     }
   }
 
-  /** Before anything is written, and without writing anything. */
+  /** Checks the user's permissions without writing anything. */
   private void requirePermission(GrpcControlPlane control) throws ClusterException {
     try {
       control.keys().tryPermission(settings.prefix());
@@ -317,7 +309,7 @@ public final class ExistingClusters implements ClusterProvider {
             () -> snapshots.take(false),
             taken -> taken.members().stream().allMatch(MemberStatus::answered));
     Fitness fitness = Fitness.of(cluster, endpoints, facts, settings.allowed());
-    // what the runs before this one wrote is there, and counted, already
+    // after the first run, the database size already includes part of the estimated growth
     require(fitness.refusals(prefixIsOurs ? 0 : settings.growthBytes(), settings.version()));
     cluster.members().stream()
         .filter(member -> member.answered() && member.quota().isEmpty())

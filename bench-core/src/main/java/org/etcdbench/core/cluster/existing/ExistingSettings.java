@@ -8,16 +8,15 @@ import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
 
 /**
- * Which members, and what may be done to them.
+ * The endpoints of an existing cluster and the actions allowed on it.
  *
- * @param urls client URLs, at least one, each of another member of one cluster
+ * @param urls one or more client URLs of distinct members
  * @param runId makes the key prefix unique: {@code /etcd-bench/<run id>/}
- * @param keepData whether our keys stay when a run is over
- * @param allowed what whoever runs the members allows
- * @param hashUpToBytes size of a database beyond which members are not asked for hashes over it
- * @param growthBytes by how much all runs together will make a database grow at least; 0 if it is
- *     not known
- * @param version the etcd that all members must run
+ * @param keepData whether to keep the run's keys afterwards
+ * @param allowed the actions that the operator has allowed
+ * @param hashUpToBytes the largest database for which hashes are compared
+ * @param growthBytes the minimum expected database growth over all runs; 0 if unknown
+ * @param version the etcd version that all members must run
  */
 public record ExistingSettings(
     List<URI> urls,
@@ -28,12 +27,11 @@ public record ExistingSettings(
     long growthBytes,
     VersionPrefix version) {
   /**
-   * Members read a database of this size in about a second, during which writes may wait; a larger
-   * one is not to be held up for a proof that nobody asked for.
+   * Hashing this much takes about a second and may delay writes, so larger databases are hashed
+   * only on request.
    */
   public static final long DEFAULT_HASH_UP_TO_BYTES = 256L << 20;
 
-  /** Checks the bounds and copies the collections. */
   public ExistingSettings {
     urls = List.copyOf(urls);
     allowed = Set.copyOf(allowed);
@@ -50,7 +48,7 @@ public record ExistingSettings(
     }
   }
 
-  /** With members of any version. */
+  /** Accepts any etcd version. */
   public ExistingSettings(
       List<URI> urls,
       String runId,
@@ -61,13 +59,13 @@ public record ExistingSettings(
     this(urls, runId, keepData, allowed, hashUpToBytes, growthBytes, VersionPrefix.ANY);
   }
 
-  /** Nothing is allowed, and nothing is known of what will be written. */
+  /** Returns default settings: no extra actions allowed, and unknown database growth. */
   public static ExistingSettings of(List<URI> urls, String runId) {
     return new ExistingSettings(
         urls, runId, false, Set.of(), DEFAULT_HASH_UP_TO_BYTES, 0, VersionPrefix.ANY);
   }
 
-  /** What stands before every key of ours. */
+  /** Returns the prefix of all keys that the run writes. */
   public String prefix() {
     return RunPrefix.OF_ALL + runId + "/";
   }

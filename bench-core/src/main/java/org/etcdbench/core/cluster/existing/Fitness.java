@@ -17,7 +17,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
 
-/** Whether a cluster may be measured, and loaded, by what is known of it. Immutable. */
+/** Checks whether an existing cluster is safe to put under load. Immutable. */
 public final class Fitness {
   private final ClusterSnapshot cluster;
   private final PeerViews views;
@@ -30,12 +30,10 @@ public final class Fitness {
   }
 
   /**
-   * Of a cluster as it is. Asks its members about each other only if one of them is not reached.
+   * Assesses a snapshot. Queries peer connectivity only if a member is unreachable.
    *
-   * @param cluster what is known of it
-   * @param endpoints its members that we reach
-   * @param facts what these tell of each other
-   * @param allowed what whoever runs the members allows
+   * @param endpoints the reachable members
+   * @param facts supplies their peer connectivity
    */
   public static Fitness of(
       ClusterSnapshot cluster, List<Endpoint> endpoints, MemberFacts facts, Set<Allowance> allowed)
@@ -50,11 +48,10 @@ public final class Fitness {
   }
 
   /**
-   * Why nothing may be written to it, as sentences; none if it may.
+   * Returns the reasons not to write to the cluster; empty if it is safe.
    *
-   * @param growthBytes what is to be written will make a database grow by this much at least; 0 if
-   *     it is not known
-   * @param wanted the etcd that its members must run
+   * @param growthBytes the minimum expected database growth; 0 if unknown
+   * @param wanted the required etcd version
    */
   List<String> refusals(long growthBytes, VersionPrefix wanted) {
     List<String> refusals = new ArrayList<>();
@@ -94,7 +91,7 @@ public final class Fitness {
     return cluster.listed().orElse(List.of());
   }
 
-  /** What is said against its alarms; empty if none is known of. */
+  /** Returns an error message if an alarm is known to be active. */
   public Optional<String> alarms() {
     List<ActiveAlarm> raised = cluster.raised();
     return raised.isEmpty()
@@ -106,7 +103,7 @@ public final class Fitness {
                     .collect(Collectors.joining(", ")));
   }
 
-  /** What is said against a member of the list: that it is not there; empty if it is. */
+  /** Returns an error message if a listed member is unstarted, disconnected or unreachable. */
   public Optional<String> missing(MemberEntry entry) {
     if (cluster.answered().stream().anyMatch(member -> member.id().equals(entry.id()))) {
       return Optional.empty();
@@ -147,8 +144,8 @@ public final class Fitness {
   }
 
   /**
-   * What is said against an endpoint: that it leads to another member than when its name was asked
-   * for, as that of a balancer does. Load for one member would go to any.
+   * Returns an error message if an endpoint now leads to a different member, as with a load
+   * balancer. Load could then not target a specific member.
    */
   private Optional<String> elsewhere(MemberStatus member) {
     return listed().stream()
@@ -165,7 +162,7 @@ public final class Fitness {
                     + ", which suggests a load balancer; specify each member's own URL");
   }
 
-  /** What is said against members' versions: that another was asked for; empty if it was not. */
+  /** Returns an error message if a member does not run the required version. */
   public static Optional<String> otherVersion(List<MemberStatus> members, VersionPrefix wanted) {
     String others =
         members.stream()
@@ -177,7 +174,7 @@ public final class Fitness {
         : Optional.of("the profile requires etcd " + wanted.text() + ", but " + others);
   }
 
-  /** What is said against its versions: that they differ; empty if they do not. */
+  /** Returns an error message if the members run different versions and that is not allowed. */
   public Optional<String> versions() {
     List<String> versions =
         cluster.answered().stream().map(MemberStatus::version).distinct().sorted().toList();
@@ -194,7 +191,7 @@ public final class Fitness {
             + " to measure a mixed-version cluster");
   }
 
-  /** Whether a database is fuller than a share of its quota, in percent, as far as is known. */
+  /** Whether the database is known to exceed this percentage of its quota. */
   static boolean fullerThan(MemberStatus member, int pct) {
     return member
         .quota()
@@ -202,9 +199,7 @@ public final class Fitness {
         .isPresent();
   }
 
-  /**
-   * What is said against a member: that its database is too full; empty if it is not known to be.
-   */
+  /** Returns an error message if the member's database is known to be too full. */
   public static Optional<String> full(MemberStatus member) {
     return member
         .quota()

@@ -9,22 +9,22 @@ import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.time.Time;
 
 /**
- * Deletes the keys of a run so that they stay away. A member that stood still has writes of ours in
- * its sockets, and applies them when it goes on, after the keys were deleted through others; so
- * does a former leader with what other members had passed on to it. So, if a write ended without an
- * answer, keys are deleted until all members serve again and no key comes any more.
+ * Deletes a run's keys and ensures that they do not reappear. A stalled member applies buffered
+ * writes when it resumes, possibly after the deletion, as does a former leader with forwarded
+ * writes. After any unacknowledged write, deletion therefore repeats until all members respond and
+ * no new keys appear.
  */
 final class KeyCleanup {
-  /** How long members are waited for: nobody wants to wait for one that is gone for good. */
+  /** The maximum wait for unresponsive members, which may never return. */
   static final Duration PATIENCE = Duration.ofSeconds(40);
 
-  /** The same after Ctrl-C, when the whole command has 60 s. */
+  /** The maximum wait after Ctrl-C, when the whole command has 60 s to exit. */
   static final Duration HURRY = Duration.ofSeconds(10);
 
-  /** How long no key may come: a member that goes on has read its sockets in a fraction of it. */
+  /** The required time without new keys. A resumed member drains its sockets much faster. */
   static final Duration QUIET = Duration.ofSeconds(2);
 
-  /** A load goes on for up to as long while a member is silent. */
+  /** The longest time that a load continues while a member is unresponsive. */
   private static final Duration BEFORE = Duration.ofSeconds(15);
 
   private static final int MOST_DELETIONS = 5;
@@ -38,9 +38,9 @@ final class KeyCleanup {
   private final Consumer<String> tell;
 
   /**
-   * A cleanup, not yet begun.
+   * Creates a cleanup.
    *
-   * @param tell gets a sentence if it takes long
+   * @param tell receives a message if the cleanup has to wait
    */
   KeyCleanup(Keys keys, LateWrites lateWrites, Silence silence, Time time, Consumer<String> tell) {
     this.keys = keys;
@@ -52,27 +52,25 @@ final class KeyCleanup {
 
   /** The keys of the run. */
   interface Keys {
-    /** How many there are. */
     long count() throws ClusterException;
 
-    /** Deletes those that are there. */
     void delete() throws ClusterException;
   }
 
-  /** Knows which members may hold something back. */
+  /** Detects members that may still hold buffered writes. */
   interface Silence {
-    /** Those that do not serve now, each as a sentence; none if all do. */
+    /** Returns a message for each currently unresponsive member. */
     List<String> now() throws InterruptedException;
 
-    /** Whether packets to one of them got lost, as when its machine stands still. */
+    /** Whether packets to a member were lost, for example because its host froze. */
     boolean packetsLost();
   }
 
   /**
-   * Deletes them.
+   * Deletes the keys.
    *
-   * @param patience how long members are waited for
-   * @throws ClusterException if some are left, or may come back
+   * @param patience the maximum wait for unresponsive members
+   * @throws ClusterException if keys remain or may reappear
    */
   void run(Duration patience) throws ClusterException, InterruptedException {
     long startedNs = time.nanoTime();
@@ -110,7 +108,7 @@ final class KeyCleanup {
     }
   }
 
-  /** Returns whether that could be done: members that cannot now may be able to soon. */
+  /** Tries to delete the keys; returns false on a possibly transient failure. */
   private boolean deleted() throws NotPermittedException {
     try {
       keys.delete();
@@ -123,8 +121,8 @@ final class KeyCleanup {
   }
 
   /**
-   * TCP sends again what got lost, after pauses that double each time: so at most as long after a
-   * silence as that has lasted.
+   * TCP retransmits with exponential backoff, so a lost write can arrive as long after an outage as
+   * the outage lasted.
    */
   private Duration quiet(long silentNs) {
     return silence.packetsLost() ? Duration.ofNanos(silentNs).plus(BEFORE) : QUIET;

@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Keys that some run has, or left, under a prefix.
+ * Keys found under another run's prefix.
  *
- * @param prefix what they begin with
- * @param keys how many there are, at least 1
- * @param origin what is known of their run
+ * @param keys the number of keys, at least 1
+ * @param origin the state of that run
  */
 public record Leftover(RunPrefix prefix, long keys, Origin origin) {
 
@@ -21,15 +20,15 @@ public record Leftover(RunPrefix prefix, long keys, Origin origin) {
     }
   }
 
-  /** What is known of the run that wrote keys. */
+  /** The state of the run that wrote the keys. */
   public enum Origin {
-    /** It is over, and nobody needs its keys: it was killed, or could not delete them. */
+    /** The run was killed or failed to clean up, and its keys are safe to delete. */
     OVER("left by a run that has ended"),
-    /** It goes on, or was killed just now: its lease lasts a little longer. */
+    /** The run is active, or was killed so recently that its lease has not expired. */
     RUNNING("from a run that is still active or was killed less than a minute ago"),
-    /** It was told to keep them. */
+    /** The run used {@code --keep}. */
     KEPT("left by a run with --keep"),
-    /** It holds no lease that would tell: it is of an earlier release, or no run of ours. */
+    /** There is no lease to check: the keys come from an earlier release or another program. */
     UNKNOWN("possibly still in use by another run");
 
     private final String words;
@@ -39,16 +38,12 @@ public record Leftover(RunPrefix prefix, long keys, Origin origin) {
     }
   }
 
-  /** What is there, in words. */
+  /** Describes the keys for the user. */
   public String text() {
     return keys + (keys == 1 ? " key" : " keys") + " under " + prefix.text() + ", " + origin.words;
   }
 
-  /**
-   * The same, and how they are removed.
-   *
-   * @param urls of members
-   */
+  /** Describes the keys and how to remove them through these client URLs. */
   String advice(List<URI> urls) {
     String command = prefix.deletion(urls);
     return text()

@@ -13,18 +13,18 @@ import org.etcdbench.core.cluster.existing.Leftover.Origin;
 import org.etcdbench.core.cluster.internal.LeaseMarker;
 
 /**
- * Finds keys of other runs, says how they are removed, and removes those of runs that are over if
- * that is asked for. A run is over when nobody holds its lease.
+ * Reports keys left by other runs, and optionally removes those of finished runs. A run counts as
+ * finished once its lease is gone.
  */
 public final class LeftoverCheck {
   private final boolean remove;
   private final Consumer<String> tell;
 
   /**
-   * A check.
+   * Creates a check.
    *
-   * @param remove whether to remove keys of runs that are over
-   * @param tell gets a sentence for each prefix with keys
+   * @param remove whether to remove the keys of finished runs
+   * @param tell receives a message for each prefix that has keys
    */
   public LeftoverCheck(boolean remove, Consumer<String> tell) {
     this.remove = remove;
@@ -32,18 +32,18 @@ public final class LeftoverCheck {
   }
 
   /**
-   * Looks once.
+   * Runs the check.
    *
-   * @param urls of members, for the commands that it names
-   * @return what is still there
-   * @throws ClusterException if members do not say, or keys cannot be removed
+   * @param urls the client URLs for suggested commands
+   * @return the leftovers that remain
+   * @throws ClusterException if keys cannot be listed or removed
    */
   public List<Leftover> run(PrefixKeys keys, List<URI> urls) throws ClusterException {
     keys.paceDeletions(true);
     List<Leftover> left = new ArrayList<>();
     for (Map.Entry<String, Long> part : keys.parts(RunPrefix.OF_ALL).entrySet()) {
       if (part.getKey().equals(Board.OF_ALL)) {
-        // these go with their leases
+        // worker coordination keys expire with their leases
         continue;
       }
       RunPrefix prefix = new RunPrefix(part.getKey());
@@ -68,7 +68,7 @@ public final class LeftoverCheck {
     return left;
   }
 
-  /** The same before a run, which begins unless keys cannot be removed as asked. */
+  /** Runs the check, but treats a failure as a warning unless removal was requested. */
   void beforeRun(PrefixKeys keys, List<URI> urls) throws ClusterException {
     try {
       run(keys, urls);

@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Who, of the members that answer, is connected to whom: all that can be known of a member whose
- * client URLs lead nowhere from here.
+ * Peer connectivity as reported by responding members. This is the only evidence about a member
+ * whose client URLs are unreachable.
  */
 final class PeerViews {
   private final Map<String, Map<String, Boolean>> byViewer = new TreeMap<>();
 
-  /** A member tells whether it is connected to others, by their ids. */
+  /** Records one member's connection state for each peer ID. */
   void add(String viewer, Map<String, Boolean> peers) {
     byViewer.put(viewer, Map.copyOf(peers));
   }
 
-  /** Whether all that tell of this member are connected to it; empty if none tells. */
+  /** Whether all peers that report on this member are connected to it; empty if none reports. */
   Optional<Boolean> connected(String id) {
     List<Boolean> told =
         byViewer.values().stream()
@@ -27,7 +27,7 @@ final class PeerViews {
     return told.isEmpty() ? Optional.empty() : Optional.of(!told.contains(false));
   }
 
-  /** Who is not connected to it, as a sentence. */
+  /** Returns a message naming the peers that lost their connection to this member. */
   String evidence(String id) {
     List<String> apart = new ArrayList<>();
     byViewer.forEach(

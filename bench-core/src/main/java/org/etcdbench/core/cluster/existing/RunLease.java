@@ -6,11 +6,11 @@ import org.etcdbench.core.cluster.Leases;
 import org.etcdbench.core.time.Time;
 
 /**
- * Shows others that a run is still going on, so that they leave its keys alone: a lease, which
- * members drop by themselves when the run was killed.
+ * A lease that marks a run as active, so that other runs leave its keys alone. It expires if the
+ * run is killed.
  */
 final class RunLease implements AutoCloseable {
-  /** After this a run that was killed counts as over; one that stands still may do so for less. */
+  /** A killed or suspended run counts as finished after this time. */
   static final Duration TTL = Duration.ofSeconds(60);
 
   private static final Duration PERIOD = TTL.dividedBy(4);
@@ -27,11 +27,7 @@ final class RunLease implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /**
-   * Takes the lease of a run, and holds on to it until closed.
-   *
-   * @throws ClusterException if it cannot be had
-   */
+  /** Acquires the run's lease and renews it until closed. */
   static RunLease take(Leases leases, RunPrefix prefix, Time time) throws ClusterException {
     leases.hold(prefix.leaseId(), TTL);
     RunLease lease = new RunLease(leases, prefix.leaseId(), time);
@@ -47,12 +43,12 @@ final class RunLease implements AutoCloseable {
       } catch (InterruptedException e) {
         return;
       } catch (ClusterException e) {
-        // once more after the next pause: it lasts for several of them
+        // retry in the next period; the TTL spans several periods
       }
     }
   }
 
-  /** Gives it back; if that fails, it is lost soon. */
+  /** Revokes the lease on a best-effort basis. */
   @Override
   public void close() {
     thread.interrupt();
@@ -62,7 +58,7 @@ final class RunLease implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ClusterException e) {
-      // members drop it by themselves
+      // the lease will expire anyway
     }
   }
 }

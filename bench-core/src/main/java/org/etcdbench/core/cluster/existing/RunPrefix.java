@@ -8,52 +8,47 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What stands before all keys of a run. Its name tells others what to make of keys that they find
- * under it, when the run itself can no longer say so.
+ * The key prefix of a run. Its format shows later runs whether leftover keys may be deleted.
  *
- * @param text from the first slash to the last
+ * @param text includes the leading and trailing slash
  */
 public record RunPrefix(String text) {
-  /** What stands before all keys of all runs. */
+  /** The key prefix shared by all runs. */
   public static final String OF_ALL = "/etcd-bench/";
 
-  /** Marks of earlier releases, whose runs hold no lease, are hexadecimal numbers alone. */
+  /** Earlier releases, which held no lease, used a hexadecimal suffix without the {@code r}. */
   private static final Pattern LEASED = Pattern.compile(OF_ALL + "[A-Za-z0-9._-]+-r[0-9a-f]+/");
 
   private static final Pattern KEPT = Pattern.compile(OF_ALL + "[A-Za-z0-9._-]+-k[0-9a-f]+/");
 
   /**
-   * The id of a run, which its prefix is made of.
+   * Builds the run ID used in the prefix.
    *
-   * @param result names the result
-   * @param mark tells runs apart whose results have the same name
-   * @param keep whether the keys are to stay when the run is over
+   * @param result the result's name
+   * @param mark distinguishes runs whose results have the same name
+   * @param keep whether the keys are kept after the run
    */
   public static String runId(String result, int mark, boolean keep) {
     return result + (keep ? "-k" : "-r") + Integer.toHexString(mark);
   }
 
-  /** Whether a run is over if nobody holds its lease. */
+  /** Whether the run holds a lease while it is active. */
   boolean leased() {
     return LEASED.matcher(text).matches();
   }
 
-  /** Whether its keys were to stay. */
+  /** Whether the run's keys were kept on purpose. */
   boolean kept() {
     return KEPT.matcher(text).matches();
   }
 
-  /** The id of the lease that its run holds: any positive number that no other prefix has. */
+  /** Derives a positive lease ID from a hash of the prefix. */
   long leaseId() {
     UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
     return Math.max(1, hash.getLeastSignificantBits() >>> 1);
   }
 
-  /**
-   * The command that deletes all keys under it.
-   *
-   * @param urls of members
-   */
+  /** Returns the etcdctl command that deletes all keys under this prefix. */
   public String deletion(List<URI> urls) {
     return "etcdctl --endpoints="
         + urls.stream().map(URI::toString).collect(Collectors.joining(","))

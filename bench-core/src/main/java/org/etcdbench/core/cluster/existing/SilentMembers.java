@@ -17,9 +17,9 @@ import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.ClusterSnapshot;
 
-/** Members that stand still, as far as can be told: others may have no URL that leads there. */
+/** Detects stalled members. Best effort, because some may have no reachable client URL. */
 final class SilentMembers implements KeyCleanup.Silence {
-  /** In Java's words. Who refuses connections has ended, and what was in its sockets is gone. */
+  /** Java's message for a closed port: the member has exited and its buffered writes are lost. */
   private static final String ENDED = "Connection refused";
 
   private static final int CONNECT_MS = 1_000;
@@ -59,7 +59,7 @@ final class SilentMembers implements KeyCleanup.Silence {
     return silent.isEmpty() ? others() : silent;
   }
 
-  /** The machine of a process that stands still goes on to accept connections for it. */
+  /** Whether the host is alive. The kernel accepts connections even for a stalled process. */
   private static boolean accepts(URI member) {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(member.getHost(), member.getPort()), CONNECT_MS);
@@ -74,7 +74,7 @@ final class SilentMembers implements KeyCleanup.Silence {
     return packetsLost;
   }
 
-  /** Members without an endpoint of ours: a former leader has what others passed on to it. */
+  /** Checks members without an endpoint, because a former leader may hold forwarded writes. */
   private List<String> others() throws InterruptedException {
     Set<String> known = endpoints.stream().map(Endpoint::member).collect(Collectors.toSet());
     ClusterSnapshot cluster = snapshots.take(false);

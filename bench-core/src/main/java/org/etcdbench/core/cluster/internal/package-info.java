@@ -1,4 +1,4 @@
-/** Records and cleans up what a run leaves in an existing cluster. Internal. */
+/** Records and cleans up the keys and leases that a run leaves in an existing cluster. Internal. */
 @NullMarked
 package org.etcdbench.core.cluster.internal;
 

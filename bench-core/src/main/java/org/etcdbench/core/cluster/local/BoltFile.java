@@ -45,7 +45,7 @@ final class BoltFile {
 
   private BoltFile() {}
 
-  /** Changes the file, and syncs it. */
+  /** Detaches the database in place and syncs the file. */
   static void detach(Path file) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

@@ -3,12 +3,12 @@ package org.etcdbench.core.cluster.local;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How a member ends when this process is killed and can do nothing for it any more. */
+/** Ensures that a member exits even if this process is killed. */
 enum DeathGuard implements Tie {
   /**
-   * The kernel kills the member when the thread that started it ends (Linux, {@code prctl(2)}
-   * PR_SET_PDEATHSIG). In a session of its own, it does not get the terminal's Ctrl-C, which would
-   * end it before the run could end in order.
+   * The kernel kills the member when its parent thread exits (Linux, {@code prctl(2)}
+   * PR_SET_PDEATHSIG). A separate session shields it from Ctrl-C, so that the run can shut down
+   * cleanly.
    */
   KERNEL("setsid", "setpriv", "--pdeathsig", "KILL", "--"),
 

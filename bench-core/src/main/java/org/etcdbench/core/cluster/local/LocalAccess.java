@@ -19,12 +19,9 @@ import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What secures the clusters of one provider, wherever their members run, and lets us in all the
- * same. Safe for use by several threads.
- */
+/** Generated certificates and credentials for one provider's managed clusters. Thread-safe. */
 public final class LocalAccess {
-  /** Lets everybody in. */
+  /** No TLS and no authentication. */
   public static final LocalAccess OPEN = new LocalAccess(Access.OPEN, null);
 
   private static final int PASSWORD_BYTES = 18;
@@ -41,11 +38,10 @@ public final class LocalAccess {
   }
 
   /**
-   * Makes certificates and a password, as far as they are asked for, and writes them down.
+   * Generates and saves the requested certificates and password.
    *
-   * @param security what is asked for; empty if everybody is let in
-   * @param names host names and IP addresses under which members reach each other, beside those of
-   *     loopback
+   * @param security empty for no TLS or authentication
+   * @param names the members' host names and IP addresses, in addition to loopback
    * @throws ClusterException if the files cannot be written
    */
   public static LocalAccess of(Optional<LocalSecurity> security, List<String> names, Time time)
@@ -89,17 +85,17 @@ public final class LocalAccess {
     return new Credentials(LocalSecurity.USER, password);
   }
 
-  /** How we get in. */
+  /** Returns the client's TLS material and credentials. */
   public Access access() {
     return access;
   }
 
-  /** How we get in before the members know any user. */
+  /** Returns client access for use before authentication is enabled. */
   Access beforeUsers() {
     return new Access(access.tls(), null);
   }
 
-  /** The user that the members must get to know; empty if they let everybody in. */
+  /** Returns the root user to create; empty without authentication. */
   Optional<Credentials> root() {
     return access.user();
   }
@@ -113,15 +109,15 @@ public final class LocalAccess {
     return security != null && security.tls();
   }
 
-  /** What a member on this machine's own file system must be told. */
+  /** Returns the TLS arguments for a member that shares this file system. */
   List<String> memberArgs() {
     return security == null ? List.of() : memberArgs(security.directory().toAbsolutePath());
   }
 
   /**
-   * What a member must be told; nothing if it does not speak TLS.
+   * Returns a member's TLS arguments; empty without TLS.
    *
-   * @param directory where the member itself finds {@link #memberFiles}
+   * @param directory the location of {@link #memberFiles} as the member sees it
    */
   public List<String> memberArgs(Path directory) {
     if (!speaksTls()) {
@@ -141,14 +137,14 @@ public final class LocalAccess {
         "--peer-client-cert-auth=true");
   }
 
-  /** The files on this machine that a member must have; none if it does not speak TLS. */
+  /** Returns the local TLS files that each member needs; empty without TLS. */
   public List<Path> memberFiles() {
     return security == null || !security.tls()
         ? List.of()
         : Stream.of(CA, CERTIFICATE, KEY).map(security.directory()::resolve).toList();
   }
 
-  /** How the members are secured, for people; empty if they are not. */
+  /** Describes the security settings; empty if there are none. */
   public String describe() {
     if (security == null) {
       return "";
@@ -157,14 +153,14 @@ public final class LocalAccess {
         + (security.auth() ? ", users and passwords" : "");
   }
 
-  /** Removes the password: when its clusters are gone it opens nothing any more. */
+  /** Deletes the password file, which is useless once the clusters are gone. */
   public void forget() throws IOException {
     if (security != null && security.auth()) {
       Files.deleteIfExists(security.passwordFile());
     }
   }
 
-  /** The kind of a cluster that runs at this site, and is secured in this way. */
+  /** Combines the site with these security settings. */
   public ClusterKind kind(ClusterKind.Site site) {
     return new ClusterKind(
         site, security != null && security.tls(), security != null && security.auth());

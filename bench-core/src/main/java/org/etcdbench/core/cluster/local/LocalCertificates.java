@@ -21,17 +21,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Has Java's {@code keytool} make the certificates of a local cluster: an authority whose key is
- * not kept, one for all members, as servers and as each other's clients, and one for clients.
+ * Generates a managed cluster's certificates with {@code keytool}: a CA whose key is discarded, one
+ * server and peer certificate for all members, and one client certificate.
  */
 final class LocalCertificates {
-  /** For clocks that are set back a little. */
+  /** Backdates certificates to tolerate clock skew. */
   private static final Duration BEFORE = Duration.ofMinutes(5);
 
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("yyyy/MM/dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** The store's password is random, and so needs none of the rounds that take most of a start. */
+  /** Disables key stretching, which is slow and unnecessary with a random password. */
   private static final String OPTIONS =
       "-J-XX:TieredStopAtLevel=1 -J-Duser.timezone=UTC"
           + " -J-Dkeystore.pkcs12.keyPbeIterationCount=1 -J-Dkeystore.pkcs12.certPbeIterationCount=1"
@@ -54,10 +54,9 @@ final class LocalCertificates {
   }
 
   /**
-   * Writes {@code ca.crt} and {@code .crt} and {@code .key} of {@code server} and of {@code
-   * client}.
+   * Writes {@code ca.crt}, and the certificates and keys for {@code server} and {@code client}.
    *
-   * @param names host names and IP addresses of members, beside those of loopback
+   * @param names the members' host names and IP addresses, in addition to loopback
    */
   static void write(Path directory, List<String> names, Instant now) throws IOException {
     Path store = directory.resolve("keys.p12");
@@ -73,7 +72,7 @@ final class LocalCertificates {
 
   private void write(Path directory, List<String> names)
       throws IOException, GeneralSecurityException {
-    // of names that a member could be meant by, etcd looks up one after the other: its own first
+    // list the members' names first, because etcd resolves the names in order
     String hosts =
         names.stream()
                 .map(name -> (IP_ADDRESS.matcher(name).matches() ? "ip:" : "dns:") + name + ",")

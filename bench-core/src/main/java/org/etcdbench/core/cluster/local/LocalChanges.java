@@ -20,10 +20,10 @@ final class LocalChanges extends OwnChanges<MemberProcess, MemberLauncher.Place>
   private final List<Relay.Passage> passages = new ArrayList<>();
 
   /**
-   * Of members that run.
+   * Manages members that are already running.
    *
-   * @param processes what runs them, which is kept up to date; safe for use by several threads
-   * @param places where they are, in the same order
+   * @param processes a thread-safe list of the members, which this object updates
+   * @param places their locations, in the same order
    */
   LocalChanges(
       List<MemberProcess> processes, MemberLauncher launcher, List<MemberLauncher.Place> places) {
@@ -105,8 +105,8 @@ final class LocalChanges extends OwnChanges<MemberProcess, MemberLauncher.Place>
   }
 
   /**
-   * Of a connection that nobody has any more nothing is known, and nothing needs to be. Holds no
-   * lock: changes that wait for members do, and members wait for the relay, which asks this.
+   * Whether a connection crosses the partition; false if it is already closed. Must not lock: the
+   * relay calls this while a change may hold the lock and wait for relayed traffic.
    */
   private boolean separated(List<String> apart, int callerPort, int way) {
     Optional<String> to =
@@ -125,7 +125,7 @@ final class LocalChanges extends OwnChanges<MemberProcess, MemberLauncher.Place>
         && apart.contains(from.get()) != apart.contains(to.get());
   }
 
-  /** Ends the ways to members that joined. */
+  /** Closes the relay routes of members that were added later. */
   @Override
   public synchronized void close() {
     passages.forEach(Relay.Passage::close);

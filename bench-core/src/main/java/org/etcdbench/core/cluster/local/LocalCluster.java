@@ -17,7 +17,7 @@ import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.cluster.relay.Relay;
 import org.etcdbench.core.result.MemberCpus;
 
-/** Members of ours that are processes on this machine. */
+/** A managed cluster whose members are local processes. */
 final class LocalCluster extends OwnCluster<MemberProcess> {
   private final Path directory;
   private final Relay.Passage passage;
@@ -25,12 +25,12 @@ final class LocalCluster extends OwnCluster<MemberProcess> {
   private final LocalChanges changes;
 
   /**
-   * Of members that run.
+   * Takes ownership of running members.
    *
-   * @param members may be written to
-   * @param launcher has started them; their directory, with all their data, goes with them
-   * @param places where they are, in their order
-   * @param passage the way between them, which ends with them
+   * @param members a mutable list
+   * @param launcher its directory is deleted on close
+   * @param places the members' locations, in the same order
+   * @param passage the relay routes, closed with the cluster
    */
   LocalCluster(
       List<MemberProcess> members,
@@ -99,7 +99,7 @@ final class LocalCluster extends OwnCluster<MemberProcess> {
     changes.restartAll();
   }
 
-  /** Lets go of members that live on. */
+  /** Disconnects and leaves the members running. */
   void leave() {
     control().close();
   }

@@ -26,13 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a fresh cluster on loopback for every run. Members are named m1, m2, …; they end with this
- * process, also when it is killed.
+ * Starts a fresh cluster on loopback for every run. Members are named m1, m2, … and exit with this
+ * process, even if it is killed.
  */
 public final class LocalClusters implements ClusterProvider {
   private static final Logger log = LoggerFactory.getLogger(LocalClusters.class);
 
-  /** Between nearby members, if the relay is needed for distant ones. */
+  /** The delay between nearby members when the relay is needed only for distant ones. */
   private static final PeerDelay LEAST_DELAY =
       new PeerDelay(Duration.ofNanos(2_000), Duration.ZERO);
 
@@ -50,7 +50,7 @@ public final class LocalClusters implements ClusterProvider {
   }
 
   /**
-   * Prepares for local clusters; also removes what a killed predecessor left.
+   * Creates the provider and removes data left by killed invocations.
    *
    * @throws ClusterException if the work directory cannot be used
    */
@@ -60,9 +60,9 @@ public final class LocalClusters implements ClusterProvider {
   }
 
   /**
-   * The same with members that are held to their shares of the CPUs.
+   * Creates a provider that limits the members' CPUs.
    *
-   * @param limits closed with this, also if it cannot be prepared
+   * @param limits closed with the provider, or immediately if this method fails
    */
   public static LocalClusters prepare(LocalSettings settings, CpuLimits limits, Time time)
       throws ClusterException, InterruptedException {

@@ -10,18 +10,17 @@ import org.etcdbench.core.access.TlsFiles;
 import org.etcdbench.core.access.TlsMaterial;
 
 /**
- * How members of ours are secured.
+ * The security settings of managed members.
  *
- * @param tls whether clients and peers speak TLS, and must show a certificate
- * @param auth whether only users with a password are let in
- * @param directory where certificates, keys and the password are written for whoever wants in; made
- *     if it is not there
+ * @param tls whether clients and peers use mutual TLS
+ * @param auth whether password authentication is enabled
+ * @param directory receives the certificates, keys and password; created if missing
  */
 public record LocalSecurity(boolean tls, boolean auth, Path directory) {
-  /** Whom members with users let in: etcd's own name for who may do all. */
+  /** The name of etcd's superuser, used when authentication is enabled. */
   public static final String USER = "root";
 
-  /** Checks that there is any. */
+  /** Requires TLS, authentication or both. */
   public LocalSecurity {
     if (!tls && !auth) {
       throw new IllegalArgumentException("security must be tls, auth or both, got: neither");
@@ -29,9 +28,9 @@ public record LocalSecurity(boolean tls, boolean auth, Path directory) {
   }
 
   /**
-   * The files with which a client is let in over TLS.
+   * Returns the client's TLS files.
    *
-   * @throws IllegalStateException if members do not speak TLS
+   * @throws IllegalStateException if TLS is disabled
    */
   public Tls client() {
     if (!tls) {
@@ -45,15 +44,15 @@ public record LocalSecurity(boolean tls, boolean auth, Path directory) {
         null);
   }
 
-  /** The file that holds the password of {@link #USER}; there only if users are asked for. */
+  /** Returns the password file of {@link #USER}, which exists only with authentication. */
   public Path passwordFile() {
     return directory.resolve("root.password");
   }
 
   /**
-   * How a client is let in, read from the files.
+   * Loads the client's TLS material and credentials.
    *
-   * @throws AccessException if they are not there any more, or somebody has changed them
+   * @throws AccessException if the files are missing or invalid
    */
   public Access access() throws AccessException {
     return new Access(

@@ -12,15 +12,14 @@ import org.etcdbench.core.scenario.MemberMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members of ours are made of.
+ * Settings for local managed members.
  *
- * @param etcd the etcd binary
  * @param origin how the binary was found, for the result
- * @param args further arguments for every member
- * @param workRoot under which data and logs are kept while members run
- * @param failedLogs where the logs of members stay that did not get ready
- * @param security how members are secured; null if everybody is let in
- * @param machine what each member gets of this machine
+ * @param args extra arguments for every member
+ * @param workRoot the parent directory for data and logs
+ * @param failedLogs where to save the logs of members that fail to start
+ * @param security null for no TLS or authentication
+ * @param machine each member's share of this machine
  */
 public record LocalSettings(
     Path etcd,
@@ -45,7 +44,7 @@ public record LocalSettings(
     args = List.copyOf(args);
   }
 
-  /** Members that share this machine as it is. */
+  /** Creates settings without resource limits or simulated delays. */
   public LocalSettings(
       Path etcd,
       String origin,
@@ -56,25 +55,25 @@ public record LocalSettings(
     this(etcd, origin, args, workRoot, failedLogs, security, MemberMachine.SHARED);
   }
 
-  /** Members that let everybody in. */
+  /** Creates settings without TLS or authentication. */
   public LocalSettings(
       Path etcd, String origin, List<String> args, Path workRoot, Path failedLogs) {
     this(etcd, origin, args, workRoot, failedLogs, null);
   }
 
-  /** How members are secured; empty if everybody is let in. */
+  /** Returns the security settings; empty without TLS or authentication. */
   public Optional<LocalSecurity> secured() {
     return Optional.ofNullable(security);
   }
 
-  /** The same with the files that secure members in this directory. */
+  /** Returns a copy that keeps its security files in this directory. */
   LocalSettings securedIn(Path directory) {
     LocalSecurity moved =
         security == null ? null : new LocalSecurity(security.tls(), security.auth(), directory);
     return new LocalSettings(etcd, origin, args, workRoot, failedLogs, moved, machine);
   }
 
-  /** The members' quota; empty if an argument says it in a form that we do not know. */
+  /** Returns the members' quota; empty if its argument has an unsupported format. */
   OptionalLong quotaBytes() {
     return quotaBytes(args);
   }

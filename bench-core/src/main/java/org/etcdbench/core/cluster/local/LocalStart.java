@@ -33,11 +33,10 @@ final class LocalStart {
   private final List<MemberProcess> started = new CopyOnWriteArrayList<>();
 
   /**
-   * An attempt.
+   * Prepares the attempt.
    *
-   * @param starter what all clusters have in common
-   * @param ports one for clients and one for other members, for each member in turn; with a relay
-   *     then one more for each, where others reach it
+   * @param ports a client port and a peer port for each member, followed by one relay port per
+   *     member if there is a relay
    */
   LocalStart(
       Starter starter,
@@ -151,7 +150,7 @@ final class LocalStart {
     }
   }
 
-  /** No member of ours is spared: what hashes cost falls between runs. */
+  /** Hashes databases of any size, because the cost falls between runs. */
   private Snapshots snapshots() {
     MemberFacts.Facts quota = new MemberFacts.Facts(settings.quotaBytes(), Map.of());
     return new Snapshots(

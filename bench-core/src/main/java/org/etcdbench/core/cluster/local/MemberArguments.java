@@ -6,15 +6,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What every member of ours is told, wherever it runs.
+ * The command-line arguments common to all managed members.
  *
- * @param name its name
- * @param dataDirectory where it keeps its data
- * @param clients where clients reach it
- * @param peers where other members reach it
- * @param peerUrls where each member of the cluster is reached by others, by name
- * @param token tells its cluster from all others: members of another harness that got one of our
- *     ports must not join in
+ * @param peerUrls the advertised peer URLs by member name
+ * @param token a unique cluster token, which keeps out foreign members that reuse a port
  */
 public record MemberArguments(
     String name,
@@ -28,20 +23,15 @@ public record MemberArguments(
     peerUrls = Map.copyOf(peerUrls);
   }
 
-  /**
-   * Two sides of an address.
-   *
-   * @param listen where the member listens
-   * @param advertise where it says that it can be reached
-   */
+  /** A listen URL and the corresponding advertised URL. */
   public record Urls(String listen, String advertise) {}
 
-  /** The arguments, as etcd takes them, of a member that begins the cluster with others. */
+  /** Returns the arguments for bootstrapping a new cluster. */
   public List<String> list() {
     return list("new");
   }
 
-  /** The same of a member that joins others, who have been told of it. */
+  /** Returns the arguments for joining a cluster that has already added this member. */
   public List<String> joining() {
     return list("existing");
   }

@@ -11,22 +11,21 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.WhatIf;
 
 /**
- * Starts the members of one cluster, each in a directory and at ports of its own.
+ * Starts the members of one cluster, each with its own directory and ports.
  *
- * @param common what all clusters have in common
- * @param directory of the cluster
- * @param bootstrapArgs further arguments for the start that creates the cluster
+ * @param common the settings shared by all clusters
+ * @param directory the cluster's directory
+ * @param bootstrapArgs extra arguments for the initial start only
  */
 record MemberLauncher(Starter common, Path directory, List<String> bootstrapArgs) {
 
   /**
-   * Where a member is.
+   * A member's position and ports.
    *
-   * @param index among all members that the cluster ever had, from 0
-   * @param cpuSlot which CPU share it uses, from 0; a new member reuses that of a removed one
-   * @param clientPort for clients
-   * @param peerPort where it listens for other members
-   * @param reachedAt where these reach it
+   * @param index zero-based, counting removed members too
+   * @param cpuSlot the zero-based CPU share; a new member reuses that of a removed one
+   * @param peerPort the port on which the member listens for peers
+   * @param reachedAt the advertised peer port, which is the relay's if there is one
    */
   record Place(int index, int cpuSlot, int clientPort, int peerPort, int reachedAt) {
     String name() {
@@ -46,12 +45,12 @@ record MemberLauncher(Starter common, Path directory, List<String> bootstrapArgs
     return url(place.clientPort());
   }
 
-  /** Where others reach it. */
+  /** Returns the member's advertised peer URL. */
   String peerUrl(Place place) {
     return url(place.reachedAt());
   }
 
-  /** How the relay passes other members on to it. */
+  /** Returns the relay route to the member. */
   Relay.Way way(Place place) {
     return new Relay.Way(
         place.reachedAt(), place.peerPort(), whatIf().distance().of(place.index() + 1));
@@ -66,11 +65,10 @@ record MemberLauncher(Starter common, Path directory, List<String> bootstrapArgs
   }
 
   /**
-   * Starts one.
+   * Starts a member.
    *
-   * @param etcd the binary
-   * @param peerUrls where each member of the cluster is reached by others, by name
-   * @param joins whether the others are there already
+   * @param peerUrls the advertised peer URLs by member name
+   * @param joins whether the cluster already exists
    */
   MemberProcess start(Place place, Path etcd, Map<String, String> peerUrls, boolean joins)
       throws IOException {

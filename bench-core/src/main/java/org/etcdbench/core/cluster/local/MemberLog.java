@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a member wrote, read for the few lines that say why it ended.
+ * Extracts the log lines that explain why a member exited.
  *
- * @param file what it wrote to stderr
+ * @param file the member's stderr
  */
 public record MemberLog(Path file) {
   private static final Pattern GRAVE = Pattern.compile("\"level\":\"(error|d?panic|fatal)\"");
@@ -20,8 +20,8 @@ public record MemberLog(Path file) {
   private static final int LONGEST_LINE = 300;
 
   /**
-   * The last grave lines, if there are any: behind them is only a stack trace. Otherwise the first
-   * line and the end: etcd says first what is wrong with an argument, and then how it is used.
+   * Returns the last error lines, without the stack trace. If there are none, returns the first and
+   * last lines, because etcd reports a bad argument before its usage text.
    */
   public String telltaleLines() {
     try {

@@ -24,7 +24,7 @@ final class MemberProcess implements OwnMember {
   private static final Logger log = LoggerFactory.getLogger(MemberProcess.class);
   private static final long KILL_SECONDS = 10;
 
-  /** A leader hands over first, and waits for requests that are under way. */
+  /** Allows time to transfer leadership and finish requests in flight. */
   private static final long STOP_SECONDS = 30;
 
   private final Endpoint endpoint;
@@ -43,11 +43,11 @@ final class MemberProcess implements OwnMember {
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
-            // one that is started again goes on in its log
+            // a restarted member appends to its log
             .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile.toFile()));
-    // etcd would take its options from there too
+    // etcd also reads options from ETCD_* variables
     builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
-    // etcd before 3.5 refuses to start there otherwise
+    // etcd before 3.5 requires this variable on these architectures
     switch (System.getProperty("os.arch")) {
       case "aarch64" -> builder.environment().put("ETCD_UNSUPPORTED_ARCH", "arm64");
       case "s390x" -> builder.environment().put("ETCD_UNSUPPORTED_ARCH", "s390x");
@@ -61,7 +61,7 @@ final class MemberProcess implements OwnMember {
     return endpoint;
   }
 
-  /** The process, or the one that guards it. */
+  /** Returns the etcd process or its guarding shell. */
   ProcessHandle handle() {
     return process.toHandle();
   }
@@ -83,12 +83,12 @@ final class MemberProcess implements OwnMember {
         : Optional.of("its process ended with exit code " + process.exitValue());
   }
 
-  /** The lines of its log that say why it ended. */
+  /** Returns the log lines that explain why the member exited. */
   String telltaleLines() {
     return new MemberLog(logFile).telltaleLines();
   }
 
-  /** Whether the log speaks of a port that somebody else has. */
+  /** Whether the log reports a port conflict. */
   boolean portTaken() {
     return telltaleLines().contains("address already in use");
   }
@@ -110,7 +110,7 @@ final class MemberProcess implements OwnMember {
     awaitEnd();
   }
 
-  /** Tells it to end, and waits until it has; one that does not is killed. */
+  /** Sends SIGTERM and waits for the exit; kills the member on timeout. */
   void stop() throws ClusterException, InterruptedException {
     if (process.isAlive()) {
       signal("stop", "TERM");
@@ -135,7 +135,7 @@ final class MemberProcess implements OwnMember {
     }
   }
 
-  /** The member itself: the guard's shell and what that keeps beside the member must run on. */
+  /** Returns the etcd process itself, because the guard's shells must not be signaled. */
   private ProcessHandle etcd() {
     Optional<String> shell = process.info().command();
     return process
@@ -147,15 +147,13 @@ final class MemberProcess implements OwnMember {
 
   /** Kills the member: its data is thrown away, so there is nothing to end gracefully. */
   void kill() {
-    // once the guard's shell has ended, nothing tells any more what it had started
+    // record the descendants first: they cannot be found after the guard's shell exits
     process.descendants().forEach(killed::add);
     killed.forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
   }
 
-  /**
-   * Waits for the end of a killed member, so that its port is free and its files can be removed.
-   */
+  /** Waits for a killed member to exit, so that its ports and files are released. */
   void awaitEnd() throws InterruptedException {
     process.waitFor(KILL_SECONDS, TimeUnit.SECONDS);
     try {

@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.etcdbench.core.cluster.ClusterException;
 
-/** Members of ours were started, but are of no use; their logs may say why. */
+/** Thrown if managed members were started but did not become healthy. */
 public final class NotReadyException extends ClusterException {
   private static final long serialVersionUID = 1L;
 
-  /** With a sentence for people. */
   public NotReadyException(String message) {
     super(message);
   }
@@ -16,11 +15,11 @@ public final class NotReadyException extends ClusterException {
   /** Writes the logs of members to a directory. */
   @FunctionalInterface
   public interface Logs {
-    /** Makes the directory, if it is not there. */
+    /** Writes the logs, creating the directory if necessary. */
     void writeTo(Path directory) throws IOException;
   }
 
-  /** Keeps the logs and says where, or why not: that must not hide why members are of no use. */
+  /** Saves the logs and returns this failure with their location, or with the error saving them. */
   public ClusterException keeping(Logs logs, Path directory) {
     try {
       logs.writeTo(directory);

@@ -3,12 +3,12 @@ package org.etcdbench.core.cluster.local;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How a member lives on when this process and its terminal are no more. */
+/** Lets a member keep running after this process and its terminal exit. */
 enum Outliving implements Tie {
-  /** In a session of its own, it gets none of the terminal's signals (Linux). */
+  /** Runs the member in its own session, away from terminal signals (Linux). */
   SESSION("setsid"),
 
-  /** It ignores the terminal's end. Works on every Unix. */
+  /** Makes the member ignore SIGHUP. Works on every Unix. */
   NOHUP("nohup");
 
   private final String program;
@@ -24,7 +24,7 @@ enum Outliving implements Tie {
     return wrapped;
   }
 
-  /** The best that this machine has. */
+  /** Returns the best mechanism available on this machine. */
   static Outliving best() throws InterruptedException {
     return SESSION.works() ? SESSION : NOHUP;
   }

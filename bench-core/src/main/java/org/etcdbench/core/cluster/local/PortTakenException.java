@@ -6,7 +6,6 @@ import org.etcdbench.core.cluster.ClusterException;
 public final class PortTakenException extends ClusterException {
   private static final long serialVersionUID = 1L;
 
-  /** With a message for the user. */
   public PortTakenException(String message) {
     super(message);
   }

@@ -3,10 +3,10 @@ package org.etcdbench.core.cluster.local;
 import java.io.IOException;
 import java.util.List;
 
-/** Picks ports; somebody else may take one before it is used, so a start can need another try. */
+/** Picks free ports. Another process may take one before it is bound, so callers must retry. */
 public interface Ports {
 
-  /** Ports of loopback that are free at this moment and differ from each other. */
+  /** Returns distinct loopback ports that are currently free. */
   List<Integer> pick(int count) throws IOException;
 
   /** Free ports from the operating system that this process has not picked before. */

@@ -9,23 +9,18 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The processes whose data is under one directory, which no other process has in its command line:
- * its name was made up for this cluster.
- *
- * @param directory the directory
- */
+/** Identifies a cluster's processes by its unique data directory in their command lines. */
 record Processes(Path directory) {
   private static final Logger log = LoggerFactory.getLogger(Processes.class);
   private static final long KILL_SECONDS = 10;
 
-  /** Whether it is one of them; false for a process that does not show its command line. */
+  /** Whether the process belongs to the cluster; false if its command line is unreadable. */
   boolean owns(ProcessHandle process) {
     String mark = "--data-dir=" + directory + "/";
     return process.info().commandLine().filter(line -> line.contains(mark)).isPresent();
   }
 
-  /** All of them, whoever started them. */
+  /** Returns the cluster's processes, including those started by another invocation. */
   List<ProcessHandle> all() {
     long us = ProcessHandle.current().pid();
     return ProcessHandle.allProcesses()
@@ -34,7 +29,7 @@ record Processes(Path directory) {
         .toList();
   }
 
-  /** Kills processes with those that they started, and waits for their end. */
+  /** Kills the processes and their descendants, and waits for the processes to exit. */
   static void kill(List<ProcessHandle> processes) throws InterruptedException {
     for (ProcessHandle process : processes) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -12,12 +12,9 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.time.Time;
 
 /**
- * Waits until members that were started just now can be used.
+ * Waits for newly started members to become healthy.
  *
- * @param endpoints all members
- * @param access how they let us in once they are ready
- * @param time where it waits
- * @param loading how much longer they may take because they load a database
+ * @param loading extra time allowed for loading a database
  */
 public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time, Duration loading) {
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -27,28 +24,27 @@ public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time,
     endpoints = List.copyOf(endpoints);
   }
 
-  /** Of members with empty databases. */
+  /** Waits for members with empty databases. */
   public Readiness(List<Endpoint> endpoints, LocalAccess access, Time time) {
     this(endpoints, access, time, Duration.ZERO);
   }
 
-  /** Looks after the members while they are waited for. */
+  /** Checks that the members stay alive during the wait. */
   public interface Watch {
 
     /**
-     * Does nothing while every member is there.
+     * Returns normally if every member is alive.
      *
-     * @throws NotReadyException if one has ended
-     * @throws ClusterException if one has ended, and another try may do better
+     * @throws NotReadyException if a member has exited
+     * @throws ClusterException if a member has exited and a retry may succeed
      */
     void requireAll() throws ClusterException, IOException, InterruptedException;
   }
 
   /**
-   * Waits until all members are healthy and, where users are asked for, know theirs.
+   * Waits until all members are healthy, and enables authentication if configured.
    *
-   * @param control speaks to the members
-   * @throws NotReadyException if that takes too long, or as the watch says
+   * @throws NotReadyException on timeout, or if a member exits
    */
   public void await(GrpcControlPlane control, Watch watch)
       throws ClusterException, IOException, InterruptedException {

@@ -16,7 +16,7 @@ import org.etcdbench.core.cluster.ClusterException;
  * @param grows whether members will be added later
  */
 public record Restore(Path database, long bytes, boolean grows) {
-  /** A slow disk and a busy CPU. A member reads its whole database to rebuild its index. */
+  /** Assumes a slow disk and a busy CPU. A member reads its whole database to rebuild its index. */
   private static final long SLOWEST_BYTES_PER_SEC = 5_000_000;
 
   /** Reads the size of the file. */
@@ -38,7 +38,7 @@ public record Restore(Path database, long bytes, boolean grows) {
     return grows ? List.of("--snapshot-count=1") : List.of();
   }
 
-  /** How much longer than an empty database it may take to copy or to load. */
+  /** Returns the extra time allowed for copying or loading the database. */
   public Duration patience() {
     return Duration.ofSeconds(bytes / SLOWEST_BYTES_PER_SEC);
   }

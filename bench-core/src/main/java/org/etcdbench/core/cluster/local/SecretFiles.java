@@ -15,7 +15,7 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Set;
 
-/** Writes files that let somebody in; those that hold a secret are for their owner alone. */
+/** Writes certificates, keys and passwords. Secrets are readable only by their owner. */
 final class SecretFiles {
   private static final Base64.Encoder LINES =
       Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
@@ -32,12 +32,11 @@ final class SecretFiles {
     }
   }
 
-  /** As PKCS#8. */
   static void writeKey(Path file, PrivateKey key) throws IOException {
     writeSecret(file, pem("PRIVATE KEY", key.getEncoded()));
   }
 
-  /** The file is made for its owner alone before anything is in it. */
+  /** Restricts the file's permissions before writing the secret. */
   static void writeSecret(Path file, String text) throws IOException {
     Files.deleteIfExists(file);
     if (FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {

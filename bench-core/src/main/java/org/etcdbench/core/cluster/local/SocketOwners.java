@@ -12,7 +12,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells which process has a TCP connection on this machine, as Linux says in {@code /proc}. */
+/** Finds the process that owns a TCP connection, using Linux's {@code /proc}. */
 final class SocketOwners {
   private static final Logger log = LoggerFactory.getLogger(SocketOwners.class);
   static final Path PROC = Path.of("/proc");
@@ -20,7 +20,7 @@ final class SocketOwners {
   private static final List<Path> TABLES =
       List.of(PROC.resolve("net/tcp"), PROC.resolve("net/tcp6"));
 
-  /** Columns of these tables: addresses in hexadecimal, and the socket's inode. */
+  /** Column indices in the TCP tables: the hexadecimal addresses and the socket's inode. */
   private static final int LOCAL = 1;
 
   private static final int REMOTE = 2;
@@ -28,7 +28,7 @@ final class SocketOwners {
 
   private SocketOwners() {}
 
-  /** Fails without these tables: every connection would then pass a cut unrecognized. */
+  /** Fails if the TCP tables are unreadable, because a partition would then have no effect. */
   static void require(Path proc) throws ClusterException {
     if (!Files.isReadable(proc.resolve("net/tcp")) || !Files.isDirectory(proc.resolve("self/fd"))) {
       throw new ClusterException(
@@ -38,12 +38,7 @@ final class SocketOwners {
     }
   }
 
-  /**
-   * Whether a process has the end of a connection.
-   *
-   * @param port of this end
-   * @param otherPort of the other
-   */
+  /** Whether the process owns the socket from local {@code port} to remote {@code otherPort}. */
   static boolean holds(long process, int port, int otherPort) {
     return inode(port, otherPort)
         .filter(inode -> has(process, "socket:[" + inode + "]"))
@@ -84,7 +79,7 @@ final class SocketOwners {
     return false;
   }
 
-  /** A file may be closed while it is looked at. */
+  /** Returns false if the descriptor was closed concurrently. */
   private static boolean links(Path file, String socket) {
     try {
       return Files.readSymbolicLink(file).toString().equals(socket);

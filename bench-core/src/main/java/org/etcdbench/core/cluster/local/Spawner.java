@@ -8,8 +8,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Starts processes from a thread that lives as long as this process does: the kernel takes the end
- * of the thread that started a process for the end of its parent.
+ * Starts processes from a long-lived thread, because the kernel sends the parent-death signal when
+ * the starting thread exits.
  */
 final class Spawner {
   private static final ExecutorService THREAD =
@@ -22,7 +22,7 @@ final class Spawner {
 
   private Spawner() {}
 
-  /** Starts it; an interrupted caller gets the process all the same, so that it can end it. */
+  /** Ignores interrupts, so that the caller always gets the process and can stop it. */
   static Process start(ProcessBuilder builder) throws IOException {
     CompletableFuture<Process> starting =
         CompletableFuture.supplyAsync(() -> unchecked(builder), THREAD);

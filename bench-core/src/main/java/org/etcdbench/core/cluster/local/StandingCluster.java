@@ -12,14 +12,12 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that outlives the command that started it.
+ * A managed cluster that keeps running after the command that started it.
  *
- * @param name its name
- * @param startedAt when it was asked for
- * @param etcd which etcd its members run, and where that was found
- * @param directory under which its members' data and logs are
- * @param security how it is secured, and with which files; null if it lets everybody in
- * @param members its members; none while it starts
+ * @param etcd the etcd version and origin
+ * @param directory holds the members' data and logs
+ * @param security null for no TLS or authentication
+ * @param members empty during startup
  */
 public record StandingCluster(
     String name,
@@ -37,20 +35,20 @@ public record StandingCluster(
     members = List.copyOf(members);
   }
 
-  /** Its members' client URLs. */
+  /** Returns the members' client URLs. */
   public List<URI> urls() {
     return members.stream().map(StandingMember::url).toList();
   }
 
-  /** How it is secured; empty if it lets everybody in. */
+  /** Returns the security settings; empty without TLS or authentication. */
   public Optional<LocalSecurity> secured() {
     return Optional.ofNullable(security);
   }
 
   /**
-   * How it lets us in.
+   * Loads the client's TLS material and credentials.
    *
-   * @throws ClusterException if the files are not there any more that it takes
+   * @throws ClusterException if the files are missing or invalid
    */
   public Access access() throws ClusterException {
     try {
@@ -64,13 +62,13 @@ public record StandingCluster(
     return new StandingCluster(name, startedAt, etcd, directory, security, running);
   }
 
-  /** How many of its members' processes run. Members on other machines are assumed to. */
+  /** Counts the running members. Remote members are assumed to be running. */
   public int running() {
     return processes().size()
         + (int) members.stream().filter(member -> member.host() != null).count();
   }
 
-  /** Those of its processes that run; also those of a start that was killed. */
+  /** Returns the cluster's live processes, even if its startup was killed. */
   List<ProcessHandle> processes() {
     Processes ours = new Processes(directory);
     return members.isEmpty()

@@ -12,8 +12,8 @@ import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.time.Time;
 
 /**
- * Clusters to play with, which outlive the command that starts them until another ends them. A file
- * for each, in one directory, says which processes they are; several commands may use it at once.
+ * Starts and stops clusters that outlive a command. Each has a state file that lists its processes.
+ * Several commands may use the state directory concurrently.
  */
 public final class StandingClusters {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,39}");
@@ -24,15 +24,15 @@ public final class StandingClusters {
   private final Remover remover;
 
   /**
-   * Those of one directory.
+   * Manages local clusters.
    *
-   * @param directory where the files are; need not exist
+   * @param directory holds the state files; need not exist
    */
   public StandingClusters(Path directory, Time time) {
     this(directory, time, cluster -> {});
   }
 
-  /** The same for clusters that may have members on other machines. */
+  /** Manages clusters that may have remote members. */
   public StandingClusters(Path directory, Time time, Remover remover) {
     this.directory = directory;
     this.time = time;
@@ -42,9 +42,9 @@ public final class StandingClusters {
   /** Starts members, which may be on other machines. */
   public interface Elsewhere {
     /**
-     * Returns when they are healthy.
+     * Starts the members and waits until they are healthy.
      *
-     * @param directory the cluster's own, for whatever a {@link Remover} must know
+     * @param directory the cluster's directory, for any state that a {@link Remover} needs
      */
     List<StandingMember> start(LocalSettings settings, Path directory, Life life)
         throws ClusterException, IOException, InterruptedException;
@@ -52,32 +52,25 @@ public final class StandingClusters {
 
   /** Removes a cluster's members from other machines. */
   public interface Remover {
-    /**
-     * Returns when they are gone.
-     *
-     * @param directory the cluster's own
-     */
+    /** Removes the members recorded in the cluster's directory and waits until they are gone. */
     void remove(Path directory) throws ClusterException, IOException, InterruptedException;
   }
 
   /** How long members live. */
   public enum Life {
-    /** Until they are told to end. */
+    /** Members run until explicitly stopped. */
     OUTLIVES_US,
-    /** At most as long as this process. */
+    /** Members exit with this process. */
     ENDS_WITH_US
   }
 
   /**
-   * Starts a cluster and waits until it is healthy. If that fails or is interrupted, nothing of it
-   * is left but the logs of members that did not get ready.
+   * Starts a cluster and waits until it is healthy. A failure or interrupt leaves only the logs of
+   * the failed members. Security files are generated in the cluster's directory.
    *
-   * @param name how it is called; unlike all others in the directory
-   * @param members its size
-   * @param settings of its members; what secures them is made in the cluster's own directory
-   * @throws IllegalArgumentException if they are to be kept apart, which they could not be without
-   *     this process
-   * @throws ClusterException if there is one of this name, or it cannot be started
+   * @throws IllegalArgumentException if a peer delay is set, because the relay exits with this
+   *     process
+   * @throws ClusterException if the name is in use or the start fails
    */
   public StandingCluster up(String name, int members, LocalSettings settings, Life life)
       throws ClusterException, InterruptedException {
@@ -88,7 +81,7 @@ public final class StandingClusters {
     return up(name, settings, life, (own, data, any) -> startHere(name, members, own, data, life));
   }
 
-  /** The same as {@link #up(String, int, LocalSettings, Life)} for members that another starts. */
+  /** Like {@link #up(String, int, LocalSettings, Life)}, with a custom way to start members. */
   public StandingCluster up(String name, LocalSettings settings, Life life, Elsewhere starter)
       throws ClusterException, InterruptedException {
     try (StandingFile file = StandingFile.lock(directory, checked(name))) {
@@ -98,7 +91,7 @@ public final class StandingClusters {
             "a cluster named " + name + " already exists, with " + running(there.get()));
       }
       if (there.isPresent()) {
-        // whoever was starting it was killed, else the file were locked
+        // an earlier start was killed, or it would still hold the lock
         requireOurs(there.get());
         remove(file, there.get());
       }
@@ -135,7 +128,7 @@ public final class StandingClusters {
         new StandingCluster(name, time.now(), own.origin(), data, own.security(), List.of());
     boolean up = false;
     try {
-      // first of all: should we be killed, this is how what we started is found
+      // write the state first, so that the members can be found if this process is killed
       file.write(starting);
       StandingCluster standing = starting.withMembers(starter.start(own, data, life));
       file.write(standing);
@@ -157,7 +150,7 @@ public final class StandingClusters {
   }
 
   /**
-   * The cluster of this name; empty if none was started, or it was ended.
+   * Returns the named cluster; empty if it was never started or has been stopped.
    *
    * @throws ClusterException if its file cannot be read
    */
@@ -186,10 +179,10 @@ public final class StandingClusters {
   }
 
   /**
-   * Ends the processes of a cluster, and no others, and removes its data.
+   * Kills a cluster's processes and deletes its data.
    *
-   * @return the cluster that was; empty if there was none
-   * @throws ClusterException if its data cannot be removed; what is left is ended by another try
+   * @return the removed cluster; empty if there was none
+   * @throws ClusterException if the data cannot be deleted; the call can be retried
    */
   public Optional<StandingCluster> down(String name) throws ClusterException, InterruptedException {
     try (StandingFile file = StandingFile.lock(directory, checked(name))) {
@@ -205,7 +198,7 @@ public final class StandingClusters {
     }
   }
 
-  /** A file that somebody has changed must not make us delete what is not ours. */
+  /** Prevents an edited state file from causing the deletion of an unrelated directory. */
   private static void requireOurs(StandingCluster cluster) throws ClusterException {
     String directory = String.valueOf(cluster.directory().getFileName());
     if (!directory.startsWith(PREFIX + cluster.name() + "-")) {

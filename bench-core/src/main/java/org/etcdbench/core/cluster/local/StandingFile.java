@@ -14,14 +14,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.etcdbench.core.cluster.ClusterException;
 
-/** The file that says which processes a standing cluster is; for its owner's eyes only. */
+/** The state file of a {@link StandingCluster}, readable only by its owner. */
 final class StandingFile implements AutoCloseable {
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
           .addModule(new JavaTimeModule())
           .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
           .enable(SerializationFeature.INDENT_OUTPUT)
-          // another version of ours may have written more
+          // another etcd-bench version may have written more fields
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
@@ -34,7 +34,7 @@ final class StandingFile implements AutoCloseable {
   }
 
   /**
-   * The file of the cluster of this name, locked until it is closed.
+   * Locks the named cluster's state file until closed.
    *
    * @throws ClusterException if another command holds it
    */
@@ -48,7 +48,7 @@ final class StandingFile implements AutoCloseable {
         return new StandingFile(path(directory, name), lock);
       }
     } catch (OverlappingFileLockException e) {
-      // held by this very process
+      // this process already holds the lock
     }
     lock.close();
     throw new ClusterException(
@@ -59,7 +59,7 @@ final class StandingFile implements AutoCloseable {
     return directory.resolve(name + ".json");
   }
 
-  /** What the file of this name says; empty if there is none. */
+  /** Reads the named cluster's state; empty if there is no state file. */
   static Optional<StandingCluster> read(Path directory, String name) throws IOException {
     Path file = path(directory, name);
     return Files.exists(file)

@@ -6,12 +6,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a cluster that outlives the command that started it.
+ * A member of a {@link StandingCluster}.
  *
- * @param name the member's name
- * @param url its client URL
- * @param pid its process, or the one that guards it
- * @param host the name of its host; null if it runs on this machine
+ * @param url the client URL
+ * @param pid the ID of the etcd process or its guarding shell
+ * @param host null for a local member
  */
 public record StandingMember(String name, URI url, long pid, @Nullable String host) {
   /** A member on this machine. */
@@ -33,9 +32,8 @@ public record StandingMember(String name, URI url, long pid, @Nullable String ho
   }
 
   /**
-   * Its process, if it runs: process ids are used again, so the one of this id must also have the
-   * cluster's data directory in its command line. When it started is no proof: machines derive that
-   * from their clock, which may be set.
+   * Returns the member's live process. IDs are reused, so the command line must also contain the
+   * data directory. The start time is unreliable because it shifts with the system clock.
    */
   Optional<ProcessHandle> process(Processes of) {
     return ProcessHandle.of(pid)

@@ -10,10 +10,9 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts clusters that are alike.
+ * Starts clusters with the same settings.
  *
- * @param limits of members' CPUs
- * @param relay what keeps members apart; null if they are side by side
+ * @param relay delays peer traffic; null for direct connections
  */
 record Starter(
     LocalSettings settings,
@@ -23,16 +22,16 @@ record Starter(
     Tie tie,
     CpuLimits limits,
     @Nullable Relay relay) {
-  /** Somebody else may take a port between its choice and its use. */
+  /** Another process may take a port before the member binds it. */
   private static final int TRIES = 3;
 
-  /** Starts one in a directory of its own under this one. */
+  /** Starts a cluster in a new subdirectory. */
   LocalCluster start(Path under, int members, String name)
       throws ClusterException, InterruptedException {
     return start(under, members, name, Optional.empty());
   }
 
-  /** The same, with members that may start from a database. */
+  /** Starts a cluster, optionally from a prebuilt database. */
   LocalCluster start(Path under, int members, String name, Optional<Restore> restore)
       throws ClusterException, InterruptedException {
     int portsEach = relay == null ? 2 : 3;
@@ -52,7 +51,7 @@ record Starter(
     }
   }
 
-  /** The same without CPU limits. */
+  /** Returns a copy without CPU limits. */
   Starter unlimited() {
     return new Starter(settings, access, time, ports, tie, CpuLimits.NONE, relay);
   }

@@ -6,13 +6,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a member's life has to do with that of the process that starts it. */
+/** Wraps a member's command, typically to control whether it outlives this process. */
 interface Tie {
 
-  /** The command that runs a command tied so. */
   List<String> wrap(List<String> command);
 
-  /** Whether this machine has what it needs. */
+  /** Whether the wrapper works on this machine. */
   default boolean works() throws InterruptedException {
     Logger log = LoggerFactory.getLogger(Tie.class);
     try {

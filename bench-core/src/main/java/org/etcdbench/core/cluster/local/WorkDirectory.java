@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This process's own directory, for members' data or as the mark of an owner. It is locked while
- * the process lives; whoever comes next removes the directories of those that were killed.
+ * A per-process directory that holds member data or marks resource ownership. It stays locked while
+ * the process lives, and later invocations delete unlocked ones.
  */
 public final class WorkDirectory implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(WorkDirectory.class);
@@ -28,8 +28,8 @@ public final class WorkDirectory implements AutoCloseable {
   private static final String LOCK = ".etcd-bench.lock";
 
   /**
-   * Directories of this very process: even to look whether one is locked would unlock it, as POSIX
-   * drops a process's locks on a file when the process closes any of its handles.
+   * This process's directories, which must not be probed: POSIX releases a process's locks on a
+   * file when it closes any descriptor for that file.
    */
   private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
 
@@ -41,36 +41,35 @@ public final class WorkDirectory implements AutoCloseable {
     this.lockFile = lockFile;
   }
 
-  /** Removes what somebody who was killed has left elsewhere. */
+  /** Removes external resources left by a killed process. */
   public interface Estate {
 
     /**
-     * Removes what belongs to the holder of this directory.
+     * Removes the resources of an abandoned directory's owner.
      *
-     * @param directory which nobody holds any more, with its real path
-     * @throws IOException if something is left; the directory then stays, to be found next time
+     * @param directory the real path of the abandoned directory
+     * @throws IOException if resources remain; the directory is then kept for a later attempt
      */
     void remove(Path directory) throws IOException;
 
-    /** All that they had is in their directory. */
+    /** For owners with no resources outside their directory. */
     Estate NOTHING = directory -> {};
   }
 
-  /** A new directory under the root, after those that nobody holds any more were removed. */
+  /** Removes abandoned directories under the root, then creates a new one. */
   static WorkDirectory create(Path root) throws IOException {
     return create(root, Estate.NOTHING);
   }
 
   /**
-   * A new directory under the root, after those that nobody holds any more were removed together
-   * with their estate.
+   * Removes abandoned directories and their external resources, then creates a new one.
    *
-   * @param anyRoot made if it is not there
+   * @param anyRoot the parent directory; created if missing
    */
   public static synchronized WorkDirectory create(Path anyRoot, Estate estate) throws IOException {
     Path root = Files.createDirectories(anyRoot).toRealPath();
     Path gate = root.resolve(LOCK);
-    // one at a time: a directory that is not locked yet must not be taken for an abandoned one
+    // lock the root, so that a new, still unlocked directory is not mistaken for abandoned
     try (FileChannel channel = open(gate);
         FileLock held = channel.lock()) {
       log.debug("holding {}", held);
@@ -112,7 +111,7 @@ public final class WorkDirectory implements AutoCloseable {
     delete(directory);
   }
 
-  /** Only with a lock file of ours in it: the root may hold directories of somebody else. */
+  /** Requires an unlocked lock file, because the root may contain unrelated directories. */
   private static boolean abandoned(Path directory) {
     try (FileChannel channel = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.WRITE);
         FileLock lock = channel.tryLock()) {
@@ -128,7 +127,7 @@ public final class WorkDirectory implements AutoCloseable {
     return path;
   }
 
-  /** Deletes a directory with all that is in it; what is gone already does not matter. */
+  /** Deletes a directory recursively, ignoring missing files. */
   public static void delete(Path directory) throws IOException {
     if (!Files.exists(directory)) {
       return;
@@ -167,7 +166,7 @@ public final class WorkDirectory implements AutoCloseable {
       lockFile.close();
       OURS.remove(path);
     } catch (IOException e) {
-      // the next one to come removes it
+      // a later invocation will remove the directory
       log.warn("cannot remove {}: {}", path, e.getMessage());
     }
   }

@@ -2,12 +2,12 @@ package org.etcdbench.core.cluster.operate;
 
 import org.etcdbench.core.result.member.DefragStep;
 
-/** Is told how a defragmentation goes on; by the thread that does it. */
+/** Receives progress events on the defragmenting thread. */
 public interface DefragListener {
 
-  /** A member's turn begins; it will not answer for a while. */
+  /** Called before a member is defragmented, which makes it temporarily unresponsive. */
   void begins(String endpoint, boolean leader, long sizeBytes);
 
-  /** A member's turn is over. */
+  /** Called after a member's defragmentation succeeds or fails. */
   void ended(DefragStep step);
 }

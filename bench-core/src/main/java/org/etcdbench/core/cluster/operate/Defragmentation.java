@@ -19,9 +19,8 @@ import org.etcdbench.core.result.member.DefragStep.Outcome;
 import org.etcdbench.core.time.Time;
 
 /**
- * Defragments members one at a time, followers first and the leader last, so that at most one does
- * not serve and at most one election can come of it. Before each all must be healthy; at the first
- * that is not, it stops.
+ * Defragments members one at a time with the leader last, so that at most one is unavailable and at
+ * most one election results. Stops if any member is unhealthy before a step.
  */
 final class Defragmentation {
   private static final Duration RECOVERY = Duration.ofSeconds(30);
@@ -55,7 +54,7 @@ final class Defragmentation {
     return new DefragReport(steps, reason);
   }
 
-  /** None of them waits for a turn any more. */
+  /** Removes learners from the queue and returns them as skipped steps. */
   private List<DefragStep> leaveOutLearners() throws InterruptedException {
     List<DefragStep> learners = new ArrayList<>();
     for (MemberStatus status : statuses()) {
@@ -67,7 +66,7 @@ final class Defragmentation {
     return learners;
   }
 
-  /** Why it cannot go on after the next member's turn; empty if it can. */
+  /** Defragments the next member. Returns the reason to stop, if any. */
   private Optional<String> next() throws InterruptedException {
     List<MemberStatus> statuses = statuses();
     List<MemberStatus> candidates =
@@ -100,7 +99,7 @@ final class Defragmentation {
   }
 
   private DefragStep defragment(MemberLink link, MemberStatus before) throws InterruptedException {
-    // the connection, and what else only the first read needs, is no matter of the defragmentation
+    // warm up the connection, so that its setup does not count as blocked time
     MemberLinks.await(link.readHere());
     CompletableFuture<Answer<DefragmentResponse>> call = link.defragment();
     OptionalLong blockedNs = longestRead(link, call);
@@ -119,9 +118,8 @@ final class Defragmentation {
   }
 
   /**
-   * Reads from the member's own database, one read a millisecond after the other's end, until the
-   * call is over: the one that waits longest has waited for the defragmentation. Empty if a read
-   * fails, as where our user may not read.
+   * Estimates the blocked time as the longest of serializable reads sent 1 ms apart during the
+   * call. Empty if a read fails, for example for lack of permission.
    */
   private OptionalLong longestRead(MemberLink link, CompletableFuture<?> call)
       throws InterruptedException {
@@ -137,7 +135,7 @@ final class Defragmentation {
     return longestNs > 0 ? OptionalLong.of(longestNs) : OptionalLong.empty();
   }
 
-  /** Why the members are not healthy though they had some time for it; empty if they are. */
+  /** Waits for all members to become healthy. Returns the problem on timeout. */
   private Optional<String> awaitRecovery() throws InterruptedException {
     long startedNs = time.nanoTime();
     while (true) {
@@ -150,8 +148,8 @@ final class Defragmentation {
   }
 
   /**
-   * What stands against another member's absence; empty if nothing does. An alarm does not: to
-   * defragment is how one for space is cured. Nor does a learner, which serves no such read.
+   * Returns why it is unsafe to take a member offline, if it is. Ignores alarms, because
+   * defragmenting is the cure for NOSPACE, and learners, which reject linearizable reads.
    */
   private Optional<String> trouble() throws InterruptedException {
     String unhealthy =

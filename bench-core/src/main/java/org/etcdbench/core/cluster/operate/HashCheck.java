@@ -20,26 +20,24 @@ import org.etcdbench.core.result.member.MemberHash;
 import org.etcdbench.core.time.Time;
 
 /**
- * Compares the members' data by their hashes at one revision: the latest that all of those have
- * reached that answer, so that none has to catch up first. A member reads all its data for its
- * hash, so they are asked one after the other, and the leader last.
+ * Compares the members' data hashes at the latest revision that all responding members have
+ * reached. Hashing reads the whole database, so members are queried one at a time, leader last.
  */
 record HashCheck(MemberLinks members, Time time) {
-  /** The cluster may compact between one member's answer and another's. */
+  /** A compaction between two members' responses forces a retry. */
   private static final int TRIES = 3;
 
-  /** Longer than a member takes for a thousand revisions that it removes, be its disk busy. */
+  /** Longer than a compaction batch of 1,000 revisions takes, even on a busy disk. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** So many pauses that change no hash show that no member removes history. */
+  /** Hashes that are unchanged after this many pauses show that no compaction is running. */
   private static final int CALM_PAUSES = 2;
 
   private static final int MOST_PAUSES = 60;
 
-  /** Asks a member for the hash at whatever revision is its latest. */
+  /** The revision value that selects a member's latest revision. */
   private static final long LATEST = 0;
 
-  /** A member that is asked, and what it said of itself. */
   private record Asked(MemberLink link, Answer<StatusResponse> status) {
     boolean leads() {
       return status instanceof Answer.Given<StatusResponse> given
@@ -63,9 +61,9 @@ record HashCheck(MemberLinks members, Time time) {
   }
 
   /**
-   * Asks again, later, until hashes stay as they are. After a compaction members remove history at
-   * their own pace, and etcd leaves what awaits removal out of the hash only while some key lives:
-   * without one, equal members differ until all are done.
+   * Repeats the comparison until the hashes are stable. Members compact at their own pace, and etcd
+   * excludes pending removals from the hash only if a live key exists. Without one, consistent
+   * members differ until all have finished.
    */
   private DataHashes confirm(DataHashes different) throws InterruptedException {
     DataHashes last = different;
@@ -82,7 +80,7 @@ record HashCheck(MemberLinks members, Time time) {
     return calm < CALM_PAUSES ? unsettled(last) : last;
   }
 
-  /** At the same revision, unless that was compacted meanwhile. */
+  /** Compares again at the same revision, unless it has been compacted. */
   private DataHashes again(DataHashes before) throws InterruptedException {
     long revision = Objects.requireNonNull(before.revision());
     DataHashes same = hashes(statuses(), OptionalLong.of(revision), false);
@@ -114,8 +112,8 @@ record HashCheck(MemberLinks members, Time time) {
   }
 
   /**
-   * A member that gave no hash will give none, unless it was asked for a revision that was
-   * compacted, and all have reached a later one since.
+   * A missing hash is worth a retry only if its revision was compacted and all members have since
+   * reached a later one.
    */
   private static boolean worthAnotherTry(DataHashes hashes, OptionalLong reached) {
     Long before = hashes.revision();
@@ -128,24 +126,23 @@ record HashCheck(MemberLinks members, Time time) {
   }
 
   /**
-   * Whether all that gave no hash did so because the revision was compacted; 3.4 says so of the
-   * compacted one itself.
+   * Whether compaction explains every missing hash. etcd 3.4 also rejects the compaction revision
+   * itself.
    */
   private static boolean isCompacted(DataHashes hashes) {
     return without(hashes).stream().allMatch(member -> Answer.ofCompacted(member.error()));
   }
 
   /**
-   * The hashes at the latest revision, which 3.4 gives also if history was compacted up to it; they
-   * tell of what revision they are. Only equal ones say something: members that have not done all
-   * of the compaction yet may hold more than others.
+   * Compares at the latest revision, which etcd 3.4 hashes even if compacted. Only a match is
+   * conclusive, because a member that is still compacting may hold extra history.
    */
   private Optional<DataHashes> latest(List<Asked> asked) throws InterruptedException {
     return Optional.of(hashes(asked, reached(asked), true))
         .filter(hashes -> hashes.verdict() == DataHashes.Verdict.EQUAL);
   }
 
-  /** Learners are left out: etcd does not let them be asked for hashes. */
+  /** Omits learners, which reject hash requests. */
   private List<Asked> statuses() throws InterruptedException {
     return members.all(MemberLink::status, Asked::new).stream()
         .filter(Predicate.not(Asked::learns))
@@ -188,7 +185,7 @@ record HashCheck(MemberLinks members, Time time) {
     if (latest && revision != reached.getAsLong()) {
       return new MemberHash(link.url(), null, null, "it has advanced to revision " + revision);
     }
-    // etcd says -1 of history that was never compacted
+    // etcd reports -1 if the history was never compacted
     Long compacted = response.getCompactRevision() < 0 ? null : response.getCompactRevision();
     return new MemberHash(link.url(), Integer.toUnsignedLong(response.getHash()), compacted, "");
   }

@@ -14,11 +14,10 @@ import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.result.member.MemberHealth;
 
 /**
- * Asks members whether they serve, as etcdctl 3.5 does: each must answer a linearizable read, and
- * the cluster must have no alarm. Who answers that our user may not read serves all the same. A
- * learner serves no such reads, but those of its own data.
+ * Checks health as etcdctl 3.5 does: each member must serve a linearizable read, and no alarm may
+ * be active. A permission error counts as healthy. Learners get a serializable read instead.
  *
- * <p>The time is that of a second read: the first one pays for the connection.
+ * <p>A second read is timed, because the first includes connection setup.
  */
 record HealthCheck(MemberLinks members) {
 
@@ -51,10 +50,7 @@ record HealthCheck(MemberLinks members) {
     return new MemberHealth(health.endpoint(), false, health.tookNs(), error);
   }
 
-  /**
-   * The cluster's alarms in words; empty if it has none, or does not tell our user. One member
-   * answers for all.
-   */
+  /** Describes the active alarms; empty if there are none or the user may not list them. */
   private String alarms() throws InterruptedException {
     AlarmRequest all = AlarmRequest.getDefaultInstance();
     try {

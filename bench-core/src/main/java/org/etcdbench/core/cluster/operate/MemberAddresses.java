@@ -4,11 +4,10 @@ import java.util.List;
 import org.etcdbench.core.cluster.MemberAddress;
 
 /**
- * Where the members of a member list can be asked.
+ * The client addresses resolved from a member list. Unstarted members are omitted.
  *
- * @param addresses of each member that can be asked, one, in the order of the list
- * @param leftOut the others, a sentence for each with the reason; members that have not started are
- *     among neither
+ * @param addresses one per member with a usable URL, in list order
+ * @param leftOut an explanation for each member without one
  */
 public record MemberAddresses(List<MemberAddress> addresses, List<String> leftOut) {
 

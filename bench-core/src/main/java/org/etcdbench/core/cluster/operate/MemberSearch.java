@@ -15,14 +15,12 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.member.MemberEntry;
 
 /**
- * Finds a URL for each member of the member list at which it is this member that answers. What
- * members advertise may lead to another one, or nowhere: etcd's default is {@code
- * http://localhost:2379} for all.
+ * Finds a URL that really leads to each listed member. Advertised URLs may be unreachable or
+ * shared: etcd's default is {@code http://localhost:2379} for every member.
  *
- * @param listed the member list
- * @param given the URLs that the user named, all of which were asked who answers there
- * @param answered which of them lead to which member, by its id; where nobody answers is missing
- * @param plainToo whether a member may be asked over a connection that is not secured
+ * @param given the user's URLs, all of which have been probed
+ * @param answered the responding member's ID by URL; unresponsive URLs are absent
+ * @param plainToo whether URLs without TLS may be used
  */
 record MemberSearch(
     List<MemberEntry> listed, List<URI> given, Map<URI, String> answered, boolean plainToo) {
@@ -32,7 +30,7 @@ record MemberSearch(
     answered = Map.copyOf(answered);
   }
 
-  /** URLs that are still to be asked who answers there. */
+  /** Returns the advertised URLs that still need probing. */
   Set<URI> open() {
     Set<URI> open = new LinkedHashSet<>();
     for (MemberEntry member : listed) {
@@ -51,7 +49,7 @@ record MemberSearch(
         .toList();
   }
 
-  /** An advertised URL as ours; empty if it is none that can be asked. */
+  /** Parses an advertised URL; empty if it is not a valid endpoint. */
   static Optional<URI> usable(String advertised) {
     try {
       return Optional.of(Endpoint.of(URI.create(advertised)).uri());
@@ -61,10 +59,9 @@ record MemberSearch(
   }
 
   /**
-   * Where each member is to be asked.
+   * Chooses an address for each member.
    *
-   * @param found which of the open URLs lead to which member, by its id; where nobody answers is
-   *     missing
+   * @param found the responding member's ID for each newly probed URL that responded
    */
   MemberAddresses result(Map<URI, String> found) {
     List<MemberAddress> addresses = new ArrayList<>();
@@ -82,9 +79,9 @@ record MemberSearch(
   }
 
   /**
-   * Where it answers itself, first as it advertises: a name that a user gives may lead to another
-   * member next time. Else where nobody does, which is how it looks if it is down; else where
-   * another one does.
+   * Prefers a URL at which the member responded, advertised ones first, because a user's URL may be
+   * load-balanced. Falls back to an unresponsive URL, as expected of a member that is down, and
+   * finally to one that leads to another member.
    */
   private Optional<URI> url(MemberEntry member, Map<URI, String> found) {
     Map<URI, String> known = new HashMap<>(found);

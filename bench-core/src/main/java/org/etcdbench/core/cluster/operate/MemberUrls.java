@@ -4,12 +4,10 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * Where the members of a member list can be asked, without who is meant: see {@link
- * MemberAddresses}.
+ * Like {@link MemberAddresses}, without member IDs. Unstarted members are omitted.
  *
- * @param urls of each member that can be asked, one, in the order of the list
- * @param leftOut the others, a sentence for each with the reason; members that have not started are
- *     among neither
+ * @param urls one per member with a usable URL, in list order
+ * @param leftOut an explanation for each member without one
  */
 public record MemberUrls(List<URI> urls, List<String> leftOut) {
 

@@ -31,11 +31,10 @@ import org.etcdbench.core.result.member.MemberHealth;
 import org.etcdbench.core.time.Time;
 
 /**
- * What an operator asks and tells members. A member that is down costs its own answer only, at most
- * five seconds, and is named in it. Nothing is ever done twice.
+ * Administrative queries and commands, like those of etcdctl. A member that is down is reported as
+ * such within five seconds and does not affect the others. No operation is repeated.
  *
- * <p>Safe for use by several threads; a thread that is interrupted while it waits gets an {@link
- * InterruptedException}, and what was asked may still be done.
+ * <p>Thread-safe. A request may still take effect after an {@link InterruptedException}.
  */
 public final class Operator implements AutoCloseable {
   private final GrpcControlPlane control;
@@ -51,22 +50,16 @@ public final class Operator implements AutoCloseable {
   }
 
   /**
-   * Connects to whoever answers at these URLs, and lets them know the user if there is one, which
-   * costs five seconds for each of them that does not answer, until one does.
+   * Connects to one or more client URLs and logs in if a user is configured. Each unresponsive
+   * member tried delays the login by five seconds.
    *
-   * @param urls their client URLs, at least one
-   * @param access how they let us in
-   * @throws ClusterException if there is a user whom none of them lets in
+   * @throws ClusterException if no member accepts the login
    */
   public static Operator open(List<URI> urls, Access access, Time time) throws ClusterException {
     return openAt(urls.stream().map(MemberAddress::of).toList(), access, time);
   }
 
-  /**
-   * The same, to these members; where another one answers, they are not reached.
-   *
-   * @param addresses where they are, at least one
-   */
+  /** Like {@link #open}, but treats a response from an unexpected member as a failure. */
   public static Operator openAt(List<MemberAddress> addresses, Access access, Time time)
       throws ClusterException {
     if (addresses.isEmpty()) {
@@ -83,8 +76,8 @@ public final class Operator implements AutoCloseable {
   }
 
   /**
-   * What each member says of itself, or why it says nothing, in the order of the URLs. Where two
-   * lead to one member, or to two clusters, that is among its errors.
+   * Returns each member's status or error, in URL order. A URL that leads to a duplicate member or
+   * another cluster is flagged with an error.
    */
   public List<MemberStatus> statuses() throws InterruptedException {
     List<Answer<StatusResponse>> answers = members.ask(MemberLink::status);
@@ -105,15 +98,15 @@ public final class Operator implements AutoCloseable {
     return MemberStatuses.of(link.endpoint(), answer);
   }
 
-  /** Whether each member serves, in the order of the URLs. */
+  /** Returns each member's health, in URL order. */
   public List<MemberHealth> health() throws InterruptedException {
     return new HealthCheck(members).run();
   }
 
   /**
-   * The member list, as the first member has it that answers.
+   * Returns the member list from the first member that responds.
    *
-   * @throws ClusterException if none answers
+   * @throws ClusterException if no member responds
    */
   public List<MemberEntry> members() throws ClusterException, InterruptedException {
     return members.first("list the members", MemberLink::members).getMembersList().stream()
@@ -150,18 +143,16 @@ public final class Operator implements AutoCloseable {
         member.getIsLearner());
   }
 
-  /** The URLs of the members that are asked. */
+  /** Returns the client URLs that this operator queries. */
   public List<URI> urls() {
     return members.links().stream().map(link -> link.endpoint().uri()).toList();
   }
 
   /**
-   * Where all members of the member list can be asked: each at a URL that it advertises, or that
-   * was given, and at which it answers itself. Nobody named those that are only advertised, so a
-   * user whom all are to know over secured connections is not told to them over another. A member
-   * that has not started has none.
+   * Finds an advertised or user-supplied URL for every started member. If a user is configured and
+   * all supplied URLs use TLS, plaintext URLs are skipped to protect the credentials.
    *
-   * @throws ClusterException if no member answers
+   * @throws ClusterException if no member responds
    */
   public MemberAddresses allMembers() throws ClusterException, InterruptedException {
     List<MemberEntry> listed = members();
@@ -184,7 +175,7 @@ public final class Operator implements AutoCloseable {
     return new MemberUrls(all.addresses().stream().map(MemberAddress::url).toList(), all.leftOut());
   }
 
-  /** Which URL leads to which member, by its id; those where nobody answers are missing. */
+  /** Returns the responding member's ID by URL, omitting unresponsive URLs. */
   private static Map<URI, String> whoAnswers(MemberLinks asked) throws InterruptedException {
     List<Answer<MemberListResponse>> answers = asked.ask(MemberLink::members);
     Map<URI, String> found = new HashMap<>();
@@ -197,15 +188,15 @@ public final class Operator implements AutoCloseable {
     return found;
   }
 
-  /** Whether members that nobody named may be asked over connections that are not secured. */
+  /** Whether discovered members may be contacted without TLS. */
   private boolean plainToo() {
     return access.user().isEmpty()
         || !members.links().stream().allMatch(link -> link.endpoint().secured());
   }
 
   /**
-   * What a member says of itself that nobody named. It gets the user's token if it proves who it
-   * is, or if that crosses the network in plain text already, and never the password.
+   * Returns the status of a discovered member. Never sends the password, and sends the token only
+   * over verified TLS or if the user's own endpoints already expose it.
    */
   MemberStatus statusAt(MemberAddress address) throws InterruptedException {
     boolean proven = address.endpoint().secured() && access.tls().verifies();
@@ -223,19 +214,19 @@ public final class Operator implements AutoCloseable {
   }
 
   /**
-   * The alarms that are raised, as the first member has them that answers.
+   * Returns the active alarms from the first member that responds.
    *
-   * @throws ClusterException if none answers
+   * @throws ClusterException if no member responds
    */
   public List<ActiveAlarm> alarms() throws ClusterException, InterruptedException {
     return alarmMembers().stream().map(Operator::alarm).toList();
   }
 
   /**
-   * Takes all alarms back that are raised. One whose cause goes on is raised again.
+   * Disarms all active alarms. etcd raises an alarm again if its cause persists.
    *
-   * @return those that were
-   * @throws ClusterException if none answers, or refuses
+   * @return the disarmed alarms
+   * @throws ClusterException if the request fails on every member
    */
   public List<ActiveAlarm> disarm() throws ClusterException, InterruptedException {
     List<ActiveAlarm> disarmed = new ArrayList<>();
@@ -272,9 +263,8 @@ public final class Operator implements AutoCloseable {
   }
 
   /**
-   * Defragments the members one at a time, followers first and the leader last; stops at the first
-   * that is not healthy. May take minutes; an interruption leaves the member whose turn it is at
-   * its work.
+   * Defragments the members one at a time, leader last, and stops if any is unhealthy. May take
+   * minutes. An interrupt does not cancel the defragmentation in progress.
    */
   public DefragReport defragment(DefragListener listener) throws InterruptedException {
     return new Defragmentation(members, listener, time).run();

@@ -22,8 +22,8 @@ import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.time.Time;
 
 /**
- * Looks at a whole cluster: its members, also those that we have no endpoint of, and whether they
- * hold the same data. Connects anew each time. Safe for use by several threads.
+ * Captures a cluster's state, including members without an endpoint and optionally data hashes.
+ * Opens new connections each time. Thread-safe.
  */
 public final class Snapshots {
   private final List<Endpoint> endpoints;
@@ -33,13 +33,11 @@ public final class Snapshots {
   private final long hashUpToBytes;
 
   /**
-   * Of the cluster that these members belong to.
+   * Creates a snapshot source without connecting.
    *
-   * @param endpoints members that we reach, at least one
-   * @param access how they, and the others, let us in
-   * @param facts what they tell elsewhere
-   * @param hashUpToBytes size of a database beyond which members are not asked for hashes: each
-   *     reads all its data for it, and may hold up writes meanwhile
+   * @param endpoints at least one reachable member
+   * @param facts supplies details that etcd's API lacks
+   * @param hashUpToBytes the largest database to hash; hashing reads all data and may delay writes
    */
   public Snapshots(
       List<Endpoint> endpoints, Access access, Time time, MemberFacts facts, long hashUpToBytes) {
@@ -51,9 +49,9 @@ public final class Snapshots {
   }
 
   /**
-   * What the cluster is now; members that do not answer, and what is not known, are no failure.
+   * Takes a snapshot. Unresponsive members and missing details do not make it fail.
    *
-   * @param compareData whether members are to be asked for hashes
+   * @param compareData whether to request data hashes
    */
   public ClusterSnapshot take(boolean compareData) throws InterruptedException {
     try (Operator operator = Operator.open(urls(), access, time)) {
@@ -112,7 +110,7 @@ public final class Snapshots {
     }
   }
 
-  /** With the names that we know them by, and their quotas. */
+  /** Adds each member's name and quota to its status. */
   private List<MemberStatus> members(List<MemberStatus> statuses) throws InterruptedException {
     List<MemberStatus> members = new ArrayList<>();
     for (int i = 0; i < endpoints.size(); i++) {
@@ -122,7 +120,7 @@ public final class Snapshots {
     return members;
   }
 
-  /** What a member says itself, as since etcd 3.6, needs no other source. */
+  /** Looks up the quota separately, because status responses lack it before etcd 3.6. */
   private MemberStatus withQuota(MemberStatus member, int index) throws InterruptedException {
     OptionalLong quota =
         facts
@@ -132,7 +130,7 @@ public final class Snapshots {
     return quota.isPresent() ? member.withQuota(quota.getAsLong()) : member;
   }
 
-  /** Members of the list that none of ours is, asked where they say that they can be reached. */
+  /** Queries the listed members that have no endpoint, at their advertised URLs. */
   private static List<MemberStatus> others(
       Operator operator, List<MemberEntry> listed, List<MemberStatus> members)
       throws InterruptedException {

@@ -5,15 +5,15 @@ import java.util.function.Function;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberLinks;
 
-/** Asks one member, and waits for its answer. */
+/** Makes blocking calls to one member. */
 record Asking(MemberLinks member) {
 
   /**
-   * Asks it.
+   * Runs the call and returns its response.
    *
-   * @param what is asked, as in "cannot …"
-   * @throws org.etcdbench.core.cluster.NotPermittedException if the user may not ask this
-   * @throws ClusterException if it does not answer, or refuses
+   * @param what the action, to complete the message "cannot …"
+   * @throws org.etcdbench.core.cluster.NotPermittedException if the user lacks permission
+   * @throws ClusterException if the call fails or times out
    */
   <T> T ask(String what, Function<ManagedChannel, T> call)
       throws ClusterException, InterruptedException {

@@ -19,22 +19,22 @@ import org.etcdbench.core.cluster.reading.KeyChange.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what is written, as one member learns of it, until it is closed; without the values of
- * before, which a member would have to read. Safe for use by several threads.
+ * Watches writes through one member until closed. Does not request previous values, which would
+ * cost the member extra reads. Thread-safe.
  */
 public final class DataWatch implements AutoCloseable {
   private static final String ENDED = "the member closed the watch";
 
-  /** Number of the field {@code fragment}, which our library does not know. */
+  /** The protobuf field number of {@code fragment}, which jetcd does not define. */
   private static final int FRAGMENT = 8;
 
-  /** A member that is behind sends a thousand revisions at once, but not in one answer. */
+  /** Enables fragmentation, because a lagging watch receives up to 1,000 revisions at once. */
   private static final UnknownFieldSet IN_PARTS =
       UnknownFieldSet.newBuilder()
           .addField(FRAGMENT, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
           .build();
 
-  /** A value, however large members let them be. */
+  /** Large enough for any value that a member accepts. */
   private static final int MOST_BYTES = 256 << 20;
 
   private final BiConsumer<byte[], KeyChange> listener;
@@ -50,12 +50,10 @@ public final class DataWatch implements AutoCloseable {
   private @Nullable String ended;
 
   /**
-   * Begins to watch.
+   * Starts watching the key ranges.
    *
-   * @param spans which keys
-   * @param listener is told of each key and what became of it, by a thread that must not be kept
-   *     waiting
-   * @param reasons says why a call failed
+   * @param listener receives each key and its change; must not block
+   * @param reasons converts a failure to a message
    */
   DataWatch(
       ManagedChannel channel,
@@ -80,7 +78,6 @@ public final class DataWatch implements AutoCloseable {
     }
   }
 
-  /** What the member answers. */
   private final class Answers implements StreamObserver<WatchResponse> {
     @Override
     public void onNext(WatchResponse answer) {
@@ -140,38 +137,38 @@ public final class DataWatch implements AutoCloseable {
     begun.complete(Optional.of(reason));
   }
 
-  /** Ends when the member tells of changes from then on, or with the reason why it does not. */
+  /** Completes empty once the watch is established, or with the reason it failed. */
   CompletableFuture<Optional<String>> begun() {
     return begun;
   }
 
-  /** How much the member has sent, in bytes. */
+  /** Returns the number of bytes received. */
   public synchronized long bytes() {
     return bytes;
   }
 
-  /** In how many answers it did. */
+  /** Returns the number of watch responses received. */
   public synchronized long answers() {
     return answers;
   }
 
-  /** How many revisions the changes made: several keys that are written at once make one. */
+  /** Returns the number of revisions seen. Keys written in one transaction share a revision. */
   public synchronized long revisions() {
     return revisions;
   }
 
-  /** Why the member tells no more; empty while it does. */
+  /** Returns why the watch ended; empty while it is active. */
   public synchronized Optional<String> ended() {
     return Optional.ofNullable(ended);
   }
 
-  /** The listener is told of nothing after this. */
+  /** Cancels the watch. The listener receives no further events. */
   @Override
   public void close() {
     synchronized (this) {
       closed = true;
     }
-    // a member goes on with a watch whose client has merely nothing more to ask
+    // cancel, because etcd keeps a watch open after a half-close
     requests.cancel("the client closed the watch", null);
   }
 }

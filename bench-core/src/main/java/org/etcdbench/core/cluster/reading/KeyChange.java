@@ -1,21 +1,20 @@
 package org.etcdbench.core.cluster.reading;
 
 /**
- * What became of one key.
+ * A watch event for one key.
  *
- * @param kind what was done
- * @param valueBytes size of the value that was written; 0 of a deletion
- * @param leased whether it is gone when a lease ends; false of a deletion
+ * @param valueBytes the size of the new value; 0 for a deletion
+ * @param leased whether the key is attached to a lease; false for a deletion
  */
 public record KeyChange(Kind kind, int valueBytes, boolean leased) {
 
-  /** What can be done to a key. */
+  /** The type of change. */
   public enum Kind {
-    /** It was not there before. */
+    /** A new key was written. */
     CREATED,
-    /** It has another value, or the same once more. */
+    /** An existing key was overwritten, possibly with the same value. */
     UPDATED,
-    /** It is gone, be it that somebody deleted it or that its lease ended. */
+    /** The key was deleted, explicitly or because its lease ended. */
     DELETED
   }
 }

@@ -9,16 +9,13 @@ import org.etcdbench.core.cluster.Patience;
 import org.etcdbench.core.time.Time;
 
 /**
- * Reads keys page by page, all at one revision. If history is compacted up to there meanwhile, it
- * goes on at the latest one: a large cluster would never be read else. Used once.
+ * Lists keys page by page at one revision. If that revision is compacted, continues at the latest,
+ * so that even a large listing finishes. Single use.
  */
 final class KeyListing {
   private static final int PAGE = 1_000;
 
-  /**
-   * Up to etcd 3.6 a member counts all keys that stand behind a page, so that there must not be too
-   * many pages.
-   */
+  /** Large key spaces need fewer pages: up to etcd 3.6, each page counts all remaining keys. */
   private static final int LARGE_PAGE = 10_000;
 
   private static final long MANY_KEYS = 1_000_000;
@@ -30,18 +27,13 @@ final class KeyListing {
   private long revision;
   private int revisions;
 
-  /**
-   * A listing that has read nothing yet.
-   *
-   * @param reader is told of each key
-   */
+  /** Creates a listing that passes each key to the reader. */
   KeyListing(Asking member, Time time, Consumer<byte[]> reader) {
     this.member = member;
     this.time = time;
     this.reader = reader;
   }
 
-  /** Reads all keys of a span. */
   void read(KeySpan span) throws ClusterException, InterruptedException {
     Optional<KeySpan> left = Optional.of(span);
     while (left.isPresent()) {
@@ -55,7 +47,7 @@ final class KeyListing {
     }
   }
 
-  /** Empty if there is no such revision any more. */
+  /** Returns empty if the revision has been compacted. */
   private Optional<RangeResponse> page(KeySpan range)
       throws ClusterException, InterruptedException {
     try {
@@ -69,7 +61,7 @@ final class KeyListing {
     }
   }
 
-  /** Returns what is left behind the page. */
+  /** Passes a page to the reader and returns the remaining range, if any. */
   private Optional<KeySpan> take(RangeResponse page, KeySpan range) {
     if (revision == 0) {
       revision = page.getHeader().getRevision();
@@ -82,7 +74,7 @@ final class KeyListing {
         : Optional.empty();
   }
 
-  /** At how many revisions the keys were read: one, unless history was compacted. */
+  /** Returns the number of revisions read from: one, unless a compaction intervened. */
   int revisions() {
     return revisions;
   }

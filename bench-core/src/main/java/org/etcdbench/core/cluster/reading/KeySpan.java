@@ -8,27 +8,26 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Keys that stand behind each other, in the order of their bytes.
+ * A contiguous range of keys in byte order.
  *
- * @param from the first key
- * @param to the first key behind them; the byte 0 if there is none, as etcd has it
+ * @param from inclusive
+ * @param to exclusive; as in etcd, a zero byte means no upper bound
  */
 record KeySpan(ByteString from, ByteString to) {
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
   private static final Comparator<ByteString> ORDER =
       ByteString.unsignedLexicographicalComparator();
 
-  /** All keys. */
   static final KeySpan ALL = new KeySpan(ZERO, ZERO);
 
-  /** Those that a permission is for. */
+  /** Returns the range that a permission covers. */
   static KeySpan of(Permission permission) {
     ByteString from = permission.getKey();
     ByteString to = permission.getRangeEnd();
     return new KeySpan(from, to.isEmpty() ? from.concat(ZERO) : to);
   }
 
-  /** What is left of it behind a key. */
+  /** Returns the part of this range after the key. */
   KeySpan behind(ByteString key) {
     return new KeySpan(key.concat(ZERO), to);
   }
@@ -46,7 +45,7 @@ record KeySpan(ByteString from, ByteString to) {
     return longer ? this : new KeySpan(from, next.to);
   }
 
-  /** The same keys, each in one span only, in their order. */
+  /** Merges the spans into sorted, disjoint ranges. */
   static List<KeySpan> union(Collection<KeySpan> spans) {
     List<KeySpan> union = new ArrayList<>();
     for (KeySpan span :

@@ -17,8 +17,8 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.time.Time;
 
 /**
- * What one member has, as far as the user may read it. The member answers alone, so that no other
- * one has work with it. Writes nothing. Used by one thread at a time.
+ * Read-only access to the keys that the user may read on one member. Reads are serializable, so
+ * they put no load on other members. Not thread-safe.
  */
 public final class MemberData implements AutoCloseable {
   private static final Duration BEGINS = MemberLink.ASKED;
@@ -41,10 +41,10 @@ public final class MemberData implements AutoCloseable {
   }
 
   /**
-   * Connects to a member, and finds out what the user may read there.
+   * Connects to a member and determines the readable key ranges.
    *
-   * @throws NotPermittedException if that is nothing
-   * @throws ClusterException if the member does not answer, or does not let the user in
+   * @throws NotPermittedException if no key is readable
+   * @throws ClusterException if the member does not respond or rejects the login
    */
   public static MemberData open(Endpoint member, Access access, Time time)
       throws ClusterException, InterruptedException {
@@ -82,16 +82,15 @@ public final class MemberData implements AutoCloseable {
     }
   }
 
-  /** Whether the user may read all keys; the others are as if they were not there. */
+  /** Whether the user may read all keys. Unreadable keys are skipped. */
   public boolean whole() {
     return readable.equals(List.of(KeySpan.ALL));
   }
 
   /**
-   * Reads all keys, without their values.
+   * Passes every readable key, without its value, to the reader.
    *
-   * @param reader is told of each key
-   * @return at how many revisions they were read: more than one if history was compacted meanwhile
+   * @return the number of revisions read from: one, unless a compaction intervened
    */
   public int readKeys(Consumer<byte[]> reader) throws ClusterException, InterruptedException {
     KeyListing listing = new KeyListing(member, time, reader);
@@ -101,20 +100,16 @@ public final class MemberData implements AutoCloseable {
     return listing.revisions();
   }
 
-  /**
-   * The sizes of some keys' values, in bytes; fewer if some keys are gone. The member sends all of
-   * these values at once.
-   */
+  /** Fetches the values concurrently and returns their sizes in bytes, skipping deleted keys. */
   public List<Integer> valueSizes(List<byte[]> keys) throws ClusterException, InterruptedException {
     return member.ask("read values", channel -> Ranges.valueSizes(channel, keys));
   }
 
   /**
-   * Watches what is written from now on.
+   * Watches all subsequent writes.
    *
-   * @param listener is told of each key and what became of it, by a thread that must not be kept
-   *     waiting
-   * @throws ClusterException if the member refuses, as a learner does
+   * @param listener receives each key and its change; must not block
+   * @throws ClusterException if the member rejects the watch, as a learner does
    */
   public DataWatch watch(BiConsumer<byte[], KeyChange> listener)
       throws ClusterException, InterruptedException {

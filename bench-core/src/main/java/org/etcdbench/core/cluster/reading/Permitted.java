@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.cluster.ClusterException;
 
-/** Finds out which keys a user may read. Members tell each user of its own roles. */
+/** Determines which keys a user may read. etcd lets users look up their own roles. */
 final class Permitted {
   private static final long LIMIT_SECONDS = 5;
 
   private Permitted() {}
 
-  /** The keys that a user may read who may not read all; none if there are none. */
+  /** Returns the union of the ranges that the user's roles may read. */
   static List<KeySpan> to(String user, Asking member)
       throws ClusterException, InterruptedException {
     List<KeySpan> permitted = new ArrayList<>();

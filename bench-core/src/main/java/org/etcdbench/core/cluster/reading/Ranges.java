@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** The reads that one member answers alone, of what it has. */
+/** Serializable reads, which a member serves from its local data. */
 final class Ranges {
   private static final long LIMIT_SECONDS = 60;
 
-  /** A page of keys or a value, however large members let them be. */
+  /** Large enough for any page of keys or any value that a member accepts. */
   private static final int MOST_BYTES = 256 << 20;
 
   private Ranges() {}
@@ -29,10 +29,10 @@ final class Ranges {
   }
 
   /**
-   * Keys without their values.
+   * Reads keys without their values.
    *
-   * @param revision at which they are read; 0 for the latest that the member has
-   * @param most how many
+   * @param revision 0 for the member's latest
+   * @param most the maximum number of keys
    */
   static RangeResponse keys(ManagedChannel channel, KeySpan span, long revision, int most) {
     return answer(
@@ -48,7 +48,7 @@ final class Ranges {
                     .build()));
   }
 
-  /** The sizes of these keys' values, in bytes, all asked for at once; of those that are there. */
+  /** Fetches the values concurrently and returns their sizes in bytes, skipping missing keys. */
   static List<Integer> valueSizes(ManagedChannel channel, List<byte[]> keys) {
     List<ListenableFuture<RangeResponse>> answers = new ArrayList<>();
     for (byte[] key : keys) {
@@ -67,7 +67,7 @@ final class Ranges {
         .toList();
   }
 
-  /** Waits for it; fails as a call does that blocks. */
+  /** Waits for the response, and fails like a blocking stub. */
   private static RangeResponse answer(ListenableFuture<RangeResponse> call) {
     try {
       return call.get();

@@ -6,11 +6,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is under way in one direction of a connection: pieces in their order, each with the time at
- * which it is to go on. They are held side by side, not one after the other, so that a delay is no
- * limit of throughput. For one thread.
+ * A FIFO queue of the data in flight in one direction, with a release time for each chunk. Delays
+ * overlap, so they do not limit throughput. Not thread-safe.
  *
- * @param <T> what a piece holds
+ * @param <T> the payload type
  */
 final class DelayLine<T> {
   private final Holding holding;
@@ -24,18 +23,18 @@ final class DelayLine<T> {
   }
 
   /**
-   * A piece under way.
+   * A delayed chunk of data.
    *
-   * @param what it holds
-   * @param readNs when it was read
-   * @param wakeNs when to let it go
+   * @param what the payload
+   * @param readNs when the chunk was read
+   * @param wakeNs when to release it
    */
   record Piece<T>(T what, long readNs, long wakeNs) {}
 
-  /** Adds a piece that was read just now. */
+  /** Queues a chunk that has just been read. */
   void add(T what, int bytes, long nowNs) {
     long dueNs = holding.dueNs(nowNs);
-    // one that is faster than the one before must not overtake it
+    // jitter must not reorder chunks
     if (begun && dueNs - lastDueNs < 0) {
       dueNs = lastDueNs;
     }
@@ -45,29 +44,29 @@ final class DelayLine<T> {
     pieces.add(new Piece<>(what, nowNs, dueNs - holding.earlyNs()));
   }
 
-  /** Takes the first piece out if its time has come; else null. */
+  /** Removes and returns the first chunk if it is due; otherwise returns null. */
   @Nullable Piece<T> take(long nowNs) {
     Piece<T> first = pieces.peek();
     return first == null || first.wakeNs() - nowNs > 0 ? null : pieces.remove();
   }
 
-  /** How long until the first piece is to go on, at least 0; −1 if there is none. */
+  /** Returns the non-negative time until the next chunk is due, or −1 if the queue is empty. */
   long nextInNs(long nowNs) {
     Piece<T> first = pieces.peek();
     return first == null ? -1 : Math.max(0, first.wakeNs() - nowNs);
   }
 
-  /** So many bytes have arrived: only then does another fit, so that who does not read is felt. */
+  /** Frees capacity only after bytes are written, so that a slow reader causes backpressure. */
   void arrived(int bytes) {
     heldBytes -= bytes;
   }
 
-  /** Whether as much is under way as may be. */
+  /** Whether the bytes in flight have reached the limit. */
   boolean full() {
     return heldBytes >= holding.mostBytes();
   }
 
-  /** Takes all out: nobody is there to get it. */
+  /** Discards all chunks, passing each to the consumer for release. */
   void clear(Consumer<T> each) {
     pieces.forEach(piece -> each.accept(piece.what()));
     pieces.clear();

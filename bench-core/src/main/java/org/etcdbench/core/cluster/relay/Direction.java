@@ -16,10 +16,10 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a connection: reads from one end and writes to the other when it is due. The end
- * of the stream is a piece like any other. On the relay's event loop alone.
+ * Forwards one direction of a connection with a delay. End of stream is delayed like data. Confined
+ * to the relay's event loop.
  */
-// what becomes of a write or a close is told by the channel itself
+// channel events report the outcome of writes and closes
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Direction extends ChannelInboundHandlerAdapter {
   private final Channel from;
@@ -28,7 +28,7 @@ final class Direction extends ChannelInboundHandlerAdapter {
   private final Holding holding;
   private final Reached reached;
 
-  /** What was read; empty at the end of the stream. */
+  /** The delayed chunks. An empty element marks the end of the stream. */
   private final DelayLine<Optional<ByteBuf>> line;
 
   private @Nullable Direction opposite;
@@ -44,10 +44,10 @@ final class Direction extends ChannelInboundHandlerAdapter {
     this.line = new DelayLine<>(holding);
   }
 
-  /** How long a direction holds data, and where it records how long it did. */
+  /** The delay to apply in one direction, and the recorder of the actual delay. */
   record Timing(Holding holding, Reached reached) {}
 
-  /** Joins two connections that both are there and of which nothing was read yet. */
+  /** Bridges two established channels that have not been read from yet. */
   static void join(Channel one, Channel other, Time time, Timing toOther, Timing toOne) {
     Direction there = new Direction(one, other, time, toOther.holding(), toOther.reached());
     Direction back = new Direction(other, one, time, toOne.holding(), toOne.reached());
@@ -55,7 +55,7 @@ final class Direction extends ChannelInboundHandlerAdapter {
     back.opposite = there;
     one.pipeline().addLast(there);
     other.pipeline().addLast(back);
-    // one of them may have ended before anybody listened
+    // a channel may have closed before its handler was added
     if (one.isActive() && other.isActive()) {
       one.read();
       other.read();
@@ -84,7 +84,7 @@ final class Direction extends ChannelInboundHandlerAdapter {
   public void channelInactive(ChannelHandlerContext ctx) {
     Direction back = opposite;
     if (back != null) {
-      // nobody is there any more to whom it could go
+      // discard the data queued for the closed channel
       back.line.clear(Direction::release);
     }
     if (to.isActive()) {
@@ -95,7 +95,7 @@ final class Direction extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** A connection that breaks is closed by Netty, and passes its end on. */
+  /** Closes the broken channel, which propagates end of stream to the other side. */
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     from.close();
@@ -118,7 +118,7 @@ final class Direction extends ChannelInboundHandlerAdapter {
       gone.add(piece);
     }
     to.flush();
-    // the writing is on the way as well
+    // the time spent writing is part of the delay
     long doneNs = time.nanoTime();
     for (DelayLine.Piece<Optional<ByteBuf>> piece : gone) {
       holding.wasLate(doneNs - piece.wakeNs());

@@ -4,11 +4,11 @@ import java.util.SplittableRandom;
 import org.etcdbench.core.scenario.PeerDelay;
 
 /**
- * How long what passes is held: half a round trip each way, less what timers are usually late. For
- * one thread.
+ * Computes how long to delay data: half the round trip in each direction, minus the typical timer
+ * lateness. Not thread-safe.
  */
 final class Holding {
-  /** Of a line of 1 Gbit/s. */
+  /** The bandwidth of a 1 Gbit/s link. */
   private static final double BYTES_PER_NS = 0.125;
 
   private static final long LEAST_BYTES = 256 << 10;
@@ -23,25 +23,25 @@ final class Holding {
     this.jitterNs = delay.jitter().toNanos() / 2;
   }
 
-  /** By when a piece that was read just now should have arrived. */
+  /** Returns the target delivery time, including jitter, of a chunk read at this time. */
   long dueNs(long readNs) {
     return readNs + oneWayNs + (jitterNs == 0 ? 0 : random.nextLong(jitterNs + 1));
   }
 
   /**
-   * How much before that to wake up. Never more than half of the way: then it is always a timer
-   * that lets a piece go, and tells anew how late timers are.
+   * Returns how early to set the timer. Capped at half the one-way delay, so that a timer always
+   * releases each chunk and provides a new lateness sample.
    */
   long earlyNs() {
     return Math.min(lateness.medianNs(), oneWayNs / 2);
   }
 
-  /** Learns how long after its time to wake up a piece was on its way again. */
+  /** Records how long after its scheduled release a chunk was written. */
   void wasLate(long lateNs) {
     lateness.add(lateNs);
   }
 
-  /** How many bytes may be under way in one direction. */
+  /** Returns the limit on bytes in flight in one direction. */
   long mostBytes() {
     return Math.max(LEAST_BYTES, Math.round((oneWayNs + jitterNs) * BYTES_PER_NS));
   }

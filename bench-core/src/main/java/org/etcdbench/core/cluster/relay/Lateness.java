@@ -3,20 +3,19 @@ package org.etcdbench.core.cluster.relay;
 import java.util.Arrays;
 
 /**
- * How late timers are, by the last ones: a thread that sleeps wakes up late, and each piece would
- * pay for it. For one thread.
+ * Tracks the median lateness of recent timers, which would otherwise add to every delay. Not
+ * thread-safe.
  */
 final class Lateness {
   private static final int KEPT = 255;
 
-  /** Sorting each time would cost more than what passes. */
+  /** The number of samples between median updates; sorting for each would be too costly. */
   private static final int RENEWED_AFTER = 16;
 
   private final long[] lastNs = new long[KEPT];
   private long count;
   private long medianNs;
 
-  /** Adds how late one was. */
   void add(long lateNs) {
     lastNs[(int) (count % KEPT)] = lateNs;
     count++;
@@ -27,7 +26,7 @@ final class Lateness {
     }
   }
 
-  /** The median; 0 until there are some. */
+  /** Returns 0 until there are enough samples. */
   long medianNs() {
     return medianNs;
   }

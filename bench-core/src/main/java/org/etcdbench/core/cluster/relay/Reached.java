@@ -3,7 +3,7 @@ package org.etcdbench.core.cluster.relay;
 import java.util.OptionalDouble;
 import org.etcdbench.core.scenario.PeerDelay;
 
-/** How long pieces were held, for whoever wants to know the delay that was had. Thread-safe. */
+/** A histogram of the one-way delays that the relay actually added. Thread-safe. */
 final class Reached {
   private static final int STEPS_PER_WAY = 1000;
   private static final int WAYS = 8;
@@ -17,13 +17,12 @@ final class Reached {
     this.stepNs = longestNs / STEPS_PER_WAY;
   }
 
-  /** Adds a piece that was held so long. */
   synchronized void add(long heldNs) {
     counts[(int) Math.min(counts.length - 1, heldNs / stepNs)]++;
     total++;
   }
 
-  /** Twice the median, in nanoseconds: a way there and one back; empty if nothing passed. */
+  /** Returns twice the median one-way delay; empty if no data has passed. */
   synchronized OptionalDouble roundTripNs() {
     long below = 0;
     for (int i = 0; i < counts.length; i++) {

@@ -40,11 +40,10 @@ import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
 
 /**
- * Keeps members on this machine apart: it stands in front of their ports for each other, and what
- * they send each other is under way for half a round trip. One event loop of its own serves all.
- * Safe for use by several threads.
+ * A TCP proxy in front of local members' peer ports that delays each direction by half a round
+ * trip. One dedicated event loop serves all connections. Thread-safe.
  */
-// what becomes of a connection is told by the connection itself
+// channel events report the outcome of each operation
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class Relay implements AutoCloseable {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -59,7 +58,7 @@ public final class Relay implements AutoCloseable {
   private final long startedNs;
   private final Set<Caller> callers = ConcurrentHashMap.newKeySet();
 
-  /** Asks the gate: that may take long, and whoever may pass must not wait for it. */
+  /** Runs gate checks, which may be slow and must not delay other traffic. */
   private final Executor doorkeeper =
       new ThreadPoolExecutor(
           0,
@@ -86,9 +85,9 @@ public final class Relay implements AutoCloseable {
   }
 
   /**
-   * Begins; nothing passes yet.
+   * Starts a relay with no routes.
    *
-   * @param delay how far members are from each other, more than nothing
+   * @param delay the simulated delay; must not be zero
    */
   public static Relay start(PeerDelay delay, Time time) {
     if (delay.none()) {
@@ -98,35 +97,35 @@ public final class Relay implements AutoCloseable {
   }
 
   /**
-   * From where to where something passes, both on loopback.
+   * A route from a relay port to a member's port, both on loopback.
    *
-   * @param port where others reach the member
-   * @param memberPort where it listens itself
-   * @param distance added to what the member sends back. Raft messages travel on connections that
-   *     the receiver opens, so this lengthens the round trip to each other member once.
+   * @param port the advertised peer port
+   * @param memberPort the port on which the member listens
+   * @param distance extra delay for the member's responses. Raft messages travel on connections
+   *     that the receiver opens, so this adds once to the round trip to each peer.
    */
   public record Way(int port, int memberPort, Duration distance) {
-    /** To a member that is no further away than the others. */
+    /** Creates a route without extra delay. */
     public Way(int port, int memberPort) {
       this(port, memberPort, Duration.ZERO);
     }
   }
 
-  /** Says which connections may be there. */
+  /** Decides which connections are allowed, to simulate network partitions. */
   public interface Gate {
-    /** All of them. */
+    /** Allows all connections. */
     Gate OPEN = (callerPort, way) -> true;
 
     /**
-     * Whether this one may.
+     * Whether to allow a connection.
      *
-     * @param callerPort from which it was opened
-     * @param way the port where others reach the member
+     * @param callerPort the source port
+     * @param way the relay port that accepted the connection
      */
     boolean passes(int callerPort, int way);
   }
 
-  /** Somebody who speaks to a member. */
+  /** An inbound connection and the relay port that accepted it. */
   private record Caller(Channel channel, int way) {
     boolean passes(Gate gate) {
       return !(channel.remoteAddress() instanceof InetSocketAddress address)
@@ -135,34 +134,33 @@ public final class Relay implements AutoCloseable {
   }
 
   /**
-   * Lets only these connections live from now on, and ends those that may not. Whoever comes in
-   * vain gets no answer, as in a network that is cut: one who is refused tries again at once, many
-   * times a second.
+   * Installs a gate and closes the connections it blocks. New blocked connections get no response,
+   * as in a real partition; refusing them would cause many retries per second.
    */
   public void let(Gate connections) {
     gate = connections;
     for (Caller caller : callers) {
-      // one that got no answer so far comes again, and is judged anew
+      // close previously blocked connections too, so that they reconnect through the new gate
       if (caller.channel().hasAttr(UNANSWERED) || !caller.passes(connections)) {
         caller.channel().close();
       }
     }
   }
 
-  /** Ways that are open until this is closed. */
+  /** A handle to a set of open routes. */
   public interface Passage extends AutoCloseable {
-    /** None at all. */
+    /** A handle with no routes. */
     Passage NONE = () -> {};
 
-    /** Ends them, with all connections. */
+    /** Closes the routes and their connections. */
     @Override
     void close();
   }
 
   /**
-   * Opens ways; the members need not be there yet.
+   * Opens the routes. The members need not be running yet.
    *
-   * @throws IOException if a port is taken; none is open then
+   * @throws IOException if a port is in use, in which case no route stays open
    */
   public Passage open(List<Way> ways) throws IOException {
     ChannelGroup channels = new DefaultChannelGroup(loop.next(), true);
@@ -201,7 +199,7 @@ public final class Relay implements AutoCloseable {
         .bind(LOOPBACK, way.port());
   }
 
-  /** Reaches the member for somebody who wants to speak to it. */
+  /** Checks an inbound connection against the gate and connects it to the member. */
   private final class Arrival extends ChannelInboundHandlerAdapter {
     private final Way way;
     private final ChannelGroup channels;
@@ -232,14 +230,14 @@ public final class Relay implements AutoCloseable {
             try {
               loop.execute(() -> judged(caller, asked, passes));
             } catch (RejectedExecutionException e) {
-              // the relay was closed meanwhile, and the caller with it
+              // the relay has closed, which also closed this connection
             }
           });
     }
 
     private void judged(Channel caller, Gate by, boolean passes) {
       if (gate != by) {
-        // it comes again
+        // the gate changed during the check; the caller will reconnect
         caller.close();
         return;
       }
@@ -266,7 +264,7 @@ public final class Relay implements AutoCloseable {
 
     private void met(Channel caller, ChannelFuture connected) {
       if (!connected.isSuccess()) {
-        // a member that is not there must be missed at once
+        // fail immediately, as a direct connection to a stopped member would
         caller.close();
         return;
       }
@@ -280,39 +278,38 @@ public final class Relay implements AutoCloseable {
     }
   }
 
-  /** What somebody says who is cut off is lost. */
+  /** Discards all data from a blocked connection. */
   private static final class Unanswered extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object read) {
       ReferenceCountUtil.release(read);
     }
 
-    /** A connection that breaks is closed by Netty. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
       ctx.close();
     }
   }
 
-  /** The round trip that was added at the median; empty if nothing has passed. */
+  /** Returns the median round-trip delay actually added; empty if no data has passed. */
   public OptionalDouble reachedNs() {
     return reached.roundTripNs();
   }
 
-  /** How much of one CPU it took since it began, in percent. */
+  /** Returns the relay's mean CPU usage since it started, as a percentage of one CPU. */
   public double cpuPct() {
     long elapsedNs = Math.max(1, time.nanoTime() - startedNs);
     return 100.0 * cpuTime().toNanos() / elapsedNs;
   }
 
-  /** The CPU time of its thread, which is neither the members' nor the load generator's. */
+  /** Returns the relay thread's CPU time, which counts toward neither members nor generator. */
   public Duration cpuTime() {
-    // -1 of a thread that has ended
+    // the JVM reports -1 for a terminated thread
     return Duration.ofNanos(
         Math.max(0, ManagementFactory.getThreadMXBean().getThreadCpuTime(thread)));
   }
 
-  /** Ends all ways. */
+  /** Closes all routes and stops the event loop. */
   @Override
   public void close() {
     loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);

@@ -48,7 +48,7 @@ final class Connections implements AutoCloseable {
   }
 
   /**
-   * Without any connection yet.
+   * Creates an empty set of connections.
    *
    * @param config null for the user's own SSH configuration
    */
@@ -77,7 +77,7 @@ final class Connections implements AutoCloseable {
     }
   }
 
-  /** A local directory that is deleted with this. */
+  /** Returns a local directory that is deleted on close. */
   Path scratch() {
     return work.path();
   }

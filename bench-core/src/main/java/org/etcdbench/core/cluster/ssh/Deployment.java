@@ -18,7 +18,7 @@ import org.etcdbench.core.time.Time;
 
 /** The binaries and certificates of one configuration of members, as installed on the hosts. */
 final class Deployment {
-  /** Of a host; a Kubernetes node can have one for every service. */
+  /** The limit per host, because a Kubernetes node can have an address for every service. */
   private static final int MOST_ADDRESSES = 32;
 
   private final SshMembers members;
@@ -28,7 +28,7 @@ final class Deployment {
   private final Map<Path, HostBinaries> binaries = new LinkedHashMap<>();
 
   /**
-   * Makes the certificates, and installs nothing yet.
+   * Generates the certificates without installing anything.
    *
    * @param directory for the certificates, below each connection's directory
    */
@@ -55,7 +55,8 @@ final class Deployment {
   }
 
   /**
-   * A member rejects a peer whose source address is not in its certificate, and routing picks that.
+   * Lists each host's addresses, because routing chooses the source address, and etcd rejects a
+   * peer whose certificate lacks it.
    */
   private static List<String> addresses(List<Host> hosts) {
     return hosts.stream()
@@ -105,7 +106,7 @@ final class Deployment {
     return time;
   }
 
-  /** The copies of a binary of this machine. */
+  /** Returns the hosts' copies of a local binary. */
   HostBinaries copiesOf(Path etcd) {
     return Objects.requireNonNull(binaries.get(etcd), "the binary is not part of the deployment");
   }

@@ -40,7 +40,7 @@ final class HostBinaries {
   private final Set<Path> announced = ConcurrentHashMap.newKeySet();
 
   /**
-   * Nothing is installed yet.
+   * Creates an installer.
    *
    * @param chosenByPath whether the user named this file, so that no other build may replace it
    */

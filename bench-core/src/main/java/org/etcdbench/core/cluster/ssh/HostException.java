@@ -2,7 +2,7 @@ package org.etcdbench.core.cluster.ssh;
 
 import org.etcdbench.core.cluster.ClusterException;
 
-/** Something failed on one host. */
+/** Thrown if an operation fails on one host. */
 final class HostException extends ClusterException {
   private static final long serialVersionUID = 1L;
 

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a host says about itself before anything is written to it: the output of {@code facts}. */
+/** A host's properties, read by the script's {@code facts} function before any write. */
 final class HostFacts {
   private static final long BYTES_PER_KIB = 1024;
   private static final double BYTES_PER_MEGABIT = 1e6 / 8;
@@ -45,7 +45,7 @@ final class HostFacts {
         : OptionalLong.empty();
   }
 
-  /** As {@code uname -m} prints it. */
+  /** Returns the architecture, as {@code uname -m} prints it. */
   String arch() {
     return text("arch");
   }
@@ -113,7 +113,7 @@ final class HostFacts {
     return text("connection");
   }
 
-  /** The host's IP addresses; empty if it does not tell. */
+  /** Returns the host's IP addresses; empty if unknown. */
   Set<InetAddress> addresses() {
     Stream<String> ipv4 = all("address").stream().filter(text -> text.matches("\\d+(\\.\\d+){3}"));
     Stream<String> ipv6 =

@@ -143,7 +143,7 @@ public record HostList(List<SshHost> hosts, List<String> warnings) {
     }
   }
 
-  /** Hosts that differ only in their port or user get it in their name. */
+  /** Adds the port or user to host names that would otherwise be ambiguous. */
   private static List<SshHost> hosts(String source, List<HostEntry> entries) {
     if (entries.isEmpty()) {
       throw new IllegalArgumentException(

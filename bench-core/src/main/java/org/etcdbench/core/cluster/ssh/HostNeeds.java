@@ -1,7 +1,7 @@
 package org.etcdbench.core.cluster.ssh;
 
 /**
- * The least that each host must have free for its member's keys and values.
+ * The minimum free disk space and memory that each host needs for its member's data.
  *
  * @param databaseBytes on disk
  * @param indexBytes in memory

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.ClusterException;
 
-/** Collects what is wrong with the hosts, so that all of it is reported at once. */
+/** Collects host problems, so that all can be reported together. */
 final class HostProblems {
   private final List<String> problems = new ArrayList<>();
 
@@ -17,7 +17,7 @@ final class HostProblems {
     return problems.isEmpty();
   }
 
-  /** Throws if there is any. */
+  /** Throws an exception listing all problems, if there are any. */
   synchronized void requireNone() throws ClusterException {
     if (!problems.isEmpty()) {
       throw new ClusterException(

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 final class HostSampler {
   private static final Logger log = LoggerFactory.getLogger(HostSampler.class);
 
-  /** For each line. The response shares the host's link with the load. */
+  /** The timeout per line. The response competes with the load for the host's link. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   private final Host host;
@@ -35,7 +35,7 @@ final class HostSampler {
   /** Empty if the host does not respond in time. */
   synchronized Optional<HostSample> sample() throws InterruptedException {
     SshSession open = session;
-    // it is kept only after a complete response, so that no late one is taken for the next
+    // reuse the session only after a complete response, or late lines would corrupt the next
     session = null;
     try {
       if (open == null) {

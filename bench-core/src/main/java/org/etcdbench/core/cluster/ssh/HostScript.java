@@ -26,7 +26,8 @@ final class HostScript {
   }
 
   /**
-   * The exit is on the same line as the call, so the shell never takes later input for commands.
+   * Builds the script for one call. {@code exit} is on the same line, so that the shell never
+   * interprets later input as commands.
    */
   static String calling(List<String> arguments) {
     return FUNCTIONS
@@ -35,7 +36,7 @@ final class HostScript {
             .collect(Collectors.joining(" ", "main ", "; exit\n"));
   }
 
-  /** Any text as one word of a POSIX shell. */
+  /** Quotes any text as one POSIX shell word. */
   static String quoted(String text) {
     return "'" + text.replace("'", "'\\''") + "'";
   }

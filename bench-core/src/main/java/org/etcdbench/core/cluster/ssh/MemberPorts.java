@@ -63,7 +63,7 @@ public record MemberPorts(int client, int peer, @Nullable Integer http) {
         numbers.group(3) == null ? null : Integer.valueOf(numbers.group(3)));
   }
 
-  /** All of them, starting with the client port. */
+  /** Returns all ports, starting with the client port. */
   public List<Integer> all() {
     return Stream.of(client, peer, http).filter(Objects::nonNull).toList();
   }

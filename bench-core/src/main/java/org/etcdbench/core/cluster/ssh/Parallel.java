@@ -9,25 +9,25 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 
-/** Does the same on several hosts at the same time. */
+/** Runs a task on several hosts concurrently. */
 final class Parallel {
   private Parallel() {}
 
-  /** What is done for each input. */
+  /** A task that returns a result for one input. */
   interface Task<I, O> {
     O apply(I input) throws ClusterException, InterruptedException;
   }
 
-  /** The same without a result. */
+  /** A task without a result. */
   interface Action<I> {
     void apply(I input) throws ClusterException, InterruptedException;
   }
 
   /**
-   * Waits for all tasks, also if some fail.
+   * Waits for all tasks, even if some fail.
    *
-   * @param failures receives each failure, in the order of the inputs
-   * @return the results of the others, in the same order
+   * @param failures receives each failure, in input order
+   * @return the successful results, in input order
    */
   static <I, O> List<O> collect(
       List<I> inputs, Task<I, O> task, Consumer<ClusterException> failures)

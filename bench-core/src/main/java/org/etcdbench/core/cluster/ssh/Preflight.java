@@ -51,7 +51,7 @@ record Preflight(
     }
   }
 
-  /** What was measured of one host. */
+  /** One host's measured disk and network latencies. */
   record Timings(
       Host host, double syncMs, double generatorRoundTripMs, Map<String, Double> roundTripMs) {}
 

@@ -12,13 +12,13 @@ import org.etcdbench.core.cluster.local.MemberArguments;
 import org.etcdbench.core.driver.Endpoint;
 
 /**
- * Starts the members of one cluster.
+ * Starts the members of one cluster on their hosts.
  *
- * @param directory of the cluster, below each connection's directory
+ * @param directory the cluster's directory, relative to each connection's directory
  * @param logs the local directory for the members' logs
- * @param args further arguments for every member
- * @param outlives whether members log to a file on their host, so that they can outlive us
- * @param bootstrapArgs further arguments for the start that creates the cluster
+ * @param args extra arguments for every member
+ * @param outlives whether members log to a file on their host, to outlive this process
+ * @param bootstrapArgs extra arguments for the initial start only
  */
 record RemoteLauncher(
     Deployment deployment,
@@ -28,9 +28,9 @@ record RemoteLauncher(
     boolean outlives,
     List<String> bootstrapArgs) {
   /**
-   * Where a member is.
+   * A member's position and host.
    *
-   * @param index among all members that the cluster ever had, from 0
+   * @param index zero-based, counting removed members too
    */
   record Place(int index, Host host) {
     String name() {
@@ -42,7 +42,7 @@ record RemoteLauncher(
     return new Endpoint(place.name(), URI.create(url(place, place.host().ports().client())));
   }
 
-  /** Below the directory of its host's connection. */
+  /** Returns the data directory, relative to the connection's directory on the host. */
   String dataDirectory(Place place) {
     return directory + "-" + place.name();
   }
@@ -60,7 +60,7 @@ record RemoteLauncher(
   }
 
   /**
-   * Starts one, and returns as soon as its process runs.
+   * Starts a member and returns as soon as its process runs.
    *
    * @param etcd a binary of the deployment
    * @param peerUrls of all members of the cluster, by name

@@ -13,7 +13,7 @@ import org.etcdbench.core.driver.Endpoint;
 
 /** An etcd process on a host. Its session lasts as long as the process, and carries its log. */
 final class RemoteMember implements OwnMember {
-  /** A leader hands over first, and waits for requests that are under way. */
+  /** Allows time to transfer leadership and finish requests in flight. */
   private static final Duration STOP = Duration.ofSeconds(30);
 
   private static final Duration KILL = Duration.ofSeconds(10);
@@ -50,7 +50,7 @@ final class RemoteMember implements OwnMember {
     return new RemoteMember(host, endpoint, session, Long.parseLong(pid.get()), logFile);
   }
 
-  /** Waits briefly until it listens, because gRPC waits 1 s after a refused connection. */
+  /** Waits briefly for the member to listen: gRPC backs off 1 s after a refused connection. */
   void awaitListening() throws InterruptedException {
     var unused = session.line(KILL);
   }
@@ -59,7 +59,7 @@ final class RemoteMember implements OwnMember {
     return host;
   }
 
-  /** Its process id on the host. */
+  /** Returns the member's process ID on its host. */
   long pid() {
     return pid;
   }
@@ -91,7 +91,7 @@ final class RemoteMember implements OwnMember {
     }
   }
 
-  /** Throws if it has ended while its cluster was starting. */
+  /** Reports a startup failure if the member has exited. */
   void requireRunning() throws NotReadyException {
     Optional<String> gone = gone();
     if (gone.isPresent()) {
@@ -128,7 +128,7 @@ final class RemoteMember implements OwnMember {
     }
   }
 
-  /** Shuts it down gracefully, and kills it if that takes too long. */
+  /** Stops the member gracefully, and kills it on timeout. */
   void stop() throws ClusterException, InterruptedException {
     if (gone().isEmpty()) {
       signal("stop", "TERM");

@@ -18,7 +18,7 @@ final class SshChanges extends OwnChanges<RemoteMember, RemoteLauncher.Place> {
   private final Set<RemoteLauncher.Place> used;
 
   /**
-   * Of members that run.
+   * Manages members that are already running.
    *
    * @param hosts all hosts, in the order in which they are used
    */

@@ -60,7 +60,7 @@ final class SshClient {
                 () ->
                     new ClusterException(
                         "ssh is not on the PATH; install the OpenSSH client (openssh-client)"));
-    // Ctrl-C must not reach ssh, or the members would be gone before the run has ended in order
+    // shield ssh from Ctrl-C, or the members would stop before the run shuts down cleanly
     List<String> program =
         onPath("setsid", environment).map(setsid -> List.of(setsid, ssh)).orElse(List.of(ssh));
     return new SshClient(program, config, environment);

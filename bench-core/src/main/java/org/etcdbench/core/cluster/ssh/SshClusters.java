@@ -38,12 +38,11 @@ public final class SshClusters implements ClusterProvider {
   private final HostDatabases databases = new HostDatabases();
 
   /**
-   * What connecting needs of this process.
+   * The environment and callbacks used to connect to hosts.
    *
-   * @param environment for ssh and for downloads
-   * @param progress receives a line for each slow step; may be called by several threads
-   * @param warnings receives what limits the results or could not be checked; may be called by
-   *     several threads
+   * @param environment the variables for ssh and downloads
+   * @param progress receives a line for each slow step; must be thread-safe
+   * @param warnings receives caveats and skipped checks; must be thread-safe
    */
   public record Context(
       Map<String, String> environment,

@@ -33,7 +33,7 @@ final class SshConnection {
   private static final Duration UPLOAD = Duration.ofMinutes(10);
   private static final long SLOWEST_BYTES_PER_SEC = 1_000_000;
 
-  /** What ssh exits with if it fails itself. */
+  /** The exit code for a failure of ssh itself. */
   static final int SSH_FAILED = 255;
 
   /** Every login shell, including csh and fish, reads these two commands alike. */
@@ -181,7 +181,7 @@ final class SshConnection {
     return run(purpose, call, Duration.ZERO);
   }
 
-  /** The same for a function that may take this much longer. */
+  /** Runs a script function with an extended timeout. */
   List<String> run(String purpose, List<String> call, Duration extra)
       throws HostException, InterruptedException {
     Path errors = errorFile();
@@ -246,7 +246,7 @@ final class SshConnection {
 
   /** Waits for the cleanup, and returns whether the host confirmed it. */
   boolean awaitRelease(Duration limit) throws InterruptedException {
-    // the process itself stays for as long as a member that outlives us holds its session
+    // do not wait for ssh to exit: a detached member keeps its session open
     return !leased || lease.line(limit).isPresent();
   }
 

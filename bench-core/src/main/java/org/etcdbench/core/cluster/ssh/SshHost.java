@@ -27,7 +27,7 @@ public record SshHost(
     @Nullable String zone) {
   static final int MAX_PORT = 65_535;
 
-  /** None starts with a hyphen or has a character that a shell or ssh's tokens would interpret. */
+  /** Excludes leading hyphens and characters that are special to a shell or to ssh. */
   private static final Pattern HOST =
       Pattern.compile(
           "[A-Za-z0-9_][A-Za-z0-9_.-]{0,252}|[0-9A-Fa-f.]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]{0,40}");
@@ -62,7 +62,7 @@ public record SshHost(
     }
   }
 
-  /** The same with this directory, unless it has its own. */
+  /** Returns a copy that uses this directory if the host specifies none. */
   public SshHost withDefaultDirectory(String otherwise) {
     return new SshHost(
         name,

@@ -7,7 +7,7 @@ import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the members on hosts are made of.
+ * The configuration of members that run on remote hosts.
  *
  * @param etcd the binary on this machine, which determines the version
  * @param chosenByPath whether the user named that file, so that no other build may replace it

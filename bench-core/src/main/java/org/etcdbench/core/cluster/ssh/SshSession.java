@@ -70,7 +70,7 @@ final class SshSession {
     }
   }
 
-  /** Writes to the script's input. If the process has ended, reading will tell. */
+  /** Writes to the script's input. A failure surfaces on the next read. */
   void send(String text) {
     try {
       OutputStream in = process.getOutputStream();
@@ -81,7 +81,7 @@ final class SshSession {
     }
   }
 
-  /** Writes a file to the script's input. If the process has ended, its exit code will tell. */
+  /** Writes a file to the script's input. A failure surfaces in the exit code. */
   void send(Path file) {
     try {
       Files.copy(file, process.getOutputStream());

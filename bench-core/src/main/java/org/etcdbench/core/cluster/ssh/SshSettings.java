@@ -23,12 +23,12 @@ public record SshSettings(
     hosts = List.copyOf(hosts);
   }
 
-  /** These hosts with the defaults. */
+  /** Uses the default SSH configuration, host rotation and ports. */
   public SshSettings(List<SshHost> hosts) {
     this(hosts, null, HostSetup.Order.ROTATE, false, MemberPorts.DEFAULT);
   }
 
-  /** The same with only the first hosts. */
+  /** Returns a copy limited to the first {@code count} hosts. */
   public SshSettings first(int count) {
     return new SshSettings(hosts.subList(0, count), config, order, allowOtherEtcd, ports);
   }

@@ -78,7 +78,7 @@ public final class StandingHosts implements StandingClusters.Elsewhere, AutoClos
             config == null ? null : config.toAbsolutePath().toString(),
             hosts.stream().map(host -> new Run(host.ssh().host(), host.ssh().runName())).toList()));
     if (outlives) {
-      // only now, so that members are never left without a lease and without the file
+      // detach only after writing the file, so that the lease or the file always tracks the members
       Parallel.each(hosts, host -> host.store(".", Map.of("keep", "")));
     }
     return started.members().stream()

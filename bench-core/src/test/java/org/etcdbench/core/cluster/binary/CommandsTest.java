@@ -85,7 +85,7 @@ class CommandsTest {
   }
 
   private static boolean ended(String pid) {
-    // a killed orphan is reaped by whoever adopts it, so a zombie has ended too
+    // a zombie counts as exited, because reaping is up to its adoptive parent
     return ProcessHandle.of(Long.parseLong(pid.strip()))
         .map(process -> process.onExit().isDone() || process.info().command().isEmpty())
         .orElse(true);

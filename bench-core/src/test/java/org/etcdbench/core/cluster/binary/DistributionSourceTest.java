@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The search through releases, with scripts that answer as apt and dpkg do. */
+/** Tests the search through Debian releases, with fake apt and dpkg scripts. */
 class DistributionSourceTest {
   private final List<String> progress = new ArrayList<>();
 
@@ -90,7 +90,7 @@ class DistributionSourceTest {
         .hasMessageContaining("apt-get update failed (exit 100): E: no network");
   }
 
-  /** Programs whose package is a file with a version in it, and whose madison is given. */
+  /** Installs fake apt tools. {@code madison} is the body of the apt-cache script. */
   static void apt(Path dir, String madison) throws Exception {
     Path bin = dir.resolve("bin");
     Scripts.script(bin.resolve("apt-cache"), madison);

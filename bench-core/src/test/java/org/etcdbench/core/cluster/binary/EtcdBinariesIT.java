@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Fetches real packages with the machine's own apt. */
 @SystemTest
 class EtcdBinariesIT {
-  /** Which the machine's own release has, whichever that is. */
+  /** Matches whichever etcd 3 version this machine's release provides. */
   private static final BinaryRequest NEAREST = new BinaryRequest(null, "3");
 
   @BeforeAll
@@ -71,7 +71,7 @@ class EtcdBinariesIT {
     }
   }
 
-  /** This machine's environment with no etcd on the PATH, which would come before the package. */
+  /** Returns an environment without etcd on the PATH, which would take precedence over apt. */
   private static Map<String, String> environment(Path dir) throws Exception {
     Path bin = dir.resolve("bin");
     for (String program : List.of("apt-get", "apt-cache", "dpkg-deb", "tar")) {

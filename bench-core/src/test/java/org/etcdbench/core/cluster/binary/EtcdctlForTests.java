@@ -10,8 +10,8 @@ import java.util.Map;
 import org.etcdbench.core.tier.Components;
 
 /**
- * etcd's own command line, against which our tables are held: from the PATH, or the distribution's
- * package {@code etcd-client}, unpacked beside the cached etcd binaries.
+ * Provides etcdctl as a reference for table output, from the PATH or by unpacking the {@code
+ * etcd-client} package into the cache.
  */
 public final class EtcdctlForTests {
   private static final String PACKAGE = "etcd-client";

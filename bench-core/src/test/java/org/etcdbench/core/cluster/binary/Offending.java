@@ -2,7 +2,7 @@ package org.etcdbench.core.cluster.binary;
 
 import org.etcdbench.core.cluster.ClusterException;
 
-/** Breaks a rule of the architecture, so that it can be seen to find that. */
+/** Deliberately violates an architecture rule, to prove that the rule detects violations. */
 public final class Offending {
   private Offending() {}
 

@@ -196,7 +196,7 @@ class ReleaseSourceTest {
     files.put(SUMS, sums.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A release file as upstream packs it, around a script. */
+  /** Builds an archive in upstream's layout that contains a fake etcd script. */
   private static byte[] release(Path dir, String version) throws Exception {
     Scripts.etcd(dir.resolve("etcd-v9.9.9-linux-amd64/etcd"), version);
     COMMANDS.run(

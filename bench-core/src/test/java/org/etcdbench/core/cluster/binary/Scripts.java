@@ -26,7 +26,7 @@ final class Scripts {
     return script(file, etcdBody(version));
   }
 
-  /** The commands of such an executable. */
+  /** Returns the body of the fake etcd script. */
   static String etcdBody(String version) {
     return "[ \"$1\" = --version ] && echo 'etcd Version: " + version + "' && echo 'Git SHA: 0'";
   }

@@ -10,7 +10,7 @@ import org.etcdbench.core.cluster.cpu.CpuQuotas.Place;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On files as cgroup v2 lays them out. {@code .ci/kernels} checks what the kernel does. */
+/** Uses a fake cgroup v2 directory tree. {@code .ci/kernels} tests a real kernel. */
 class CpuControllerTest {
   @TempDir private Path top;
 

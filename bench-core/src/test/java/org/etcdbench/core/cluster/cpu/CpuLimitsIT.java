@@ -23,7 +23,7 @@ import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** With the means that this machine has. */
+/** Tests whichever CPU limiting mechanism this machine supports. */
 class CpuLimitsIT {
   private static final CpuShare SHARE = new CpuShare.Cpus(0.2);
   private static final List<String> SLEEPS = List.of("sleep", "30");
@@ -135,7 +135,7 @@ class CpuLimitsIT {
     }
   }
 
-  /** Holds a process and says which, until it is killed. */
+  /** Starts a CPU-limited process, prints its ID, and waits to be killed. */
   public static void main(String[] args) throws Exception {
     CpuLimits limits = CpuLimits.prepare(SHARE, 7, Time.SYSTEM);
     Process member =

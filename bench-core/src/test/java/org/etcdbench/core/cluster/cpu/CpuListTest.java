@@ -12,7 +12,7 @@ import org.etcdbench.core.result.CpuTopology;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On files as the kernel lays them out. */
+/** Uses fake {@code /proc} and {@code /sys} trees. */
 class CpuListTest {
   @TempDir private Path root;
 

@@ -138,7 +138,7 @@ final class KernelChecks {
     }
   }
 
-  /** With CPUs for two members. */
+  /** Returns a provider with CPU shares for two members. */
   private static LocalClusters clusters(CpuShare share) throws Exception {
     Path work = Files.createTempDirectory("kernels");
     return LocalClusters.prepare(
@@ -148,7 +148,7 @@ final class KernelChecks {
         Time.SYSTEM);
   }
 
-  /** Waits until the commands that set a member's limits have become etcd. */
+  /** Waits until the member's wrapper commands have exec'd etcd, and returns its process ID. */
   private static long etcd(String member) throws InterruptedException {
     while (true) {
       Optional<ProcessHandle> found =

@@ -25,7 +25,7 @@ class ShareOfMachineTest {
     "1.5, 7, 0.15",
     "4, 7, 0.4",
     "8, 7, 0.85",
-    "16, 7, 1", // whole CPUs from 1 on
+    "16, 7, 1", // shares above 1 are rounded to whole CPUs
     "64, 7, 4",
     "64, 3, 4"
   })
@@ -47,7 +47,7 @@ class ShareOfMachineTest {
     "8, 4, 8, 3, 2",
     "8, 4, 8, 7,",
     "8, 8, 8, 5, 1",
-    "8, 8, 8, 7,", // one core cannot saturate seven
+    "8, 8, 8, 7,", // one generator core cannot saturate seven members
     "16, 8, 16, 7,",
     "9, 9, 9, 7, 1",
     "16, 16, 16, 7, 1",

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** Somebody else's members: real ones, which the tests hold and the product is only told of. */
+/** Starts real members and passes only their URLs to the product, as an existing cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExistingClustersIT {
   private static final Duration SOON = Duration.ofSeconds(5);
@@ -164,7 +164,7 @@ class ExistingClustersIT {
     }
     assertThat(raw.get("/etcd-bench/" + runId + "/1")).containsExactly("value");
 
-    // what was kept is foreign to the next who comes with this id
+    // a new provider with the same run ID treats the kept keys as foreign
     refuses(
         existing(urls(cluster)),
         "the prefix /etcd-bench/"
@@ -190,7 +190,7 @@ class ExistingClustersIT {
     fails(() -> clusters.open(3, "refused"), words);
   }
 
-  /** Fails with these words, and soon: nobody waits for a cluster that cannot be had. */
+  /** Asserts that the call fails promptly with a message containing these words. */
   private static void fails(ThrowingCallable call, String... words) {
     long startedNs = Time.SYSTEM.nanoTime();
     assertThatThrownBy(call)
@@ -214,7 +214,7 @@ class ExistingClustersIT {
     try (ServerSocket socket = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       URI silent = URI.create("http://127.0.0.1:" + socket.getLocalPort());
 
-      // it has 5 s each time, as a member of a busy machine may need them
+      // no time limit here: each attempt allows 5 s for a busy member
       assertThatThrownBy(existing(List.of(silent))::size)
           .hasMessageContainingAll(silent.toString(), "no response within the deadline");
     }
@@ -274,7 +274,7 @@ class ExistingClustersIT {
     }
   }
 
-  /** The last member goes on to know the leader for an election timeout. */
+  /** The surviving member keeps reporting the old leader for one election timeout. */
   private static void awaitNoLeader(Endpoint last) {
     long startedNs = Time.SYSTEM.nanoTime();
     try (RawEtcd member = new RawEtcd(last)) {
@@ -327,7 +327,7 @@ class ExistingClustersIT {
       ExistingSettings allowing =
           new ExistingSettings(named, runId, false, Set.of(Allowance.UNREACHABLE), 0, 0);
       refuses(existing(allowing), "is not healthy");
-      // without metrics nobody tells of it
+      // without metrics, peer connectivity is unknown
       refuses(
           new ExistingClusters(
               ExistingSettings.of(named, runId), Access.OPEN, MemberFacts.NONE, Time.SYSTEM),
@@ -340,7 +340,7 @@ class ExistingClustersIT {
     }
   }
 
-  /** The others notice that a member is gone when they next send to it. */
+  /** Peers notice a lost member only when they next send to it. */
   private static void awaitLost(List<Endpoint> endpoints, String victim) throws Exception {
     FactsFromMetrics facts = new FactsFromMetrics(Access.OPEN, Time.SYSTEM);
     long startedNs = Time.SYSTEM.nanoTime();
@@ -444,7 +444,7 @@ class ExistingClustersIT {
         urls(cluster), runId, false, Set.of(), 0, 0, VersionPrefix.parse(version));
   }
 
-  /** The worst that can happen to a chore: the member that is asked first connected, and stalls. */
+  /** The worst case for cleanup: the first member tried is connected but stalled. */
   @Test
   @SystemTest
   void removesItsKeysSoonThoughTheLeaderStandsStill(

@@ -60,7 +60,7 @@ class KeyCleanupTest {
     return new KeyCleanup(keys, lateWrites, silence, time, told::add);
   }
 
-  /** Goes on after this time, and applies what it still had. */
+  /** Simulates a member that stalls for this long and then applies its buffered writes. */
   private void silence(Duration duration, Duration untilItWrites) {
     silent = List.of("member m2 did not respond");
     time.after(

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What becomes of our keys in members that go on. */
+/** Tests the cleanup of benchmark keys in an existing cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SystemTest
 class LeftoverKeysIT {
@@ -103,12 +103,12 @@ class LeftoverKeysIT {
 
       resumed.get(10, TimeUnit.SECONDS);
       assertThat(raw.count()).isZero();
-      // they were there in between
+      // the revision shows that the keys were written before being deleted
       assertThat(raw.revision()).isGreaterThan(before + WRITES);
     }
   }
 
-  /** One that leads would lose what it was sent; the first one is asked by the test. */
+  /** Avoids the leader, which would drop buffered writes, and the member that the test queries. */
   private Endpoint follower() throws ClusterException {
     String leader = cluster.control().leadership().leader();
     return cluster.endpoints().stream()
@@ -126,16 +126,16 @@ class LeftoverKeysIT {
     }
   }
 
-  /** Of a request that nobody waits for. */
+  /** Ignores a request's outcome. */
   private static final class Unheeded implements Completion {
     @Override
     public void succeeded() {
-      // nobody waits for it
+      // the outcome is irrelevant
     }
 
     @Override
     public void failed(Outcome outcome, String message) {
-      // nobody waits for it
+      // the outcome is irrelevant
     }
   }
 
@@ -239,7 +239,7 @@ class LeftoverKeysIT {
               () -> theirs.control().prefill(250, i -> bytes("x" + i), i -> new byte[10_001]))
           .isExactlyInstanceOf(ClusterException.class)
           .hasMessageContainingAll("request is too large", "--max-request-bytes");
-      // more than even gRPC takes there
+      // this value also exceeds the member's gRPC message limit
       assertThatThrownBy(
               () -> theirs.control().prefill(250, i -> bytes("x" + i), i -> new byte[900_000]))
           .hasMessageContainingAll("larger than max", "--max-request-bytes");

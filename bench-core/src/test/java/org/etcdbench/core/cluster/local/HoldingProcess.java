@@ -12,7 +12,7 @@ import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.cluster.EtcdForTests;
 
-/** A Java process of its own that holds a cluster. */
+/** A separate JVM that owns a cluster. */
 final class HoldingProcess implements AutoCloseable {
   private final Process process;
 
@@ -42,12 +42,11 @@ final class HoldingProcess implements AutoCloseable {
     return this;
   }
 
-  /** All processes that it started, and those that these started. */
   Stream<ProcessHandle> descendants() {
     return process.descendants();
   }
 
-  /** Kills the process so that it can do nothing for its cluster any more. */
+  /** Kills the JVM without giving it a chance to clean up. */
   void kill() throws InterruptedException {
     process.destroyForcibly();
     assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();

@@ -6,8 +6,8 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.time.Time;
 
 /**
- * A process that tests kill: opens a cluster, says so on its standard output, and closes it at the
- * end of its standard input.
+ * A main class for tests to kill. Opens a cluster, prints "ready", and closes the cluster when
+ * standard input ends.
  */
 final class HoldsACluster {
   static final String READY = "ready";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What becomes of members and their data when the process that started them is no more. */
+/** Tests the cleanup of members and their data after the parent process exits. */
 @SystemTest
 class KilledParentIT {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What whoever runs a cluster does to it, done to real members on loopback. */
+/** Tests administrative operations on real local members. */
 @Timeout(120)
 @SystemTest
 class LocalChangesIT {
@@ -64,7 +64,7 @@ class LocalChangesIT {
       changes.defragment(other);
       assertThat(changes.snapshot(other)).isGreaterThan(10_000);
 
-      // members that were connected for less than five seconds are no majority that etcd trusts
+      // etcd's quorum check counts only members that have been connected for five seconds
       Time.SYSTEM.sleep(Duration.ofSeconds(6));
       changes.remove(leader);
       assertThat(changes.members()).extracting(Endpoint::member).hasSize(2).doesNotContain(leader);
@@ -122,7 +122,7 @@ class LocalChangesIT {
     }
   }
 
-  /** Records the slots, which only a machine with many cores could show. */
+  /** Records the CPU slots used, because real pinning would need many cores. */
   private record Slots(List<Integer> used) implements CpuLimits {
     @Override
     public MemberCpus memberCpus() {

@@ -11,7 +11,6 @@ import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Processes on this machine. */
 @SystemTest
 class LocalClustersContractIT extends ClusterProviderContract {
   @TempDir(factory = EtcdForTests.TempDirs.class)

@@ -225,9 +225,9 @@ class LocalClustersIT {
     return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
   }
 
-  /** Nothing runs, and the run's directory holds its lock alone. */
+  /** Asserts that no processes and no files other than locks remain. */
   private void requireNothingLeft() throws Exception {
-    // a guard that found its member ended is itself about to end
+    // a guard shell exits shortly after its member
     EtcdProcesses.awaitEnd(EtcdProcesses.all(workRoot));
     assertThat(EtcdProcesses.all(workRoot)).isEmpty();
     try (Stream<Path> files = Files.walk(workRoot)) {
@@ -369,7 +369,7 @@ class LocalClustersIT {
       Path etcd = Path.of("/proc", Long.toString(EtcdProcesses.member(workRoot, "m1").pid()));
 
       members.pause("m1");
-      // the signal is on its way when it has been sent
+      // signal delivery is asynchronous
       while (!Files.readString(etcd.resolve("status")).contains("T (stopped)")) {
         Thread.onSpinWait();
       }

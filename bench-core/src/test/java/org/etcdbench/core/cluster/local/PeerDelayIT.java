@@ -19,7 +19,7 @@ import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What members that are kept apart take longer for, against others that are side by side. */
+/** Compares request latency with and without a peer delay. */
 @SystemTest
 class PeerDelayIT {
   private static final double TEN_MS = 10e6;
@@ -31,7 +31,7 @@ class PeerDelayIT {
 
   @Test
   void delaysEveryRequestThatNeedsAMajority() throws Exception {
-    // the relay releases data early by as much as its timers are usually late, at most by half
+    // the relay compensates for timer lateness by up to half the delay
     long leastNs = (long) TEN_MS / 2;
     PeerDelay delay = new PeerDelay(Duration.ofMillis(10), Duration.ZERO);
     LocalSettings settings =
@@ -81,9 +81,7 @@ class PeerDelayIT {
         .orElseThrow();
   }
 
-  /**
-   * By how much the other's median is longer; they take turns, so that both have the same times.
-   */
+  /** Returns the difference in median latency. Requests alternate, so both see the same noise. */
   private static double addedNs(RawEtcd one, RawEtcd other, Consumer<RawEtcd> request) {
     long[] ofOne = new long[REQUESTS];
     long[] ofOther = new long[REQUESTS];

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clusters that outlive whoever starts them, until they are told to end. */
+/** Tests clusters that keep running until explicitly stopped. */
 @SystemTest
 class StandingClustersIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
@@ -154,7 +154,7 @@ class StandingClustersIT {
     }
   }
 
-  /** Older files say when a member started, by a clock that may have been set since. */
+  /** Older state files record start times, which a clock change can invalidate. */
   @Test
   void endsMembersOfAFileThatSaysTheyStartedAtAnotherTime() throws Exception {
     StandingCluster up = clusters().up("mine", 1, settings(), Life.OUTLIVES_US);

@@ -10,7 +10,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A URL that leads to a member: the bytes of each connection go to the one that is its turn. */
+/** A round-robin TCP load balancer in front of members. */
 final class Balancer implements AutoCloseable {
   private final ServerSocket server;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
@@ -27,7 +27,7 @@ final class Balancer implements AutoCloseable {
     return started;
   }
 
-  /** Where connections go from now on, in turn. */
+  /** Sets the backends for new connections. */
   void leadTo(List<URI> targets) {
     members = List.copyOf(targets);
   }
@@ -58,7 +58,7 @@ final class Balancer implements AutoCloseable {
         thread(() -> copy(member, client));
       }
     } catch (IOException e) {
-      // closed
+      // the balancer was closed
     }
   }
 
@@ -67,7 +67,7 @@ final class Balancer implements AutoCloseable {
         OutputStream out = to.getOutputStream()) {
       in.transferTo(out);
     } catch (IOException e) {
-      // one side is gone, and so is the other now
+      // one side disconnected, which closes the other
     }
   }
 

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Listens where a member says that it does, lets clients speak HTTP/2, and keeps what they say. */
+/** A minimal HTTP/2 server that records all bytes sent to an advertised URL. */
 final class Eavesdropper implements AutoCloseable {
   /** An HTTP/2 frame of type SETTINGS that sets nothing; clients wait for it. */
   private static final byte[] SETTINGS = {0, 0, 0, 4, 0, 0, 0, 0, 0};
@@ -45,7 +45,7 @@ final class Eavesdropper implements AutoCloseable {
         thread(() -> hear(socket));
       }
     } catch (IOException e) {
-      // closed
+      // the server was closed
     }
   }
 
@@ -54,7 +54,7 @@ final class Eavesdropper implements AutoCloseable {
     try (InputStream in = socket.getInputStream()) {
       socket.getOutputStream().write(SETTINGS);
       for (int read = in.read(buffer); read > 0; read = in.read(buffer)) {
-        // of a stream that is safe for use by several threads
+        // ByteArrayOutputStream is thread-safe
         heard.write(buffer, 0, read);
       }
     } catch (IOException e) {

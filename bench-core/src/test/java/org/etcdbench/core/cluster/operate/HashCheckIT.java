@@ -40,13 +40,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** In which order real members are asked for their hashes, and at which revision. */
+/** Tests the order and revision of hash requests to real members. */
 @Timeout(180)
 class HashCheckIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path workRoot;
 
-  /** What is told of each call for a hash, by the member's name. */
+  /** Observes the start and end of each hash request. */
   private interface Told {
     void begins(String member);
 
@@ -132,11 +132,11 @@ class HashCheckIT {
       assertThat(still.revision()).isEqualTo(compacted);
       assertThat(still.verdict()).isEqualTo(DataHashes.Verdict.EQUAL);
       boolean refuses = version.equals("3.4");
-      // nobody has come further, so what remains to ask for is the latest
+      // no member has advanced, so the retry must request the latest revision
       assertThat(asked).hasSize(refuses ? 6 : 3);
 
       asked.clear();
-      // somebody writes while they are asked
+      // a client writes during the hash requests
       DataHashes later = check(cluster, noted(asked, 3, () -> writeOnce(cluster, raw, compacted)));
       assertThat(later.verdict()).isEqualTo(DataHashes.Verdict.EQUAL);
       assertThat(later.revision()).isEqualTo(refuses ? compacted + 1 : compacted);
@@ -144,7 +144,7 @@ class HashCheckIT {
     }
   }
 
-  /** A revision behind which there is nothing, and before it no history. */
+  /** Compacts up to the latest revision and returns it. */
   private static long compactedAtTheHead(Cluster cluster, RawEtcd raw) throws Exception {
     raw.put("key", "value");
     long revision = raw.revision();
@@ -184,7 +184,7 @@ class HashCheckIT {
     }
   }
 
-  /** Notes who is asked, and does something when so many calls have begun. */
+  /** Records the members queried, and runs an action after the given number of calls. */
   private static Told noted(List<String> asked, int calls, Runnable meanwhile) {
     return new Told() {
       @Override
@@ -197,7 +197,7 @@ class HashCheckIT {
 
       @Override
       public void ended(String member) {
-        // of no interest, and no place to wait
+        // only call starts matter, and this callback must not block
       }
     };
   }
@@ -211,7 +211,7 @@ class HashCheckIT {
     }
   }
 
-  /** A channel that tells when calls for hashes begin and end. */
+  /** A channel that reports the start and end of each hash request. */
   private static final class Watched extends ManagedChannel {
     private final ManagedChannel channel;
     private final Channel watched;

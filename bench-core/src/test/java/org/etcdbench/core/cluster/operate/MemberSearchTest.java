@@ -17,7 +17,7 @@ class MemberSearchTest {
     return new MemberEntry("id-" + name, name, List.of(), List.of(clientUrls), false);
   }
 
-  /** Where m1 answers at the only URL that the user named. */
+  /** Creates a search in which m1 responds at the only user-supplied URL. */
   private static MemberSearch search(boolean plainToo, MemberEntry... listed) {
     return new MemberSearch(List.of(listed), List.of(NAMED), Map.of(NAMED, "id-m1"), plainToo);
   }

@@ -36,18 +36,18 @@ import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** Real members, asked and told what an operator asks and tells them. */
+/** Tests administrative requests against real members. */
 class OperatorIT {
   private static final DefragListener NOBODY =
       new DefragListener() {
         @Override
         public void begins(String endpoint, boolean leader, long sizeBytes) {
-          // the report says it too
+          // the test checks only the final report
         }
 
         @Override
         public void ended(DefragStep step) {
-          // the report says it too
+          // the test checks only the final report
         }
       };
 
@@ -100,7 +100,7 @@ class OperatorIT {
       assertThat(hashes.members()).extracting(MemberHash::compactRevision).containsOnlyNulls();
       long compacted = raw.revision();
       raw.compact(compacted);
-      // of the compacted revision itself, some versions keep the hash that it had before
+      // advance the revision, because some versions cache the hash of the compacted one
       raw.put("key", "another");
       requireApplied(cluster, compacted + 1);
       assertThat(operator.hashes().members())
@@ -109,7 +109,7 @@ class OperatorIT {
     }
   }
 
-  /** It serves no reads through the leader, which is no reason to leave the others as they are. */
+  /** A learner rejects linearizable reads, which must not block maintenance of the voters. */
   @ParameterizedTest
   @EachEtcdVersion
   void isNotHinderedByALearner(String version) throws Exception {
@@ -138,7 +138,7 @@ class OperatorIT {
     }
   }
 
-  /** A follower may apply a moment later what is known to be written. */
+  /** A follower may apply an acknowledged write slightly later. */
   private static void requireApplied(Cluster cluster, long revision) throws Exception {
     for (Endpoint endpoint : cluster.endpoints()) {
       try (RawEtcd member = new RawEtcd(endpoint)) {
@@ -267,7 +267,7 @@ class OperatorIT {
           .noneMatch(MemberHealth::healthy)
           .allMatch(health -> health.error().contains("active alarm NOSPACE on member "));
       assertThat(operator.statuses()).allMatch(status -> !status.errors().isEmpty());
-      // a full database is what to defragment for, so an alarm does not stand against it
+      // defragmentation is the cure for NOSPACE, so the alarm must not block it
       assertThat(operator.defragment(NOBODY).complete()).isTrue();
 
       assertThat(operator.disarm()).isNotEmpty().allMatch(alarm -> alarm.kind().equals("NOSPACE"));
@@ -350,7 +350,7 @@ class OperatorIT {
     assertThat(step.error()).isEmpty();
   }
 
-  /** The members' names in the order in which they say that they began. */
+  /** Returns the member names, ordered by the defragmentation start times in their logs. */
   private static List<String> defragmentedByTheirLogs(Path logs) throws Exception {
     Pattern began = Pattern.compile("\"ts\":\"([^\"]+)\".*\"msg\":\"defragmenting\"");
     record Begin(String at, String member) {}

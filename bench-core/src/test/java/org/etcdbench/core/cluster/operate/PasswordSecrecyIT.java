@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A password goes to the members that the user named, and to no address that these tell. */
+/** Verifies that the password goes only to user-supplied endpoints, not to advertised URLs. */
 @SystemTest
 class PasswordSecrecyIT {
   private static final String PASSWORD = "of bench, and nobody else's";
@@ -39,7 +39,7 @@ class PasswordSecrecyIT {
   private Cluster cluster;
   private Access access;
 
-  /** Real members with TLS and users, all of which advertise where somebody else listens. */
+  /** Starts members with TLS and authentication that advertise the eavesdropper's URL. */
   @BeforeEach
   void openCluster() throws Exception {
     eavesdropper = Eavesdropper.start();
@@ -102,7 +102,7 @@ class PasswordSecrecyIT {
     assertThat(eavesdropper.heard()).isEmpty();
   }
 
-  /** That what is sent can be heard; and whom nobody answers is not waited for long. */
+  /** Also the positive control, which shows that the eavesdropper can capture a password. */
   @Test
   void sendsThePasswordToWhomTheUserNamedAndGivesUpAfterFiveSeconds() {
     long startedNs = Time.SYSTEM.nanoTime();

@@ -37,12 +37,12 @@ class SharedUrlIT {
       new DefragListener() {
         @Override
         public void begins(String endpoint, boolean leader, long sizeBytes) {
-          // the report says it too
+          // the test checks only the final report
         }
 
         @Override
         public void ended(DefragStep step) {
-          // the report says it too
+          // the test checks only the final report
         }
       };
 
@@ -89,7 +89,7 @@ class SharedUrlIT {
     return Operator.open(List.of(urls), Access.OPEN, Time.SYSTEM);
   }
 
-  /** To all members of the list, found through the URL that all share. */
+  /** Connects to all members, discovered through the shared URL. */
   private Operator openAll() throws Exception {
     try (Operator one = open(shared.url())) {
       MemberAddresses all = one.allMembers();
@@ -117,7 +117,7 @@ class SharedUrlIT {
 
   @Test
   void saysWhichMemberIsDownThoughAnotherAnswersAtItsUrl() throws Exception {
-    // no leader, so that the others go on, and not the one that the shared URL leads to
+    // kill a follower, to avoid an election, but not the one behind the shared URL
     String victim = cluster.control().leadership().leader().equals("m3") ? "m2" : "m3";
     int at = victim.equals("m3") ? 2 : 1;
     EtcdProcesses.kill(List.of(EtcdProcesses.member(workRoot, victim)));
@@ -157,7 +157,7 @@ class SharedUrlIT {
     }
   }
 
-  /** As where a user names a balancer by two names, or as often as there are members. */
+  /** Simulates a user who lists the same load balancer more than once. */
   @Test
   void countsAMemberOnceThatTwoUrlsLeadTo() throws Exception {
     String error =

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Members of releases that tell their status to users only. None of these can be had here, so
- * servers answer as they do.
+ * Tests etcd releases that require authentication for status requests. No such binary is available
+ * to the tests, so fake servers mimic them.
  */
 class StatusForUsersTest {
   private static final Metadata.Key<String> TOKEN =

@@ -20,7 +20,7 @@ class DelayLineTest {
     line.add(what, what.length(), time.nanoTime());
   }
 
-  /** What is let go now. */
+  /** Removes and returns the chunks that are due. */
   private List<String> taken() {
     List<String> taken = new ArrayList<>();
     long nowNs = time.nanoTime();

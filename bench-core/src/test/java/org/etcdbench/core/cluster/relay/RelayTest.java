@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Real connections on loopback; on a busy machine all of them may take longer. */
+/** Uses real loopback connections, so delays may be longer on a busy machine. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class RelayTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -91,7 +91,7 @@ class RelayTest {
   void delaysTheEndLikeData() throws Exception {
     try (Socket caller = new Socket(LOOPBACK, port);
         Socket reading = member.accept()) {
-      // until then both are not joined, and an end is passed on at once
+      // pass a byte first, because a close is not delayed until the channels are bridged
       caller.getOutputStream().write(1);
       assertThat(reading.getInputStream().read()).isEqualTo(1);
       long startNs = Time.SYSTEM.nanoTime();
@@ -128,7 +128,7 @@ class RelayTest {
                 }
               });
 
-      // so much would fit into no buffer on the way
+      // the writer blocks, because the data exceeds all buffers along the path
       assertThat(endless).failsWithin(Duration.ofSeconds(1));
       long read = 0;
       byte[] some = new byte[1 << 20];
@@ -184,7 +184,7 @@ class RelayTest {
         .isInstanceOf(IOException.class)
         .hasMessageStartingWith("port " + member.getLocalPort() + ": ");
 
-    // the other one is free again
+    // the other route's port has been released
     new ServerSocket(free, 1, LOOPBACK).close();
   }
 
