@@ -54,7 +54,7 @@
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <!-- as the launcher sets it: without a UTF-8 locale, Java cannot open non-ASCII file names -->
     <tests.locale>C.UTF-8</tests.locale>
-    <!-- short lives: what the second compiler costs never comes back -->
+    <!-- test JVMs are too short-lived to benefit from the optimizing compiler -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
     <!-- the user's settings for Java and etcdctl would change what a test starts or connects to -->
     <tests.hiddenVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,ETCD_BENCH_JAVA_OPTS,ETCD_BENCH_PASSWORD,ETCDCTL_ENDPOINTS,ETCDCTL_CACERT,ETCDCTL_CERT,ETCDCTL_KEY,ETCDCTL_USER,ETCDCTL_PASSWORD,ETCDCTL_INSECURE_TRANSPORT,ETCDCTL_INSECURE_SKIP_TLS_VERIFY</tests.hiddenVariables>
@@ -144,7 +144,7 @@
         <artifactId>bench-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- what our dependencies disagree on -->
+      <!-- resolves version conflicts between dependencies -->
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
@@ -337,7 +337,7 @@
           <version>3.14.1</version>
           <configuration>
             <showWarnings>true</showWarnings>
-            <!-- a package of tests shares its name with one of the jar: two such classes would be duplicates -->
+            <!-- main and test code share packages, so generated package-info classes would be duplicates -->
             <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
             <parameters>true</parameters>
           </configuration>
@@ -544,7 +544,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs>
-                <!-- processing and classfile speak of other people's annotations, not of our code -->
+                <!-- the processing and classfile warnings concern third-party annotations -->
                 <arg>-Xlint:all,-processing,-classfile,-serial</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
@@ -568,7 +568,7 @@
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
-                  <!-- fields that JUnit fills are null to NullAway -->
+                  <!-- NullAway would report fields that JUnit injects as uninitialized -->
                   <compilerArgs combine.self="override">
                     <arg>-Xlint:all,-processing,-classfile,-serial</arg>
                     <arg>-Werror</arg>
@@ -683,7 +683,7 @@
       </build>
     </profile>
     <profile>
-      <!-- what Maven Central asks for beside the jars -->
+      <!-- adds the sources, Javadoc and signatures that Maven Central requires -->
       <id>release</id>
       <properties>
         <packages.skip>false</packages.skip>

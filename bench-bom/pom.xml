@@ -59,7 +59,7 @@
         <artifactId>flatten-maven-plugin</artifactId>
         <version>1.8.0</version>
         <executions>
-          <!-- without the parent, whose versions of JUnit and Jackson are nobody else's matter -->
+          <!-- omit the parent, so that its JUnit and Jackson versions are not imposed on users -->
           <execution>
             <id>alone</id>
             <phase>process-resources</phase>

@@ -112,7 +112,7 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
       <version>${prometheus.version}</version>
-      <!-- text is enough, and this is another protobuf -->
+      <!-- the text format is sufficient, and this would add a second copy of protobuf -->
       <exclusions>
         <exclusion>
           <groupId>io.prometheus</groupId>
@@ -126,7 +126,7 @@
       <version>7.5.2</version>
       <scope>test</scope>
     </dependency>
-    <!-- for its axe.min.js alone, which finds what people with disabilities cannot use -->
+    <!-- needed only for axe.min.js, which checks accessibility -->
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>

@@ -39,7 +39,7 @@
       <classifier>linux-aarch_64</classifier>
       <scope>runtime</scope>
     </dependency>
-    <!-- not used here: released programs have them from us -->
+    <!-- unused here, but programs built against the release may rely on it transitively -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
@@ -72,7 +72,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- what jetcd brings, named again: managed versions do not reach those who depend on us, these do -->
+    <!-- repeats jetcd's dependencies, because managed versions do not apply to downstream projects -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-api</artifactId>

@@ -1,5 +1,4 @@
-# For the scripts beside it: builds the benchmarks when they are older than their sources, and says
-# which Java runs them.
+# Sourced by the benchmark scripts: selects the Java runtime, and rebuilds outdated benchmarks.
 home=$(cd -- "$(dirname -- "$0")/.." && pwd)
 jar=$home/bench-jmh/target/bench-jmh.jar
 

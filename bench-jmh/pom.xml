@@ -88,7 +88,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- the last module's last step, so that a build ends with what its tests took -->
+            <!-- runs last in the last module, so that the build ends with the test durations -->
             <id>slowest-tests</id>
             <phase>verify</phase>
             <goals>

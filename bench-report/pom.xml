@@ -46,7 +46,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- what our own rank statistics are held to -->
+    <!-- the reference implementation for testing the rank statistics -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-statistics-inference</artifactId>
@@ -61,14 +61,14 @@
         <artifactId>jte-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- the jar holds classes only, in the package of what they show -->
+            <!-- precompile the templates, so that the jar contains only classes -->
             <phase>process-classes</phase>
             <goals>
               <goal>precompile</goal>
             </goals>
             <configuration>
               <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
-              <!-- one of its own: the plugin empties the directory of the package -->
+              <!-- a separate directory, because the plugin empties the target package -->
               <targetDirectory>${project.build.directory}/jte-classes</targetDirectory>
               <contentType>Html</contentType>
               <packageName>org.etcdbench.report.internal.write</packageName>

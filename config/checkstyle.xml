@@ -1,10 +1,10 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- A short list: what the formatter, the compiler and ArchUnit cannot see. -->
+<!-- Only the rules that the formatter, the compiler and ArchUnit cannot check. -->
 <module name="Checker">
   <property name="severity" value="error"/>
   <module name="JavadocPackage"/>
-  <!-- tests share the packages of what they test -->
+  <!-- tests share packages with the code under test -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="JavadocPackage|MissingJavadocType"/>
     <property name="files" value="src[\\/]test[\\/]"/>

@@ -187,7 +187,7 @@ member() {
   fi
   pid=$!
   echo "$pid"
-  # it creates its WAL after it has opened its ports
+  # etcd creates its WAL after opening its ports
   tries=100
   while [ ! -d "$data/member/wal" ] && [ $((tries -= 1)) -gt 0 ] && kill -0 "$pid" 2>/dev/null; do pause; done
   echo listening
@@ -210,7 +210,7 @@ signal() {
   ! is_member "$2" "$run" || kill -s "$1" "$2"
 }
 
-# members_in DIRECTORY: prints their process ids
+# members_in DIRECTORY: prints the process IDs of the members with data in the directory
 members_in() {
   for process in $(etcd_processes); do
     ! is_member "$process" "$1" || echo "$process"
@@ -219,7 +219,7 @@ members_in() {
 
 # remove DIRECTORY: kills the members with data in it, and deletes it
 remove() {
-  # no member starts after this
+  # without the lease file, no new member can start
   rm -f "${1:?}/lease"
   tries=250
   while pids=$(members_in "$1") && [ -n "$pids" ] && [ $((tries -= 1)) -gt 0 ]; do
@@ -230,7 +230,7 @@ remove() {
   rm -rf "$1"
 }
 
-# discard DIRECTORY: the same for a directory of the run
+# discard DIRECTORY: like remove, with a path relative to the run's directory
 discard() {
   remove "$run/${1:?}"
 }
