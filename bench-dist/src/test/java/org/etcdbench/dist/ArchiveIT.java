@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The archive, unpacked and used where there is no checkout. */
+/** Tests the unpacked release archive outside a checkout. */
 @Timeout(300)
 @SystemTest
 class ArchiveIT {
   @TempDir private static Path directory;
 
   private static String sh(String script) throws Exception {
-    // a shell makes the name, as this Java may have no locale for it
+    // let the shell create the name, since this JVM may lack a UTF-8 locale
     ProcessBuilder builder =
         new ProcessBuilder(
                 "bash",
@@ -104,7 +104,7 @@ class ArchiveIT {
         .contains("\\-\\-prometheus", ".SH EXAMPLES");
   }
 
-  /** One that only jetcd names would reach users of the library in jetcd's version. */
+  /** Otherwise, library users would get the older versions that jetcd declares. */
   @Test
   void coreNamesEachJarOfNettyAndGrpcItself() throws Exception {
     String pom = Files.readString(Path.of("../bench-core/pom.xml"));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import org.etcdbench.core.tier.Components;
 
-/** A real Slurm of four nodes, w1 to w4, which listen on loopback alone. */
+/** A real Slurm cluster of four nodes, w1 to w4, on loopback. */
 final class Slurm implements AutoCloseable {
   private static final int NODES = 4;
 
@@ -26,7 +26,7 @@ final class Slurm implements AutoCloseable {
     this.directory = directory;
     String host =
         Files.readString(Path.of("/proc/sys/kernel/hostname")).strip().replaceFirst("\\..*", "");
-    // below those that the system gives to clients
+    // stay below the ephemeral port range
     long port = 20_000 + ProcessHandle.current().pid() % 1000 * (NODES + 1);
     Files.writeString(
         directory.resolve("slurm.conf"),
@@ -65,7 +65,7 @@ final class Slurm implements AutoCloseable {
     }
   }
 
-  /** Starts a program of Slurm's, which prints to {@link #log}. */
+  /** Starts a Slurm program, with its output in {@link #log}. */
   Process start(String... command) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(command)

@@ -5,7 +5,7 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** What a request asks for. */
+/** The kind of request to benchmark. */
 public enum Asked {
   /** Writes a key. */
   PUT(Operation.PUT, null),
@@ -13,7 +13,7 @@ public enum Asked {
   TXN(Operation.TXN, null),
   /** Reads a key, confirmed by the leader. */
   LINEARIZABLE(Operation.RANGE, Consistency.LINEARIZABLE),
-  /** Reads a key as the member has it. */
+  /** Reads a key from the member's local state. */
   SERIALIZABLE(Operation.RANGE, Consistency.SERIALIZABLE);
 
   private final Operation operation;
@@ -24,12 +24,11 @@ public enum Asked {
     this.consistency = consistency;
   }
 
-  /** The operation. */
   public Operation operation() {
     return operation;
   }
 
-  /** Of a range; null for others. */
+  /** The read consistency; null for writes. */
   public @Nullable Consistency consistency() {
     return consistency;
   }

@@ -13,9 +13,8 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * CPU time of the whole process per operation, all its threads included: {@code -prof
- * org.etcdbench.jmh.CpuProfiler}. Where the operating system counts in ticks of 10 ms, a window of
- * 1 s has it to 1 %.
+ * Reports the process's CPU time per operation, across all threads: {@code -prof
+ * org.etcdbench.jmh.CpuProfiler}. With 10 ms clock ticks, a 1 s iteration is accurate to 1%.
  */
 public final class CpuProfiler implements InternalProfiler {
   private final OperatingSystemMXBean system =

@@ -32,8 +32,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What each driver costs per request against one local member: bytes by the {@code gc} profiler,
- * CPU by {@link CpuProfiler}. The time per request is mostly the member's.
+ * Measures each driver's cost per request against one local member: allocation with the {@code gc}
+ * profiler, and CPU time with {@link CpuProfiler}. The member dominates the elapsed time.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -46,15 +46,12 @@ public class DriverBenchmark {
   private static final int KEY_SPACE = 10_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** Which driver. */
   @Param({"LEAN", "JETCD", "LOOPBACK"})
   public DriverKind driver = DriverKind.LOOPBACK;
 
-  /** What is asked. */
   @Param({"PUT", "LINEARIZABLE"})
   public Asked asked = Asked.PUT;
 
-  /** Connections and clients. */
   @Param({"C100_100"})
   public LoadParam load = LoadParam.C100_100;
 
@@ -64,7 +61,7 @@ public class DriverBenchmark {
   private List<Connection> connections = List.of();
   private @Nullable Slots slots;
 
-  /** Starts a member with all keys in it, and connects. */
+  /** Starts a member, prefills the keys and connects. */
   @Setup
   public void open() throws Exception {
     clusters = Members.prepare("", Path.of(System.getProperty("java.io.tmpdir")));
@@ -85,7 +82,7 @@ public class DriverBenchmark {
     slots = new Slots(workload, connections, load.load().clients());
   }
 
-  /** A number of requests, equally shared by the clients. */
+  /** Sends a batch of requests, split evenly among the clients. */
   @Benchmark
   @OperationsPerInvocation(REQUESTS)
   public void closedSlots() throws InterruptedException {
@@ -95,7 +92,6 @@ public class DriverBenchmark {
     slots.send(REQUESTS);
   }
 
-  /** Ends the member. */
   @TearDown
   public void close() throws ClusterException {
     connections.forEach(Connection::close);

@@ -13,7 +13,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
-/** Runs iterations of the engine on connections that stay open; for one thread. */
+/** Runs load generator iterations on open connections. Not thread-safe. */
 public final class EngineAccess {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
@@ -22,10 +22,10 @@ public final class EngineAccess {
   private final List<Connection> connections;
 
   /**
-   * The engine for this scenario.
+   * Prepares the load.
    *
-   * @param scenario what to send; its own lengths are not used
-   * @param connections open and ready; as many as the scenario's load asks for
+   * @param scenario the requests to send; its iteration lengths are ignored
+   * @param connections as many ready connections as the load requires
    */
   public EngineAccess(Scenario scenario, List<Connection> connections) {
     this.scenario = scenario;
@@ -33,12 +33,7 @@ public final class EngineAccess {
     this.connections = List.copyOf(connections);
   }
 
-  /**
-   * Runs one iteration of the scenario's load.
-   *
-   * @param requests how many it measures
-   * @return how many of them succeeded
-   */
+  /** Runs one iteration of {@code requests} requests and returns the number completed. */
   public long iterate(long requests) {
     return iterate(new IterationLength.Requests(requests)).recording().outcomes().stream()
         .mapToLong(OutcomeResult::count)

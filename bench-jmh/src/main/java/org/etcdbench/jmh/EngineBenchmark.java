@@ -27,9 +27,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What the engine costs per request: the closed loop with filling, windows, stamps and recording,
- * on the loopback driver. An invocation is an iteration of many requests, since its beginning and
- * its end take up to 40 ms: time and bytes of those are in the figures, below 3 % of them.
+ * Measures the closed loop's cost per request on the loopback driver, including request generation,
+ * timestamps and recording. Each invocation sends many requests, so that its overhead of up to 40
+ * ms stays below 3% of the time and allocation.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -41,11 +41,9 @@ public class EngineBenchmark {
   private static final int REQUESTS = 5_000_000;
   private static final int KEY_SPACE = 10_000;
 
-  /** What is asked. */
   @Param({"PUT", "LINEARIZABLE"})
   public Asked asked = Asked.PUT;
 
-  /** Connections and clients. */
   @Param({"C1_1", "C100_100"})
   public LoadParam load = LoadParam.C1_1;
 
@@ -58,7 +56,6 @@ public class EngineBenchmark {
     return Scenarios.of(asked, load.load(), KEY_SPACE);
   }
 
-  /** Opens the connections. */
   @Setup
   public void open() {
     Endpoint nowhere = new Endpoint("m1", URI.create("http://localhost:1"));
@@ -67,14 +64,12 @@ public class EngineBenchmark {
     engine = new EngineAccess(scenario(), connections);
   }
 
-  /** One iteration of the engine. */
   @Benchmark
   @OperationsPerInvocation(REQUESTS)
   public long closedLoop() {
     return engine.iterate(REQUESTS);
   }
 
-  /** Closes the connections. */
   @TearDown
   public void close() {
     connections.forEach(Connection::close);

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How a generator is started: as the launcher starts it. */
+/** Builds JVM command lines with the launcher's options. */
 public final class Jvm {
-  /** From here on, native libraries and direct memory must be allowed by name. */
+  /** The first Java version that needs flags for native and unsafe memory access. */
   private static final int ASKS_FOR_NATIVE_ACCESS = 24;
 
   private Jvm() {}
 
-  /** The command that runs a class of this class path in a Java process of its own. */
+  /** Returns a command that runs a main class in a new JVM with the current class path. */
   public static List<String> command(Class<?> main, String... args) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -2,7 +2,7 @@ package org.etcdbench.jmh;
 
 import org.etcdbench.core.scenario.ClosedLoad;
 
-/** The loads that are benchmarked, in JMH's form of a parameter. */
+/** The benchmarked loads, as a JMH parameter. */
 public enum LoadParam {
   /** One connection, one client. */
   C1_1(1, 1),
@@ -19,7 +19,6 @@ public enum LoadParam {
     this.clients = clients;
   }
 
-  /** The load. */
   public ClosedLoad load() {
     return new ClosedLoad(conns, clients);
   }

@@ -19,30 +19,30 @@ import org.etcdbench.core.workload.Workload;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Real members on loopback, and data in them. */
+/** Starts and prefills real members on loopback. */
 public final class Members {
   private static final Logger log = LoggerFactory.getLogger(Members.class);
 
   private Members() {}
 
   /**
-   * Finds an etcd binary, as {@code etcd-bench} does, and prepares for local clusters.
+   * Finds an etcd binary, as {@code etcd-bench} does, and returns a local cluster provider.
    *
-   * @param version of etcd: a full one or its beginning; empty for any
-   * @param work under which data is kept while members run
+   * @param version a full etcd version or a prefix; empty for any
+   * @param work the parent directory of the members' data
    */
   public static LocalClusters prepare(String version, Path work)
       throws EtcdNotFoundException, ClusterException, InterruptedException {
     return prepare(version, work, false);
   }
 
-  /** The same, if asked over TLS, without client certificates: h2load can show none. */
+  /** Returns a provider with optional TLS, without client certificates, which h2load lacks. */
   public static LocalClusters prepare(String version, Path work, boolean tls)
       throws EtcdNotFoundException, ClusterException, InterruptedException {
     return LocalClusters.prepare(settings(version, work, tls), Time.SYSTEM);
   }
 
-  /** The same with the CPU limits that a plan asks for. */
+  /** Returns a provider with the plan's etcd version and CPU limits. */
   public static LocalClusters prepare(Plan plan, Path work)
       throws EtcdNotFoundException, ClusterException, InterruptedException {
     return LocalClusters.prepare(
@@ -66,7 +66,7 @@ public final class Members {
         tls ? new LocalSecurity(true, false, work.resolve("tls")) : null);
   }
 
-  /** Writes the pairs 0 to count − 1 of a workload. */
+  /** Writes the first {@code count} key-value pairs of a workload. */
   public static void prefill(Cluster cluster, Workload workload, long count)
       throws ClusterException {
     cluster

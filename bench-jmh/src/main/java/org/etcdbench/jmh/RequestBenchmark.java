@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** What it costs to make a request and to record its end, apart from everything else. */
+/** Measures request generation and latency recording in isolation. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Fork(2)
@@ -29,7 +29,7 @@ import org.openjdk.jmh.infra.Blackhole;
 public class RequestBenchmark {
   private static final int KEY_SPACE = 10_000;
 
-  /** About as many as a second has, so that seconds change as often as in a run. */
+  /** Advances the simulated clock so that seconds roll over about as often as in a real run. */
   private static final long NS_PER_REQUEST = 1_000;
 
   private static final long START_DELAY_NS = 200;
@@ -46,28 +46,28 @@ public class RequestBenchmark {
   private long index;
   private long elapsedNs;
 
-  /** A recorder serves one iteration. */
+  /** Creates a new recorder, since each serves only one iteration. */
   @Setup(Level.Iteration)
   public void begin() {
     recorder = new IterationRecorder();
     elapsedNs = 0;
   }
 
-  /** Key and value of a put. */
+  /** Generates the key and value of a put. */
   @Benchmark
   public Request fillPut() {
     puts.fill(put, index++);
     return put;
   }
 
-  /** Key of a range. */
+  /** Generates the key of a range request. */
   @Benchmark
   public Request fillRange() {
     reads.fill(read, index++);
     return read;
   }
 
-  /** The three times of a success; latencies spread over a millisecond. */
+  /** Records the timings of a successful request, with latencies spread over 1 ms. */
   @Benchmark
   public void record() {
     elapsedNs += NS_PER_REQUEST;

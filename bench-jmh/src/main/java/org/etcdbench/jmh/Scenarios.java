@@ -10,12 +10,10 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 
-/** The one place here that makes scenarios: keys of 8 bytes, values of 256, sent to the leader. */
+/** Creates benchmark scenarios with 8-byte keys and 256-byte values, sent to the leader. */
 public final class Scenarios {
-  /** Bytes of every key. */
   public static final int KEY_BYTES = 8;
 
-  /** Bytes of every value. */
   public static final int VALUE_BYTES = 256;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -23,17 +21,7 @@ public final class Scenarios {
 
   private Scenarios() {}
 
-  /**
-   * A scenario.
-   *
-   * @param members cluster size
-   * @param driver what sends the requests
-   * @param asked operation and, of a range, its consistency
-   * @param load connections and clients
-   * @param keySpace number of distinct keys
-   * @param warmup iterations that do not count
-   * @param measurement iterations that count
-   */
+  /** Creates a closed-loop scenario over {@code keySpace} distinct keys. */
   public static Scenario of(
       int members,
       DriverKind driver,
@@ -55,7 +43,7 @@ public final class Scenarios {
         TIMEOUT);
   }
 
-  /** One of these whose lengths do not matter. */
+  /** Creates a loopback scenario with placeholder iteration lengths. */
   public static Scenario of(Asked asked, ClosedLoad load, long keySpace) {
     Iterations any = new Iterations(1, new IterationLength.Requests(1));
     return of(1, DriverKind.LOOPBACK, asked, load, keySpace, any, any);

@@ -11,10 +11,7 @@ import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Clients that send a number of requests and neither stamp nor record them, so that what remains is
- * the driver. Each sends an equal share.
- */
+/** Closed-loop clients without timing or recording, which isolate the driver's cost. */
 final class Slots {
   private final List<Slot> slots = new ArrayList<>();
   private final AtomicInteger active = new AtomicInteger();
@@ -28,10 +25,10 @@ final class Slots {
   }
 
   /**
-   * Sends requests and waits for their ends.
+   * Sends requests and waits for them to complete.
    *
-   * @param requests how many; a multiple of the number of clients
-   * @throws IllegalStateException if one fails: the figures would be those of failures
+   * @param requests a multiple of the number of clients
+   * @throws IllegalStateException if a request fails, which would invalidate the measurement
    */
   void send(int requests) throws InterruptedException {
     active.set(slots.size());

@@ -23,7 +23,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 class BenchExtensionIT {
   private static final Set<URI> SEEN = new HashSet<>();
 
-  /** Run by the test below alone. */
+  /** A fixture that only the test below runs. */
   @EtcdBench(members = 1)
   static class Subject {
     private static Result run(Bench bench, OwnOperation operation) {

@@ -1,13 +1,13 @@
 package org.etcdbench.jmh.kubernetes;
 
 /**
- * A kind of object, padded with an annotation to the size that the profile assumes.
+ * A Kubernetes resource, padded with an annotation to the size that the profile assumes.
  *
- * @param path of the collection
+ * @param path the collection's API path
  * @param body the JSON fields that follow the metadata
  */
 record Resource(ApiClient api, String path, String body, int paddingBytes) {
-  /** Finds the padding by creating one object without it. */
+  /** Computes the padding from a dry-run creation of an unpadded object. */
   static Resource sized(ApiClient api, String path, String body, int storedBytes) {
     Resource bare = new Resource(api, path, body, 1);
     int bytes = api.create(path + "?dryRun=All", bare.json("probe"));

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.etcdbench.core.time.Time;
 
 /**
- * Does through a real API server what the {@code kubernetes} profile assumes of a cluster's nodes,
- * pods and controllers, at the same rates and sizes. Prints a line when the objects exist.
+ * Simulates nodes, pods and controllers through a real API server, at the rates and sizes of the
+ * {@code kubernetes} profile. Prints a line once the objects exist.
  */
 public final class SimulatedNodes {
   private static final String CORE = "/api/v1/namespaces/default/";

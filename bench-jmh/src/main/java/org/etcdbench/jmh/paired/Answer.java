@@ -3,12 +3,10 @@ package org.etcdbench.jmh.paired;
 import java.io.IOException;
 
 /**
- * What a generator's process measured, as one line.
+ * A generator process's measurement, sent to its parent as one line.
  *
- * @param requests that ended in the window
- * @param okPerSec successes per second
- * @param meanNs mean response time of the successes
- * @param failed how many of the requests failed
+ * @param requests the requests completed in the measurement window
+ * @param meanNs the mean response time of successful requests
  */
 record Answer(long requests, double okPerSec, double meanNs, long failed) {
   private static final String MARK = "answer";

@@ -14,12 +14,12 @@ import org.etcdbench.jmh.LoadParam;
 import org.etcdbench.jmh.Members;
 import org.etcdbench.jmh.Scenarios;
 
-/** The cluster that all clients are measured against, with its one key in it. For one thread. */
+/** The prefilled cluster against which all clients are measured. Not thread-safe. */
 final class Bed implements AutoCloseable {
-  /** A client that can send but one body always sends the same key: so all do. */
+  /** All clients use one key, because h2load can send only one request body. */
   static final int KEY_SPACE = 1;
 
-  /** Keys 0 and on, so that the index that a request is looked up in is not an empty one. */
+  /** Prefilled so that lookups do not hit an almost empty index. */
   private static final int PREFILLED = 10_000;
 
   private static final Duration SETTLED = Duration.ofMillis(100);
@@ -29,7 +29,7 @@ final class Bed implements AutoCloseable {
   private final List<Long> members;
   private final HandledCalls handled = new HandledCalls();
 
-  /** A cluster that runs, as processes below this one. */
+  /** Wraps a running cluster whose members are descendants of this process. */
   Bed(Cluster cluster, Time time) throws ClusterException {
     this.cluster = cluster;
     this.time = time;
@@ -53,7 +53,7 @@ final class Bed implements AutoCloseable {
         PREFILLED);
   }
 
-  /** The one key. */
+  /** Returns the single-key workload. */
   static Workload workload(Asked asked) {
     return new Workload(Scenarios.of(asked, LoadParam.C1_1.load(), KEY_SPACE), "");
   }
@@ -66,7 +66,6 @@ final class Bed implements AutoCloseable {
     return time;
   }
 
-  /** The member that leads now. */
   Endpoint leader() throws IOException {
     try {
       String name = cluster.control().leadership().leader();
@@ -80,8 +79,8 @@ final class Bed implements AutoCloseable {
   }
 
   /**
-   * Calls that ended badly on the leader, once they get no more: what a client left under way when
-   * it went must not count against the next one.
+   * Returns the leader's failure count once it is stable, so that requests that one client left in
+   * flight do not count against the next.
    */
   long badCalls() throws IOException, InterruptedException {
     URI leader = leader().uri();

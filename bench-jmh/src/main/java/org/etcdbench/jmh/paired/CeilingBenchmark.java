@@ -27,8 +27,8 @@ import org.etcdbench.jmh.LoadParam;
 import org.etcdbench.jmh.Scenarios;
 
 /**
- * Measures what the engine sends on one and on more event loops, to simulated members that answer
- * at once and cost nothing. What loops share shows as CPU time that grows with their number.
+ * Measures the generator's maximum rate by number of event loops, with the loopback driver.
+ * Contention shows as CPU time per request that grows with the number of loops.
  */
 public final class CeilingBenchmark {
   private static final int ROUNDS = 7;
@@ -38,7 +38,6 @@ public final class CeilingBenchmark {
 
   private CeilingBenchmark() {}
 
-  /** Takes no arguments. */
   public static void main(String[] args) {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     int cpus = Runtime.getRuntime().availableProcessors();

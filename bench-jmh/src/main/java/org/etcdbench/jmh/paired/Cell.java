@@ -6,15 +6,10 @@ import java.util.Locale;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.jmh.Asked;
 
-/**
- * One place of the table: what is asked, and under which load.
- *
- * @param asked operation and consistency
- * @param load connections and clients
- */
+/** One combination of request kind and load. */
 record Cell(Asked asked, ClosedLoad load) {
 
-  /** Checks that every connection has equally many clients, since h2load can do but that. */
+  /** Requires the same number of clients on every connection, as h2load does. */
   Cell {
     if (load.clients() % load.conns() != 0) {
       throw new IllegalArgumentException(
@@ -22,7 +17,7 @@ record Cell(Asked asked, ClosedLoad load) {
     }
   }
 
-  /** All that is measured unless told otherwise. */
+  /** The cells measured by default. */
   static final List<Cell> ALL =
       List.of(
           of(Asked.PUT, 1, 1),
@@ -40,9 +35,9 @@ record Cell(Asked asked, ClosedLoad load) {
   }
 
   /**
-   * The cell of this name, {@code put:100/100} or {@code serializable:10/1000}.
+   * Parses a name such as {@code put:100/100} or {@code serializable:10/1000}.
    *
-   * @throws IllegalArgumentException if it has another form
+   * @throws IllegalArgumentException if the name is malformed
    */
   static Cell parse(String name) {
     String[] parts = name.split("[:/]", -1);
@@ -71,12 +66,11 @@ record Cell(Asked asked, ClosedLoad load) {
     return asked.name().toLowerCase(Locale.ROOT);
   }
 
-  /** As {@link #parse} takes it. */
+  /** The name in the format of {@link #parse}. */
   String name() {
     return lower(asked) + ":" + load.label();
   }
 
-  /** For tables. */
   String label() {
     return asked.label() + " " + load.label();
   }

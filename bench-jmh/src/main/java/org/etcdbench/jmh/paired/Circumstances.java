@@ -1,6 +1,6 @@
 package org.etcdbench.jmh.paired;
 
-/** Under which circumstances something was measured, as one line. */
+/** Describes the benchmark's environment and settings in one line. */
 final class Circumstances {
   private Circumstances() {}
 

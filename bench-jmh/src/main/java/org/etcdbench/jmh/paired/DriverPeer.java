@@ -11,12 +11,11 @@ import org.etcdbench.jmh.Asked;
 import org.etcdbench.jmh.Jvm;
 
 /**
- * One of our drivers with the real engine, in a process that stays for all rounds: it is measured
- * as it runs when its code is compiled, apart from other drivers, whose use of the same call sites
- * would slow it, and apart from this process.
+ * An etcd-bench driver in its own JVM. The process lasts for all rounds, so its code stays
+ * compiled, and other drivers cannot pollute its call-site profiles.
  */
 final class DriverPeer implements Peer {
-  /** A driver is warm when the CPU per request of a window is this close to the last window's. */
+  /** Warm-up ends when consecutive windows differ by at most this fraction in CPU per request. */
   private static final double STEADY = 0.05;
 
   private static final int MOST_WINDOWS = 10;
@@ -67,12 +66,7 @@ final class DriverPeer implements Peer {
     return measure(bed, cell, lengths, 1).get(0).sample();
   }
 
-  /**
-   * An iteration.
-   *
-   * @param requests that ended in it
-   * @param sample what it gave
-   */
+  /** An iteration's completed request count and measurements. */
   record Iteration(long requests, Sample sample) {}
 
   /** Measures iterations one after the other. */
@@ -99,8 +93,8 @@ final class DriverPeer implements Peer {
   }
 
   /**
-   * Between the readings lie also the requests that end before the iteration's window opens, one
-   * for each client, and those that are under way when it closes.
+   * The CPU readings also cover one request per client before the window opens, and the requests in
+   * flight when it closes.
    */
   private static Iteration iteration(Cell cell, Reading begin, Reading end, Answer answer) {
     return new Iteration(
@@ -115,7 +109,7 @@ final class DriverPeer implements Peer {
 
   @Override
   public void close() {
-    // the end of its input ends it; should it hang, nothing of it is worth waiting for
+    // closing stdin stops the process; destroy it in case it hangs
     out.close();
     process.destroy();
   }

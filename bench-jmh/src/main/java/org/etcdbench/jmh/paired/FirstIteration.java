@@ -7,19 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.etcdbench.core.time.Time;
 
-/**
- * How long it takes from Enter until the launcher's program measures.
- *
- * @param seconds until its first measured iteration begins
- * @param cpuSeconds CPU time that it spent until then
- */
+/** The wall-clock and CPU time from launch to the first measured iteration. */
 record FirstIteration(double seconds, double cpuSeconds) {
   private static final String MARK = "Iteration   1: ";
 
   /**
-   * Starts the launcher, waits for its first measured iteration, and ends it.
+   * Runs the launcher until its first measured iteration starts.
    *
-   * @param archive the variable ETCD_BENCH_ARCHIVE
+   * @param archive the value of ETCD_BENCH_ARCHIVE
    */
   static FirstIteration of(Path launcher, List<String> args, String archive, Time time)
       throws IOException, InterruptedException {
@@ -34,13 +29,13 @@ record FirstIteration(double seconds, double cpuSeconds) {
       double seconds = (time.nanoTime() - startedNs) / 1e9;
       return new FirstIteration(seconds, ProcessCpu.ofNs(process.pid()) / 1e9);
     } finally {
-      // SIGTERM: it ends its members, too
+      // SIGTERM lets the process stop its members
       process.destroy();
       process.waitFor();
     }
   }
 
-  /** The mark's line is not ended before the iteration is. */
+  /** Reads raw bytes, because the marker's line ends only after the iteration. */
   private static void awaitMark(InputStream err) throws IOException {
     StringBuilder printed = new StringBuilder();
     byte[] some = new byte[4096];

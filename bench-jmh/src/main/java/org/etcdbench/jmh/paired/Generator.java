@@ -21,15 +21,14 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.jmh.Scenarios;
 
 /**
- * The process of one driver: it carries out orders from standard input with the real engine, one
- * after the other, until that ends. It says when a measured iteration begins and ends, so that its
- * parent can read its CPU clock then, and what it measured.
+ * The child process of one driver. Runs the measurements requested on stdin and prints their
+ * results. Marks each iteration's start and end, so that the parent can read the CPU clock.
  */
 final class Generator {
   /** Printed when the measured iteration begins. */
   static final String BEGINS = "begins";
 
-  /** Printed when it is over. */
+  /** Printed when the measured iteration ends. */
   static final String ENDS = "ends";
 
   private static final Duration LIMIT = Duration.ofMinutes(2);

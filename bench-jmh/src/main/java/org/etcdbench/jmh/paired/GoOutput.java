@@ -4,13 +4,7 @@ import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * What etcd's benchmark tool printed with {@code --precise}.
- *
- * @param okPerSec requests per second over the whole run
- * @param meanNs mean latency
- * @param failed requests that failed
- */
+/** The parsed output of etcd's benchmark tool with {@code --precise}, for the whole run. */
 record GoOutput(double okPerSec, double meanNs, long failed) {
   private static final Pattern RATE = Pattern.compile("(?m)^\\s+Requests/sec:\\s+(\\S+)$");
   private static final Pattern MEAN = Pattern.compile("(?m)^\\s+Average:\\s+(\\S+) secs\\.$");

@@ -12,8 +12,8 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.jmh.Scenarios;
 
 /**
- * etcd's own benchmark tool. It knows neither a duration nor a warm-up: a number of requests that
- * take it as long as the others' warm-up and measurement together is counted from first to last.
+ * etcd's benchmark tool. It supports neither a duration nor a warm-up, so its request count is
+ * sized to last as long as the other clients' warm-up and measurement together.
  */
 final class GoPeer implements Peer {
   private static final int FIRST_GUESS = 3_000;
@@ -95,6 +95,6 @@ final class GoPeer implements Peer {
 
   @Override
   public void close() {
-    // each measurement has a process of its own
+    // nothing to close: each measurement starts its own process
   }
 }

@@ -6,15 +6,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Words in rows and columns. The first columns are words, the others numbers.
+ * A simple table.
  *
- * @param words how many columns are words
- * @param head the columns' names
- * @param rows each as long as the head
+ * @param words the number of leading text columns; the rest are right-aligned numbers
  */
 record Grid(int words, List<String> head, List<List<String>> rows) {
 
-  /** In columns. */
   String text() {
     int[] widths =
         IntStream.range(0, head.size())
@@ -39,7 +36,6 @@ record Grid(int words, List<String> head, List<List<String>> rows) {
     return left ? word + blanks : blanks + word;
   }
 
-  /** As a table of Markdown. */
   String markdown() {
     List<String> rule =
         IntStream.range(0, head.size()).mapToObj(i -> i < words ? "---" : "---:").toList();

@@ -12,9 +12,7 @@ import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Workload;
 import org.etcdbench.jmh.Asked;
 
-/**
- * A request's message framed as gRPC does it: one byte for «not compressed», four for the length.
- */
+/** Frames a request as a gRPC message: a compression flag, a four-byte length and the body. */
 final class GrpcBody {
   private static final int HEADER_BYTES = 5;
 

@@ -6,10 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What h2load printed.
+ * The parsed output of h2load.
  *
- * @param okPerSec requests with a 2xx status per second; gRPC failures have one too
- * @param meanNs mean time for a request
+ * @param okPerSec 2xx responses per second, which include gRPC errors
  * @param failed requests that failed, errored or timed out
  */
 record H2loadOutput(double okPerSec, double meanNs, long failed) {

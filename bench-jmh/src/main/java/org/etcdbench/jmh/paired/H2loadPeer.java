@@ -30,7 +30,7 @@ final class H2loadPeer implements Peer {
     return name;
   }
 
-  /** It closes its connections at its end, with one request of each client under way. */
+  /** h2load closes its connections with one request per client in flight. */
   @Override
   public int leavesUnderWay(Cell cell) {
     return cell.load().clients();
@@ -62,7 +62,7 @@ final class H2loadPeer implements Peer {
       process.destroy();
     }
     int exit = process.waitFor();
-    // it may be gone by the time that its last line is read, but then it has been counted
+    // use the time of reaped children, since h2load may exit before its output is read
     long clientNs = ProcessCpu.ofEndedChildrenNs() - endedBeforeNs;
     if (exit != 0 || begin == null || membersAtEndNs == 0) {
       throw new IOException("h2load failed, exit code " + exit + ":\n" + printed);
@@ -101,6 +101,6 @@ final class H2loadPeer implements Peer {
 
   @Override
   public void close() {
-    // each measurement has a process of its own
+    // nothing to close: each measurement starts its own process
   }
 }

@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How a member's calls of Put and Range ended, by its own count: a client that checks nothing but
- * the HTTP status takes a failed call for a success.
+ * Counts failed Put and Range calls in a member's metrics, because a client that checks only the
+ * HTTP status cannot see gRPC errors.
  */
 final class HandledCalls {
-  /** A client that stops cancels what is under way. */
+  /** Canceled is normal: a stopping client cancels its in-flight requests. */
   private static final Set<String> GOOD = Set.of("OK", "Canceled");
 
   private static final Pattern LINE =
@@ -30,14 +30,14 @@ final class HandledCalls {
           .connectTimeout(Duration.ofSeconds(5))
           .build();
 
-  /** Calls that ended badly since the member started. */
+  /** Returns the number of failed calls since the member started. */
   long bad(URI member) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(member.resolve("/metrics")).timeout(Duration.ofSeconds(10)).build();
     return bad(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
   }
 
-  /** The same of the text of metrics. */
+  /** Counts the failed calls in Prometheus metrics text. */
   static long bad(String metrics) throws IOException {
     long bad = 0;
     boolean any = false;

@@ -2,12 +2,7 @@ package org.etcdbench.jmh.paired;
 
 import java.time.Duration;
 
-/**
- * How long a client works on a cell.
- *
- * @param warmup before anything counts
- * @param measured what counts
- */
+/** The warm-up and measurement durations for one cell. */
 record Lengths(Duration warmup, Duration measured) {
   Duration both() {
     return warmup.plus(measured);

@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 import org.etcdbench.core.scenario.DriverKind;
 import org.jspecify.annotations.Nullable;
 
-/** What the command line asks for. */
+/** The command-line options of the paired benchmark. */
 final class Options {
   static final String USAGE =
       """
@@ -52,10 +52,10 @@ final class Options {
   private Options() {}
 
   /**
-   * Reads a command line.
+   * Parses the arguments.
    *
-   * @param searchPath the variable PATH
-   * @throws IllegalArgumentException if it cannot be understood
+   * @param searchPath the value of PATH
+   * @throws IllegalArgumentException if an argument is invalid
    */
   static Options parse(List<String> args, String searchPath) {
     Options options = new Options();

@@ -6,14 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.etcdbench.core.driver.Endpoint;
 
-/**
- * What a generator's process is told to measure, as one line.
- *
- * @param endpoints the members
- * @param cell what to measure
- * @param lengths for how long
- * @param iterations how many measured ones, one after the other
- */
+/** A measurement request, sent to a generator process as one line. */
 record Order(List<Endpoint> endpoints, Cell cell, Lengths lengths, int iterations) {
 
   String toLine() {

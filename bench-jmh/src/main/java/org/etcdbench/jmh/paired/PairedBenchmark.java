@@ -13,9 +13,9 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.jmh.Members;
 
-/** Where the paired benchmark starts. */
+/** The entry point of the paired benchmark. */
 public final class PairedBenchmark {
-  /** Start, connections and end of a client; a fresh cluster; warming one driver. */
+  /** The estimated overhead of starting, connecting and stopping a client. */
   private static final double SECONDS_PER_MEASUREMENT = 1;
 
   private static final int SECONDS_PER_ROUND = 3;
@@ -23,7 +23,7 @@ public final class PairedBenchmark {
 
   private PairedBenchmark() {}
 
-  /** Takes what {@link Options#USAGE} says; the table goes to standard output. */
+  /** Prints the table to stdout. See {@link Options#USAGE} for the arguments. */
   public static void main(String[] args) throws Exception {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
@@ -41,7 +41,7 @@ public final class PairedBenchmark {
       return;
     }
     run(options, out, err);
-    // the client libraries' threads are no reason to stay
+    // exit despite the client libraries' non-daemon threads
     System.exit(0);
   }
 

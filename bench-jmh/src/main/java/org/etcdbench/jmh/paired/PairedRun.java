@@ -12,11 +12,11 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.time.Time;
 
-/** Carries out the rounds: each has a fresh cluster, on which the clients take turns. */
+/** Runs the rounds. Each round measures every client on a fresh cluster. */
 final class PairedRun {
   static final int MEMBERS = 3;
 
-  /** A cell during which another member took the lead is measured again, this often at most. */
+  /** A measurement is retried if the leader changes. */
   private static final int TRIES = 3;
 
   private final ClusterProvider clusters;
@@ -66,7 +66,7 @@ final class PairedRun {
     }
   }
 
-  /** So that none always comes first, when the cluster's log is shortest. */
+  /** Rotates the order, so that no client always runs first, when the raft log is shortest. */
   private List<Peer> rotated(int by) {
     List<Peer> order = new ArrayList<>(peers);
     Collections.rotate(order, by);

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import org.etcdbench.report.stats.RatioEstimate;
 
-/** The table of what was measured. */
+/** Formats the results of the paired benchmark. */
 final class PairedTable {
   private static final List<String> BASES = List.of("h2load", "go");
 
@@ -14,11 +14,7 @@ final class PairedTable {
   private final List<String> clients;
   private final List<String> bases;
 
-  /**
-   * A table.
-   *
-   * @param clients all that were measured, in the order of the rows
-   */
+  /** Creates a table with rows in the order of {@code clients}. */
   PairedTable(Samples samples, List<String> clients) {
     this.samples = samples;
     this.clients = List.copyOf(clients);
@@ -35,7 +31,7 @@ final class PairedTable {
     return new Grid(2, head(), rows);
   }
 
-  /** How sure the ratios of the first client to h2load are, from 6 rounds on. */
+  /** The first client's ratios to h2load, with confidence intervals after six rounds. */
   Grid intervals(List<Cell> cells) {
     return new Grid(
         1,

@@ -2,22 +2,15 @@ package org.etcdbench.jmh.paired;
 
 import java.io.IOException;
 
-/** A client that can be measured. For one thread. */
+/** A client under test. Not thread-safe. */
 interface Peer extends AutoCloseable {
 
-  /** Its name in tables. */
   String name();
 
-  /**
-   * Brings it to its steady state before the first round; what is compiled ahead of time needs
-   * nothing.
-   */
+  /** Warms up the client before the first round. Native programs need no warm-up. */
   default void prepare(Bed bed) throws IOException, InterruptedException {}
 
-  /**
-   * How many requests it leaves under way when it stops: the member counts them as failed, though
-   * nobody waits for them.
-   */
+  /** The number of requests abandoned at shutdown, which the member counts as failed. */
   default int leavesUnderWay(Cell cell) {
     return 0;
   }
@@ -25,7 +18,7 @@ interface Peer extends AutoCloseable {
   /**
    * Measures one cell.
    *
-   * @throws IOException if the client cannot be run or prints something else than expected
+   * @throws IOException if the client fails or its output cannot be parsed
    */
   Sample measure(Bed bed, Cell cell, Lengths lengths) throws IOException, InterruptedException;
 

@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * CPU time of processes, user and system, all threads, from {@code /proc/PID/stat} (proc(5)): the
- * same yardstick for every client and for the members. The kernel gives it in ticks.
+ * Reads user and system CPU time across all threads from {@code /proc/PID/stat} (proc(5)), so that
+ * all clients and members are measured alike. The resolution is one clock tick.
  */
 final class ProcessCpu {
   /** USER_HZ, which is 100 on every platform of Linux that Java runs on. */
   private static final long NS_PER_TICK = 10_000_000L;
 
-  /** Places behind the command's closing parenthesis, where field 3 is the first. */
+  /** Field indexes after the command's closing parenthesis, which precedes field 3. */
   private static final int UTIME = 14 - 3;
 
   private static final int STIME = 15 - 3;
@@ -37,8 +37,8 @@ final class ProcessCpu {
   }
 
   /**
-   * CPU time of all children of this process that have ended and been waited for, as wait4(2) gives
-   * it: its growth over the life of a single child is that child's, to the last tick.
+   * Returns the CPU time of all reaped children (see wait4(2)). Its increase over one child's
+   * lifetime is exactly that child's CPU time.
    */
   static long ofEndedChildrenNs() throws IOException {
     return sumNs(stat(ProcessHandle.current().pid()), CUTIME, CSTIME);
@@ -48,13 +48,13 @@ final class ProcessCpu {
     return Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
   }
 
-  /** CPU time in a line of this form. */
+  /** Parses the CPU time from a {@code /proc/PID/stat} line. */
   static long ownNs(String stat) {
     return sumNs(stat, UTIME, STIME);
   }
 
   private static long sumNs(String stat, int first, int second) {
-    // the command's name may hold blanks and parentheses
+    // the command name may contain spaces and parentheses
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     return (Long.parseLong(fields[first]) + Long.parseLong(fields[second])) * NS_PER_TICK;
   }

@@ -2,22 +2,14 @@ package org.etcdbench.jmh.paired;
 
 import java.io.IOException;
 
-/**
- * CPU clocks read at one moment.
- *
- * @param clientCpuNs of the client's process
- * @param serverCpuNs of all members
- */
+/** The cumulative CPU time of the client and of all members at one instant. */
 record Reading(long clientCpuNs, long serverCpuNs) {
 
   static Reading take(Bed bed, long clientPid) throws IOException {
     return new Reading(ProcessCpu.ofNs(clientPid), bed.membersCpuNs());
   }
 
-  /**
-   * A sample of the time from this reading to another. All that the client spent in it is charged
-   * to the requests that were made in it.
-   */
+  /** Builds a sample, dividing the CPU time since this reading among the requests. */
   Sample until(Reading end, double requests, double okPerSec, double meanNs, long failed) {
     return new Sample(
         okPerSec,

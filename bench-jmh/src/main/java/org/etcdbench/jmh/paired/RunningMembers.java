@@ -17,9 +17,9 @@ import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.time.Time;
 
-/** Members that the parent process started and will end; all that is in them is ours. */
+/** Members that the parent process manages, used only by this benchmark. */
 record RunningMembers(List<Endpoint> endpoints) implements ClusterProvider {
-  /** As h2load has it, where members speak TLS. */
+  /** Skips certificate verification, as h2load does. */
   static final Access UNVERIFIED =
       new Access(
           new TlsMaterial(new Tls(null, null, null, true, null), List.of(), List.of(), null), null);
@@ -55,7 +55,7 @@ record RunningMembers(List<Endpoint> endpoints) implements ClusterProvider {
           endpoints,
           UNVERIFIED,
           new GrpcControlPlane(endpoints, UNVERIFIED, Time.SYSTEM),
-          // hashes over all data would only keep members from the next turn
+          // skip data hashes, which would delay the next measurement
           new Snapshots(endpoints, UNVERIFIED, Time.SYSTEM, MemberFacts.NONE, 0));
     }
 
@@ -77,7 +77,7 @@ record RunningMembers(List<Endpoint> endpoints) implements ClusterProvider {
 
     @Override
     public void keepLogs(Path directory) {
-      // the parent has them
+      // the parent process has the logs
     }
   }
 }

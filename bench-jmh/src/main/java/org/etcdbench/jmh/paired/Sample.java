@@ -1,7 +1,7 @@
 package org.etcdbench.jmh.paired;
 
 /**
- * What one client gave in one cell and round.
+ * One client's measurements for one cell and round.
  *
  * @param okPerSec successful requests per second, as the client counted them
  * @param clientCpuNs CPU time of the client's process per request
@@ -11,7 +11,6 @@ package org.etcdbench.jmh.paired;
  */
 record Sample(double okPerSec, double clientCpuNs, double serverCpuNs, double meanNs, long failed) {
 
-  /** The same with another number of failures. */
   Sample withFailed(long number) {
     return new Sample(okPerSec, clientCpuNs, serverCpuNs, meanNs, number);
   }

@@ -9,9 +9,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.etcdbench.report.stats.RatioEstimate;
 
-/** All samples: of each cell and client one per round. */
+/** The samples of each cell and client, one per round. */
 final class Samples {
-  /** Fewer may lie close together by chance, and would end the measuring too early. */
+  /** Fewer rounds may agree by chance and stop the benchmark too early. */
   private static final int LEAST_ROUNDS = 12;
 
   private final Map<Cell, Map<String, List<Sample>>> all = new LinkedHashMap<>();
@@ -31,10 +31,7 @@ final class Samples {
     return median(of(cell, client).stream().mapToDouble(value).toArray());
   }
 
-  /**
-   * The median over the rounds of the ratio to another client in the same round; NaN if there is
-   * none.
-   */
+  /** The median of the per-round ratios to another client; NaN without samples. */
   double medianRatio(Cell cell, String client, String base, ToDoubleFunction<Sample> value) {
     List<Sample> ours = of(cell, client);
     List<Sample> theirs = of(cell, base);
@@ -54,8 +51,8 @@ final class Samples {
   }
 
   /**
-   * Whether its ratios of requests/s and CPU time are known to so many percent of h2load's figure.
-   * Only the width of the intervals decides, not where they lie (Chow and Robbins 1965).
+   * Whether the throughput and CPU ratios to h2load are known to within {@code pct} percent. Uses
+   * only the intervals' width, not their position (Chow and Robbins 1965).
    */
   boolean within(Cell cell, String client, int pct) {
     return of(cell, client).size() >= LEAST_ROUNDS

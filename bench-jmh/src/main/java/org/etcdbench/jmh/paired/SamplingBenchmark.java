@@ -34,10 +34,9 @@ import org.etcdbench.jmh.Scenarios;
 import org.etcdbench.report.stats.RatioEstimate;
 
 /**
- * Measures what reading the members' metrics costs the load: the same requests with and without, in
- * turn, while members and generator leave no CPU idle. Windows with and without make a pair; the
- * order within pairs alternates. Read many times as often as a run does, the cost stands out of the
- * machine's noise.
+ * Measures the cost of scraping member metrics under a CPU-saturating load. Pairs windows with and
+ * without scraping, in alternating order. Scrapes far more often than a real run, so that the cost
+ * exceeds the noise.
  */
 public final class SamplingBenchmark {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -54,7 +53,7 @@ public final class SamplingBenchmark {
   private final PrintWriter out;
 
   /**
-   * What one window gave.
+   * The measurements of one window.
    *
    * @param okPerSec successes per second
    * @param cpuNs CPU time of members and generator per request
@@ -70,7 +69,7 @@ public final class SamplingBenchmark {
     this.out = out;
   }
 
-  /** Members, pairs, milliseconds between readings, and etcd's version or its beginning. */
+  /** Arguments: members, pairs, milliseconds between scrapes, and an etcd version or prefix. */
   public static void main(String[] args) throws Exception {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     if (args.length != 4
@@ -144,7 +143,7 @@ public final class SamplingBenchmark {
         perSecond(qps.interval95().orElseThrow().low()));
   }
 
-  /** What readings a second apart take, in percent of the qps, if these do. */
+  /** Scales a throughput ratio to the percentage lost at one scrape per second. */
   private double perSecond(double ratio) {
     return PERCENT * (1 - ratio) * periodNs / NS_PER_S;
   }

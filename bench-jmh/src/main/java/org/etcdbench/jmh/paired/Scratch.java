@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A directory that is thrown away. */
+/** Deletes temporary directories. */
 final class Scratch {
   private Scratch() {}
 

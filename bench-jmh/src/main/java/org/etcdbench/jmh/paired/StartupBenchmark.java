@@ -21,8 +21,8 @@ import org.etcdbench.jmh.Asked;
 import org.etcdbench.jmh.Members;
 
 /**
- * Measures how long a user waits for the first measured iteration, without and with the launcher's
- * archive, and how many requests each driver takes until it is steady.
+ * Measures the time to the first measured iteration, with and without the class archive, and the
+ * number of requests that each driver needs to warm up.
  */
 public final class StartupBenchmark {
   private static final int WINDOWS = 80;
@@ -39,7 +39,7 @@ public final class StartupBenchmark {
     this.out = out;
   }
 
-  /** The launcher's path, and how often to measure each. */
+  /** Arguments: the launcher's path and the number of rounds. */
   public static void main(String[] args) throws Exception {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     if (args.length != 2 || !args[1].matches("[1-9]\\d?")) {
@@ -73,7 +73,7 @@ public final class StartupBenchmark {
     }
   }
 
-  /** Without and with, in turn: whatever the machine does meanwhile, it does to both. */
+  /** Alternates runs with and without the archive, so that machine noise affects both equally. */
   private void compare(String name, List<String> args) throws IOException, InterruptedException {
     Map<String, List<FirstIteration>> measured = new LinkedHashMap<>();
     for (int round = 0; round < rounds; round++) {

@@ -5,20 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * When a generator got steady: from when on the CPU time per request, over a second, stays within a
- * quarter of what it is in the end.
- *
- * @param seconds of load until then
- * @param requests until then
- * @param finalCpuNs CPU time per request in the end
+ * The time and request count after which a generator's CPU time per request, averaged over one
+ * second, stays within 25% of its final value.
  */
 record Steadiness(double seconds, long requests, double finalCpuNs) {
   private static final double TOLERANCE = 0.25;
 
-  /** Windows of a quarter of a second: the kernel's clock ticks are too coarse for one alone. */
+  /** Windows are averaged over a second, because clock ticks are too coarse for a single one. */
   static final int WINDOWS_PER_SECOND = 4;
 
-  /** Judges these windows; empty if it was not steady before their last quarter. */
+  /** Finds the start of the steady state; empty if it is not before the last quarter. */
   static Optional<Steadiness> of(List<DriverPeer.Iteration> windows) {
     int last = windows.size() - windows.size() / 4;
     double[] tail =

@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.time.Time;
 
-/** Measures time and memory of {@code trend} over many results, from Enter to the prompt. */
+/** Measures the end-to-end time and peak memory of {@code trend} over many results. */
 public final class TrendBenchmark {
   private static final Instant FIRST = Instant.parse("2000-01-01T02:00:00Z");
   private static final int ROUNDS = 5;
   private static final double NOISE = 0.03;
 
-  /** Results that are written with their runs, which are nearly all of their megabytes. */
+  /** Limits the results written with per-run data, which takes nearly all their disk space. */
   private static final int MOST_WHOLE = 500;
 
   private static final Pattern RUNS = Pattern.compile("(?s)\n {6}\"runs\": \\[\n.*?\n {6}]");
@@ -43,7 +43,7 @@ public final class TrendBenchmark {
     this.out = out;
   }
 
-  /** The launcher's path, the {@code run.json} that results are made like, and how many to make. */
+  /** Arguments: the launcher's path, a template {@code run.json} and the number of results. */
   public static void main(String[] args) throws Exception {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     if (args.length != 3 || !args[2].matches("[1-9]\\d{0,4}")) {
@@ -86,7 +86,7 @@ public final class TrendBenchmark {
           Files.createDirectories(results.resolve(id)).resolve("run.json"),
           SCORE.matcher(json).replaceAll(this::withNoise));
     }
-    // the kernel would write them out while they are read
+    // flush now, so that writeback does not disturb the measurement
     new ProcessBuilder("sync", "-f", results.toString()).start().waitFor();
     return results;
   }
@@ -116,7 +116,7 @@ public final class TrendBenchmark {
     out.printf(Locale.ROOT, "%6.2f s  %4.0f MB  %s%n", seconds, peakBytes / 1e6, what);
   }
 
-  /** The most memory that it has had so far; empty if it has just ended. */
+  /** Returns the peak resident memory so far; empty if the process has exited. */
   private static Optional<Long> peakBytes(Process process) {
     try {
       return PEAK.matcher(Files.readString(Path.of("/proc/" + process.pid() + "/status")))

@@ -5,7 +5,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Says when a measured iteration begins and ends, and nothing else. */
+/** Prints a marker at the start and end of each measured iteration. */
 final class WindowMarks implements RunListener {
   private final PrintWriter out;
 

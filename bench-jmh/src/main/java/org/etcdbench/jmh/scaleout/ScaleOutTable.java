@@ -34,11 +34,11 @@ public final class ScaleOutTable {
           Cause.Kind.LEADER_CPU);
 
   /**
-   * A result and its truth.
+   * A result with a known bottleneck.
    *
-   * @param joining what a user would know of the new members: the delay plus an undelayed sync
-   * @param causes by cluster size; a size without one has no member or link to blame
-   * @param slow the members that differ, if they belong to the cluster
+   * @param joining the prediction input: the injected delay plus a normal sync time
+   * @param causes the expected cause by cluster size; absent if no member or link is at fault
+   * @param slow the slowed members, some of which exist only at larger sizes
    */
   private record Case(
       String name, NewMembers joining, Map<Integer, Cause.Kind> causes, SlowMembers slow) {}

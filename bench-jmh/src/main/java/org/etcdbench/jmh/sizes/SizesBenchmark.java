@@ -33,7 +33,7 @@ public final class SizesBenchmark {
 
   private SizesBenchmark() {}
 
-  /** A directory for the results, how many it should hold, and {@code same} or overrides. */
+  /** Arguments: a results directory, the number of results, and {@code same} or overrides. */
   public static void main(String[] args) throws Exception {
     if (args.length < 2 || !args[1].matches("[1-9]\\d{0,3}")) {
       System.err.println("usage: sizes DIR STARTS [same] [key=value ...]");

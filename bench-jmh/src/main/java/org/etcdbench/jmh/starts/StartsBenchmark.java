@@ -15,13 +15,13 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 
-/** Starts the same run until there are as many results as are wanted, and judges them. */
+/** Repeats an identical invocation, and gates each result against the earlier ones. */
 public final class StartsBenchmark {
   private static final Duration LONGEST = Duration.ofMinutes(8);
 
   private StartsBenchmark() {}
 
-  /** The launcher's path, a profile, where results are kept, how many are wanted, and options. */
+  /** Arguments: the launcher, a profile, a results directory, a result count and run options. */
   public static void main(String[] args) throws Exception {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     if (args.length < 4 || !args[3].matches("[1-9]\\d{0,3}")) {

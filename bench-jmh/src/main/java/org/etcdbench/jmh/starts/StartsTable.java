@@ -24,10 +24,7 @@ import org.etcdbench.report.stats.Prediction;
 import org.etcdbench.report.stats.Sample;
 import org.etcdbench.report.stats.StartSpread;
 
-/**
- * What results of the same run say of each other: each verdict but a pass or an inconclusive one is
- * false.
- */
+/** Counts gate verdicts on identical runs, where any regression or improvement is a false alarm. */
 final class StartsTable {
   private static final int LAST = 10;
   private static final double PERCENT = 100;
@@ -37,7 +34,7 @@ final class StartsTable {
 
   private final List<BenchResult> results;
 
-  /** Of results in the order in which they began. */
+  /** Expects the results in chronological order. */
   StartsTable(List<BenchResult> all) {
     this.results = all.stream().filter(BenchResult::valid).toList();
   }
@@ -85,7 +82,7 @@ final class StartsTable {
         counts.getOrDefault(GateVerdict.PASS, 0));
   }
 
-  /** How much starts differ, and runs within one; and what loss the last night would have shown. */
+  /** Prints the variation between and within invocations, and the smallest detectable change. */
   private void writeSpreads(PrintWriter out) {
     GateReport last = byResults(results.size() - 1);
     Map<String, Double> visible = new LinkedHashMap<>();
@@ -126,7 +123,7 @@ final class StartsTable {
     return Sample.of(logs.stream().mapToDouble(log -> log).toArray()).standardDeviation();
   }
 
-  /** The root of the mean variance of a result's runs. */
+  /** The pooled standard deviation of runs within a result. */
   private static double within(List<List<Double>> scores) {
     return Math.sqrt(
         scores.stream()

@@ -13,19 +13,13 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** Prints which test classes took longest; {@code mvn verify} ends with it. */
+/** Prints the slowest test classes at the end of {@code mvn verify}. */
 public final class SlowestTests {
   private static final int MOST = 10;
 
   private SlowestTests() {}
 
-  /**
-   * What one class took.
-   *
-   * @param name the class
-   * @param seconds from its beginning to its end; classes run side by side, so these do not add up
-   *     to what the build took
-   */
+  /** A test class's wall-clock time. Classes run in parallel, so the times overlap. */
   record TestClass(String name, double seconds) {}
 
   /** Reads the reports of all modules below the directory that is given. */
@@ -63,7 +57,7 @@ public final class SlowestTests {
       XMLStreamReader reader = factory.createXMLStreamReader(in);
       reader.nextTag();
       String name = reader.getAttributeValue(null, "name");
-      // with a comma between thousands
+      // the value may have thousands separators
       String time = reader.getAttributeValue(null, "time").replace(",", "");
       return new TestClass(name, Double.parseDouble(time));
     }

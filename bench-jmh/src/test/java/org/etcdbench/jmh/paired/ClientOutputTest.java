@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Reads what the other clients print; the samples are theirs. */
+/** Parses real output of h2load and etcd's benchmark tool. */
 class ClientOutputTest {
   private static final String H2LOAD =
       """

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Command lines, and the lines that the processes say to each other. */
+/** Tests option parsing and the line protocol between processes. */
 class OptionsTest {
   private static Options parse(String... args) {
     return Options.parse(List.of(args), "");

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.etcdbench.jmh.Asked;
 import org.junit.jupiter.api.Test;
 
-/** What is made of samples. */
 class PairedTableTest {
   private static final Cell PUT = Cell.of(Asked.PUT, 1, 1);
 
@@ -20,7 +19,7 @@ class PairedTableTest {
 
   private static Samples samples() {
     Samples samples = new Samples();
-    // the machine halves its speed in the second round: the ratio does not care
+    // the machine runs at half speed in the second round, which must not affect the ratio
     samples.add(PUT, "lean", sample(1000, 50_000));
     samples.add(PUT, "h2load", sample(800, 40_000));
     samples.add(PUT, "lean", sample(500, 100_000));

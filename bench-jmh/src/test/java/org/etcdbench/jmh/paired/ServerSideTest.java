@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.jmh.Asked;
 import org.junit.jupiter.api.Test;
 
-/** What is read of processes and members, and what h2load is made to send. */
+/** Tests the parsing of CPU times and member metrics, and the request bodies for h2load. */
 class ServerSideTest {
   private static final String METRICS =
       """
@@ -50,7 +50,7 @@ class ServerSideTest {
         .hasSize(15);
     // and field 7, true
     assertThat(GrpcBody.of(Asked.SERIALIZABLE)).hasSize(17).endsWith(0x38, 1);
-    // field 2 has 256 bytes, and its length takes two
+    // field 2 has 256 bytes and a two-byte length
     assertThat(GrpcBody.of(Asked.PUT)).hasSize(5 + 10 + 3 + 256);
   }
 }

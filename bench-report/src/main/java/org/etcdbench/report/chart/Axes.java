@@ -17,12 +17,12 @@ final class Axes {
     this.frame = frame;
   }
 
-  /** The y axis: lines across, values left of them, and the title above. */
+  /** Draws the y axis with horizontal grid lines, tick labels and a title above. */
   void left(Scale scale, Unit unit, String title) {
     left(scale, unit, title, frame.top() - 10);
   }
 
-  /** The same with the title at this height. */
+  /** Draws the y axis with its title at {@code titleY}. */
   void left(Scale scale, Unit unit, String title, double titleY) {
     DoubleFunction<String> label = unit.ticks(scale);
     List<Double> ticks = scale.ticks();
@@ -40,20 +40,20 @@ final class Axes {
     svg.textAt(0, titleY).attr("font-weight", "600").text(title).end();
   }
 
-  /** The x axis: a line, lines upwards, values below, and the title below these. */
+  /** Draws the x axis with vertical grid lines, tick labels and a title below. */
   void bottom(Scale scale, DoubleFunction<String> label, String title) {
     bottom(scale, label);
     title(title);
   }
 
-  /** The same without a title. */
+  /** Draws the x axis without a title. */
   void bottom(Scale scale, DoubleFunction<String> label) {
     verticals(scale);
     base();
     labels(scale, label);
   }
 
-  /** The values of the x axis alone, but for those that would overlap. */
+  /** Draws the x axis labels, skipping any that would overlap. */
   void labels(Scale scale, DoubleFunction<String> label) {
     texts();
     double end = Double.NEGATIVE_INFINITY;
@@ -75,7 +75,7 @@ final class Axes {
     svg.attr("font-size", Svg.SMALL_FONT).ink(Ink.MUTED).text(title).end();
   }
 
-  /** Lines upwards at the ticks. */
+  /** Draws a vertical grid line at each tick. */
   void verticals(Scale scale) {
     grid(
         scale.ticks().stream()
@@ -84,7 +84,7 @@ final class Axes {
             .collect(Collectors.joining()));
   }
 
-  /** The line that values stand on. */
+  /** Draws the baseline. */
   void base() {
     svg.path(
             "M%s %sH%s"
@@ -107,7 +107,7 @@ final class Axes {
     svg.group().ink(Ink.MUTED).attr("font-size", Svg.SMALL_FONT);
   }
 
-  /** Room for the labels of an axis at the left. */
+  /** Returns the width needed for the y axis labels. */
   static double widthOf(Scale scale, Unit unit) {
     DoubleFunction<String> label = unit.ticks(scale);
     List<String> texts = scale.ticks().stream().map(label::apply).toList();

@@ -7,10 +7,9 @@ import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values from 0 as bars that lie, in groups, each with its interval, its name and its value.
+ * A grouped horizontal bar chart that starts at 0, with labels and confidence intervals.
  *
  * @param groups from top to bottom; may be empty
- * @param scaling what bars can be compared with by their lengths
  */
 public record BarChart(String title, Unit unit, List<Group> groups, Scaling scaling)
     implements Chart {
@@ -23,18 +22,18 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
   private static final double MOST_NAME = 110;
   private static final double GAP = 12;
 
-  /** Where the largest bars of groups are further apart than this, the short ones tell nothing. */
+  /** If the groups' maxima differ by more than this factor, short bars become unreadable. */
   private static final double FAR_APART = 8;
 
-  /** What bars can be compared with by their lengths. */
+  /** Whether groups share a scale. */
   public enum Scaling {
-    /** With all others: they stand on one axis. */
+    /** All bars share one axis. */
     TOGETHER,
-    /** With those of their group only, the longest of which takes all the width. */
+    /** Each group is scaled so that its longest bar fills the width. */
     BY_GROUP
   }
 
-  /** Bars that belong together. */
+  /** A labeled group of bars. */
   public record Group(String label, List<Bar> bars) {
     public Group {
       bars = List.copyOf(bars);
@@ -52,18 +51,18 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
           .orElse(Double.NaN);
     }
 
-    /** Whether there is anything to compare. */
+    /** Whether the group has at least two values. */
     private boolean compares() {
       return bars.stream().filter(bar -> !Double.isNaN(bar.value())).count() > 1;
     }
   }
 
   /**
-   * One value.
+   * One bar.
    *
-   * @param series bars of one series look alike
-   * @param value at least 0; NaN if there is none: no bar is drawn, and a dash is its text
-   * @param interval where it may be; null if it is not known
+   * @param series the label, which also selects the color
+   * @param value at least 0; NaN draws a dash instead of a bar
+   * @param interval the confidence interval; null if unknown
    */
   public record Bar(String series, double value, @Nullable Interval interval) {
     public Bar {
@@ -74,7 +73,7 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     }
   }
 
-  /** Bars on one axis. */
+  /** Creates a chart with one shared axis. */
   public BarChart(String title, Unit unit, List<Group> groups) {
     this(title, unit, groups, Scaling.TOGETHER);
   }
@@ -84,8 +83,8 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
   }
 
   /**
-   * Bars on one axis, or each group by itself where one axis would leave some too short to be
-   * compared; the title then says so.
+   * Uses one axis, unless some bars would be too short to compare. In that case, scales each group
+   * separately and notes this in the title.
    */
   public static BarChart fitting(String title, Unit unit, List<Group> groups) {
     DoubleSummaryStatistics largest =
@@ -163,7 +162,7 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     return Scale.fromZero(ends, frame.left(), frame.right(), most);
   }
 
-  /** Draws the line that the group's bars stand on, and returns their scale, which has no ticks. */
+  /** Draws a group's baseline and returns its own scale. */
   private static Scale ofGroup(Svg svg, Group group, double y, Frame frame) {
     String line = "M%s %sV%s";
     double bottom = y + group.height();
@@ -192,7 +191,7 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     svg.label(right + 6, y + 4, unit.text(bar.value()));
   }
 
-  /** Draws the interval, and returns where it ends. */
+  /** Draws the error bar and returns the x of its right end. */
   private static double whisker(Svg svg, Bar bar, double y, Scale scale) {
     Interval interval = bar.interval();
     if (interval == null) {

@@ -2,15 +2,15 @@ package org.etcdbench.report.chart;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a comparison came to: by a word, a sign and a colour. */
+/** The verdict of a comparison, shown as a word, a marker and a color. */
 public enum Call {
   BETTER("better", Ink.BETTER, Marker.TRIANGLE),
   WORSE("worse", Ink.WORSE, Marker.DOWN),
-  /** It was told that there is no change that matters. */
+  /** Any difference was shown to be negligible. */
   SAME("same", Ink.UNSURE, Marker.SQUARE),
-  /** The interval is too wide to tell. */
+  /** The interval is too wide for a verdict. */
   UNSURE("unclear", Ink.UNSURE, null),
-  /** There is no interval. */
+  /** There are too few runs to compute an interval. */
   TOO_FEW_RUNS("too few runs", Ink.UNSURE, Marker.CIRCLE);
 
   private final String word;
@@ -23,7 +23,6 @@ public enum Call {
     this.marker = marker;
   }
 
-  /** As it is printed. */
   public String word() {
     return word;
   }
@@ -36,7 +35,7 @@ public enum Call {
     return new LineStyle(ink, "", marker == null ? Marker.BAR : marker);
   }
 
-  /** Draws its sign around x. */
+  /** Draws the verdict's marker centered at (x, y). */
   void drawSign(Svg svg, double x, double y) {
     svg.group().ink(ink);
     if (this == TOO_FEW_RUNS) {

@@ -3,12 +3,11 @@ package org.etcdbench.report.chart;
 import java.io.IOException;
 
 /**
- * A picture of some figures. Every chart is immutable and draws itself as one {@code svg} element
- * that carries its title and description as text, its colours as presentation attributes, and a
- * class for each role (see {@link Palette}), by which a style sheet may recolour it. The title is
- * not drawn: it is for whoever cannot see, and for a caption.
+ * An immutable chart that renders as one {@code svg} element. Colors are presentation attributes,
+ * which a style sheet can override by class (see {@link Palette}). The title and description are
+ * not drawn; they serve screen readers and captions.
  *
- * <p>What is pointed at says its figures by a {@code title} child.
+ * <p>Tooltips are {@code title} child elements.
  */
 public sealed interface Chart
     permits BarChart,
@@ -21,17 +20,17 @@ public sealed interface Chart
         TimeChart,
         TrendChart {
 
-  /** What is shown, in a few words. */
+  /** A short title for captions and screen readers. */
   String title();
 
-  /** What the chart says, as sentences. */
+  /** A text alternative that describes the data. */
   String description();
 
   /**
-   * The chart as an {@code svg} element.
+   * Renders the chart as an {@code svg} element.
    *
-   * @param id begins every id in it, so it must be the page's only one: a letter, then letters,
-   *     digits, {@code _} or {@code -}
+   * @param id the prefix of all element IDs, unique on the page: a letter, then letters, digits,
+   *     {@code _} or {@code -}
    */
   String svg(String id);
 

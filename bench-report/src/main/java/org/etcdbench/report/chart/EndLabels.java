@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The names of lines at their ends, moved apart where they would overlap. They take room at the
- * right; where that is too much, or they are too many, there should be a {@link Legend} instead.
+ * Labels lines at their right ends without overlap. Use a {@link Legend} instead if the labels do
+ * not {@link #fit}.
  */
 final class EndLabels {
   private static final double MOST_WIDTH = 150;
@@ -16,29 +16,24 @@ final class EndLabels {
   private static final double LINE = 15;
   private static final double LEADER = 22;
 
-  /**
-   * The end of a line.
-   *
-   * @param x where the line ends
-   * @param y likewise
-   */
+  /** A line's label, style and last point, in pixels. */
   record End(String label, LineStyle style, double x, double y) {}
 
   private EndLabels() {}
 
-  /** Whether these have room on so much height. */
+  /** Whether the labels fit beside a plot of this height. */
   static boolean fit(List<String> labels, double height) {
     return labels.size() <= MOST
         && labels.size() * LINE <= height
         && TextWidth.widest(labels, Svg.FONT) <= MOST_WIDTH;
   }
 
-  /** What they take at the right. */
+  /** Returns the right margin that the labels need. */
   static double width(List<String> labels) {
     return labels.isEmpty() ? 0 : LEADER + 14 + TextWidth.widest(labels, Svg.FONT);
   }
 
-  /** Draws them right of the frame. */
+  /** Draws the labels to the right of the frame. */
   static void draw(Svg svg, Frame frame, List<End> ends) {
     Map<Integer, Double> places = apart(ends, frame);
     for (int i = 0; i < ends.size(); i++) {
@@ -62,7 +57,7 @@ final class EndLabels {
     }
   }
 
-  /** By the index of an end: its height, or as near to it as the others let it. */
+  /** Returns each label's y by index, as close to its line as possible without overlap. */
   static Map<Integer, Double> apart(List<End> ends, Frame frame) {
     List<Integer> order = new ArrayList<>();
     for (int i = 0; i < ends.size(); i++) {

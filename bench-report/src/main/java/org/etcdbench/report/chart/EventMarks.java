@@ -4,15 +4,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Marks what happened: a line through all panels, and a sign above it, named where there is room.
+ * Draws each event as a vertical line with a marker and, if it fits, a label.
  *
- * @param events as they happened
- * @param places of each, in the same order
+ * @param events in chronological order
+ * @param places the label position of each event
  */
 record EventMarks(List<TimeChart.Event> events, List<SideLabels.Place> places) {
   private static final int LANES = 2;
 
-  /** Signs that are nearer to one another than this would cover one another. */
+  /** The minimum distance between markers, to avoid overlap. */
   private static final double SIGN = 9;
 
   private static final Comparator<TimeChart.Event> IN_TIME =
@@ -35,7 +35,7 @@ record EventMarks(List<TimeChart.Event> events, List<SideLabels.Place> places) {
     return SideLabels.height(places);
   }
 
-  /** What the signs mean, if some stand without a name. */
+  /** Returns legend entries if any marker has no label. */
   List<Legend.Entry> legend() {
     return places.stream().allMatch(SideLabels.Place::named)
         ? List.of()
@@ -52,7 +52,7 @@ record EventMarks(List<TimeChart.Event> events, List<SideLabels.Place> places) {
     }
   }
 
-  /** Draws the names below top, and the lines down to the bottom. */
+  /** Draws the labels below {@code top}, and the lines down to {@code bottom}. */
   void draw(Svg svg, double top, double bottom) {
     if (events.isEmpty()) {
       return;

@@ -1,6 +1,6 @@
 package org.etcdbench.report.chart;
 
-/** The rectangle that figures are drawn in; y grows downwards. */
+/** The plot area, in pixels; y increases downward. */
 record Frame(double left, double top, double right, double bottom) {
 
   double width() {

@@ -6,13 +6,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Ratios over two things that vary: the further from 1, the deeper the colour, in equal steps of
- * the logarithm either way. Every cell prints its ratio; those that cannot be told from 1 are
- * hatched and marked {@code ~}, and those that must not be used have a cross and no colour.
+ * A grid of ratios whose color intensity grows with the absolute log ratio. Every cell shows its
+ * value. Inconclusive cells are hatched and marked {@code ~}; invalid cells have a cross and no
+ * color.
  *
- * @param higherIsBetter whether ratios above 1 are good
- * @param columns what varies from left to right
- * @param rows what varies from top to bottom; each has a cell for each column
+ * @param higherIsBetter whether ratios above 1 are improvements
+ * @param columns the column labels, from left to right
+ * @param rows from top to bottom, each with one cell per column
  */
 public record HeatMap(
     String title,
@@ -31,7 +31,7 @@ public record HeatMap(
   private static final double FAINTEST = 0.06;
   private static final double DEEPEST = 0.6;
 
-  /** Where all ratios are nearer to 1 than this, the colours stay faint. */
+  /** The color scale spans at least this factor, so that small changes stay faint. */
   private static final double LEAST_SPAN = 1.5;
 
   /** A row of cells. */
@@ -42,16 +42,15 @@ public record HeatMap(
   }
 
   /**
-   * A ratio.
+   * A ratio and its statistical status.
    *
-   * @param ratio above 0; NaN if there is none
-   * @param standing what it is worth
+   * @param ratio above 0; NaN if missing
    */
   public record Cell(double ratio, Standing standing) {
-    /** Where there is nothing. */
+    /** A cell without data. */
     public static final Cell EMPTY = new Cell(Double.NaN, Standing.TOLD);
 
-    /** What the others are set against. */
+    /** The baseline cell. */
     public static final Cell BASE = new Cell(1, Standing.BASE);
 
     public Cell {
@@ -81,19 +80,19 @@ public record HeatMap(
     }
   }
 
-  /** What a ratio is worth. */
+  /** The statistical status of a ratio. */
   public enum Standing {
-    /** It differs from 1. */
+    /** Significantly different from 1. */
     TOLD("", ""),
-    /** It is as good as 1. */
+    /** Equivalent to 1. */
     SAME("", "same"),
-    /** It may be 1. */
+    /** Not distinguishable from 1. */
     UNSURE("~", "unclear"),
-    /** It may be chance. */
+    /** Based on too few runs to test. */
     TOO_FEW_RUNS("~", "too few runs"),
-    /** It is of figures that must not be used. */
+    /** Based on invalid measurements. */
     INVALID("\u2717\u202f", "invalid"),
-    /** It is 1, as it is what the others are set against. */
+    /** The baseline, whose ratio is 1 by definition. */
     BASE("base", "baseline");
 
     private final String sign;
@@ -113,7 +112,6 @@ public record HeatMap(
     }
   }
 
-  /** Copies the lists; each row must have as many cells as there are columns. */
   public HeatMap {
     columns = List.copyOf(columns);
     rows = List.copyOf(rows);
@@ -248,7 +246,7 @@ public record HeatMap(
     return keyed(svg, x + 26, y, standing.sign + " " + standing.words);
   }
 
-  /** Writes what something means, and returns where the next may stand. */
+  /** Draws a legend label and returns the x of the next entry. */
   private static double keyed(Svg svg, double x, double y, String text) {
     svg.label(x, y + 10, text);
     return x + TextWidth.of(text, Svg.SMALL_FONT) + 20;

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A colour by its role, on white and on a dark ground. Series have none of the hues that say better
- * or worse. The first ones differ by more than red from green, for readers who do not tell these
- * apart; dashes and markers tell all of them apart without colour.
+ * Colors by role, for light and dark backgrounds. Series avoid the hues used for better and worse.
+ * The first series are safe for red-green color blindness, and dashes and markers distinguish all
+ * series without color.
  */
 enum Ink {
   S1("#00857c", "#2ec4b6"),
@@ -37,7 +37,7 @@ enum Ink {
     this.onDark = onDark;
   }
 
-  /** The name of its class and, behind {@code --}, of its variable. */
+  /** The name of both the CSS class and the CSS variable. */
   String cssClass() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -1,6 +1,6 @@
 package org.etcdbench.report.chart;
 
-/** Where a value may be, both ends included. */
+/** A closed interval around a plotted value. */
 public record Interval(double low, double high) {
   public Interval {
     if (!(Double.isFinite(low) && Double.isFinite(high) && low <= high)) {

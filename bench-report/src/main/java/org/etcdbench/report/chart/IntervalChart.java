@@ -8,10 +8,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ratios with their intervals, one below the other, on a logarithmic axis that has 1x in its
- * middle; the zone in which a change does not matter is shaded.
+ * A forest plot of ratios and their intervals, on a logarithmic axis centered on 1.
  *
- * @param tolerancePct how far from 1 a ratio may be without mattering, in percent; 0 shades nothing
+ * @param tolerancePct the half-width of the shaded tolerance band, in percent; 0 for none
  * @param rows from top to bottom; may be empty
  */
 public record IntervalChart(String title, double tolerancePct, List<Row> rows) implements Chart {
@@ -24,7 +23,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
   private static final double SIGN = 18;
   private static final double LEAST_SPAN = 1.1;
 
-  /** What lies further out ends in an arrow, unless estimates do. */
+  /** Intervals widen the axis only up to this factor; clipped ones end in an arrow. */
   private static final double SPAN_OF_INTERVALS = 16;
 
   private static final double MOST_SPAN = 1e6;
@@ -32,8 +31,8 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
   /**
    * One comparison.
    *
-   * @param ratio above 0; NaN if it is not known
-   * @param interval where it may be; null if it is not known
+   * @param ratio above 0; NaN if unknown
+   * @param interval the confidence interval; null if unknown
    */
   public record Row(String label, double ratio, @Nullable Interval interval, Call call) {
     public Row {
@@ -58,7 +57,6 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     }
   }
 
-  /** Checks the tolerance and copies the list. */
   public IntervalChart {
     if (!(tolerancePct >= 0 && tolerancePct < 100)) {
       throw new IllegalArgumentException("tolerancePct must be 0..100, got: " + tolerancePct);
@@ -115,7 +113,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     return new Scale(true, 1 / span, span, frame.left(), frame.right(), ticks);
   }
 
-  /** How far from 1 these go, as a factor. */
+  /** Returns the largest factor by which a ratio differs from 1. */
   private static double span(DoubleStream ratios) {
     return ratios
         .filter(r -> Double.isFinite(r))
@@ -124,7 +122,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
         .orElse(1);
   }
 
-  /** Lines between the rows, for the eye to follow. */
+  /** Draws separator lines between the rows. */
   private void between(Svg svg, double height) {
     String lines =
         IntStream.range(1, rows.size())
@@ -174,7 +172,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     svg.label(words + SIGN, y + 4, row.call().word());
   }
 
-  /** A line with caps, or with an arrow where the interval goes on outside. */
+  /** Draws an error bar, with an arrow at any end that exceeds the axis. */
   private static void whisker(Svg svg, Interval interval, double y, Scale scale) {
     double from = scale.at(interval.low());
     double to = scale.at(interval.high());

@@ -3,7 +3,7 @@ package org.etcdbench.report.chart;
 import java.util.Arrays;
 import java.util.OptionalInt;
 
-/** Lines of text above a chart: each text takes the first line on which it has room. */
+/** Assigns each label above a chart to the first row in which it fits. */
 final class Lanes {
   private static final double GAP = 8;
 
@@ -14,7 +14,7 @@ final class Lanes {
     Arrays.fill(ends, Double.NEGATIVE_INFINITY);
   }
 
-  /** Takes room on a lane, from 0; empty if none has any. Texts come from left to right. */
+  /** Reserves a span and returns its lane index; empty if none is free. Call from left to right. */
   OptionalInt take(double from, double to) {
     for (int lane = 0; lane < ends.length; lane++) {
       if (from >= ends[lane] + GAP) {

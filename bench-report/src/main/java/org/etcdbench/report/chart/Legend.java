@@ -4,18 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the series are called: a row of samples with their names, in as many lines as it takes.
+ * A legend that wraps onto as many lines as needed.
  *
- * @param entries in the order in which they are drawn
- * @param left where it begins
- * @param width what it may take
+ * @param entries in drawing order
+ * @param left the x of the left edge
+ * @param width the available width
  */
 record Legend(List<Entry> entries, double left, double width) {
   private static final double LINE = 18;
   private static final double SAMPLE = 26;
   private static final double GAP = 16;
 
-  /** What is called so, and how it is drawn. */
   record Entry(String label, LineStyle style, Kind kind) {}
 
   enum Kind {
@@ -33,7 +32,7 @@ record Legend(List<Entry> entries, double left, double width) {
     return places.isEmpty() ? 0 : (places.get(places.size() - 1).line() + 1) * LINE;
   }
 
-  /** Draws it below y. */
+  /** Draws the legend with its top edge at {@code y}. */
   void draw(Svg svg, double y) {
     for (Place place : places()) {
       double middle = y + place.line() * LINE + LINE / 2;

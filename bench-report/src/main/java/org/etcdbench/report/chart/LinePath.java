@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The path of a line: broken where a value is absent, and with no more points than can be seen,
- * which are the first, the least, the greatest and the last one of each column of pixels.
+ * Builds a line's SVG path, with gaps for missing values. Keeps only the first, minimum, maximum
+ * and last point of each pixel column.
  */
 final class LinePath {
   private static final int POINTS_PER_COLUMN = 4;
@@ -19,7 +19,7 @@ final class LinePath {
 
   private LinePath() {}
 
-  /** Empty if no point has a place. */
+  /** Returns the path data; empty if no point can be plotted. */
   static String of(List<Point> points, Scale xs, Scale ys) {
     LinePath line = new LinePath();
     List<Point> places = new ArrayList<>();
@@ -40,12 +40,12 @@ final class LinePath {
     List<Point> kept = thinned(places);
     kept.forEach(this::add);
     if (kept.size() == 1) {
-      // a round cap makes a dot of it
+      // a zero-length segment with a round cap renders as a dot
       path.append("h0");
     }
   }
 
-  /** In tenths of a pixel, and relative to the point before: that is shorter. */
+  /** Uses relative coordinates rounded to 0.1 pixel, to keep the path short. */
   private void add(Point place) {
     long x = Math.round(place.x() * 10);
     long y = Math.round(place.y() * 10);
@@ -65,7 +65,7 @@ final class LinePath {
     return Svg.tenths(value / 10.0);
   }
 
-  /** The points that can be seen, in their order. */
+  /** Downsamples to at most four points per pixel column, preserving order. */
   static List<Point> thinned(List<Point> places) {
     List<Point> kept = new ArrayList<>();
     int from = 0;

@@ -3,15 +3,15 @@ package org.etcdbench.report.chart;
 import java.util.List;
 
 /**
- * How a series is drawn, so that it can be told from others by more than its colour.
+ * The color, dash pattern and marker of a series.
  *
- * @param dash what {@code stroke-dasharray} says; empty for an unbroken line
+ * @param dash the {@code stroke-dasharray} value; empty for a solid line
  */
 record LineStyle(Ink ink, String dash, Marker marker) {
   private static final List<String> DASHES =
       List.of("", "7 3", "2 2.5", "9 3 2 3", "4 2", "12 3", "1 3", "6 2 1 2 1 2");
 
-  /** The style of the series of this index, from 0; they repeat late, and never all at once. */
+  /** Returns the style for a zero-based index. Reused colors get another dash and marker. */
   static LineStyle of(int index) {
     int round = index / Ink.SERIES.size();
     return new LineStyle(

@@ -2,24 +2,24 @@ package org.etcdbench.report.chart;
 
 import java.util.List;
 
-/** A small shape that tells marks apart without colour. */
+/** A point shape that distinguishes series without relying on color. */
 public enum Marker {
   CIRCLE,
   SQUARE,
   TRIANGLE,
   DIAMOND,
-  /** A triangle on its tip. */
+  /** A triangle that points down. */
   DOWN,
   /** An upright cross. */
   PLUS,
-  /** A cross that lies. */
+  /** A diagonal cross. */
   CROSS,
-  /** A bar that stands. */
+  /** A vertical bar. */
   BAR;
 
   static final List<Marker> ALL = List.of(values());
 
-  /** The path of a shape around a point, for a fill. */
+  /** Returns the closed SVG path of this shape, centered at (x, y). */
   String path(double x, double y, double radius) {
     double r = radius;
     double arm = r / 3;
@@ -42,7 +42,7 @@ public enum Marker {
         .formatted(Svg.tenths(x - r), Svg.tenths(y), arc, across, arc, across);
   }
 
-  /** A plus sign, turned by the angle that has this cosine and sine. */
+  /** Returns a plus sign rotated by the angle with the given cosine and sine. */
   private static String plus(double x, double y, double r, double arm, double cos, double sin) {
     double[] corners = {
       -arm, -r, arm, -r, arm, -arm, r, -arm, r, arm, arm, arm, arm, r, -arm, r, -arm, arm, -r, arm,
@@ -56,7 +56,7 @@ public enum Marker {
     return polygon(x, y, turned);
   }
 
-  /** In tenths of a pixel, each corner relative to the one before: that is shorter. */
+  /** Uses relative coordinates rounded to 0.1 pixel, to keep the path short. */
   private static String polygon(double x, double y, double... corners) {
     StringBuilder path = new StringBuilder();
     long lastX = 0;

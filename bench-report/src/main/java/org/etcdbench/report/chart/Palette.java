@@ -5,31 +5,31 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The style sheet by which a page may recolour charts. They can be read without it, on white.
+ * CSS for theming charts. Without it, charts are readable on a white background.
  *
- * <p>Every role has a class and a variable of one name: {@code s1} to {@code s8} for the series,
- * {@code label}, {@code muted} (lesser text), {@code axis}, {@code grid}, {@code band}, {@code
- * event}, {@code better}, {@code worse}, {@code unsure}. A class sets {@code color} alone; shapes
- * and text are drawn in {@code currentColor}.
+ * <p>Each role has a class and a variable of the same name: {@code s1} to {@code s8} for the
+ * series, {@code label}, {@code muted} (secondary text), {@code axis}, {@code grid}, {@code band},
+ * {@code event}, {@code better}, {@code worse} and {@code unsure}. A class sets only {@code color};
+ * shapes and text use {@code currentColor}.
  */
 public final class Palette {
 
-  /** The ground that the colours of {@link #darkVariables} are chosen for. */
+  /** The background color that {@link #darkVariables} assumes. */
   public static final String DARK_GROUND = "#0f1419";
 
   private Palette() {}
 
-  /** Declarations of a variable for each role, for a white ground: {@code --s1:#0072b2;…}. */
+  /** Returns the CSS variable declarations for a white background. */
   public static String lightVariables() {
     return variables(Ink::onWhite);
   }
 
-  /** The same for a ground of {@link #DARK_GROUND}. */
+  /** Returns the CSS variable declarations for a {@link #DARK_GROUND} background. */
   public static String darkVariables() {
     return variables(Ink::onDark);
   }
 
-  /** The rules that colour each role by its variable, and let a chart shrink with its page. */
+  /** Returns the CSS rules that apply the variables and make charts responsive. */
   public static String rules() {
     return ".chart{max-width:100%;height:auto}\n"
         + Stream.of(Ink.values())

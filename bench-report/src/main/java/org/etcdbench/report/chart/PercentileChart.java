@@ -9,11 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Latencies by percentile, on the axis of HdrHistogram: log10(1 ÷ (1 − p)), so that each further
- * nine takes as much room as the one before.
- *
- * @param curves to lay over one another; may be empty
- * @param targets below which curves should pass; may be empty
+ * Plots latency by percentile on HdrHistogram's axis, log10(1 ÷ (1 − p)), which spaces p90, p99 and
+ * p99.9 evenly. Both lists may be empty.
  */
 public record PercentileChart(String title, List<Curve> curves, List<Target> targets)
     implements Chart {
@@ -23,9 +20,9 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
   private static final double[] MARKS = {0, 50, 90, 99, 99.9, 99.99, 99.999, 99.9999};
 
   /**
-   * One line.
+   * One latency distribution.
    *
-   * @param points by percentile, ascending; the caller leaves out what too few requests support
+   * @param points in ascending order; the caller omits percentiles with too few samples
    */
   public record Curve(String label, List<At> points) {
     public Curve {
@@ -33,19 +30,14 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
     }
   }
 
-  /**
-   * What was asked of a percentile.
-   *
-   * @param label as it is printed on its line
-   * @param at the greatest latency there
-   */
+  /** A labeled upper limit on the latency at a percentile. */
   public record Target(String label, At at) {}
 
   /**
-   * A latency.
+   * The latency at a percentile.
    *
    * @param percentile at least 0 and below 100
-   * @param ms at this percentile, in milliseconds; NaN makes a gap
+   * @param ms in milliseconds; NaN makes a gap
    */
   public record At(double percentile, double ms) {
     public At {
@@ -64,7 +56,7 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
     }
   }
 
-  /** Curves without targets. */
+  /** Creates a chart without targets. */
   public PercentileChart(String title, List<Curve> curves) {
     this(title, curves, List.of());
   }
@@ -100,13 +92,13 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
     return percent(at.percentile()) + " of requests within " + Unit.MS.text(at.ms());
   }
 
-  /** With as many nines as it has, and a digit or two behind them. */
+  /** Formats a percentile with all its leading nines and up to two more digits. */
   private static String percent(double percentile) {
     BigDecimal beyond = BigDecimal.valueOf(100 - percentile).round(new MathContext(2));
     return Unit.PERCENT.tick(BigDecimal.valueOf(100).subtract(beyond).doubleValue());
   }
 
-  /** The points that stand nearest to a round percentile, and the last one. */
+  /** Returns the points nearest to each round percentile, and the last point. */
   private static List<At> marked(Curve curve) {
     List<At> finite = curve.points().stream().filter(at -> Double.isFinite(at.ms())).toList();
     if (finite.isEmpty()) {

@@ -11,14 +11,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Response time over the rate of requests: the trials of a search for the capacity, the target that
- * was to be held, and between which rates the capacity lies.
+ * Plots a capacity search: response time by request rate, with targets and the capacity interval.
+ * Any list may be empty.
  *
- * @param figure what of the response time is shown: {@code p99}
- * @param trials in any order; may be empty
- * @param targets that the response time should stay below; may be empty
- * @param capacity between which rates it lies; null if that is not known
- * @param marks rates to point out, in ascending order; may be empty
+ * @param figure the response time statistic, such as {@code p99}
+ * @param trials in any order
+ * @param capacity the capacity interval; null if unknown
+ * @param marks rates to highlight, in ascending order
  */
 public record RateChart(
     String title,
@@ -33,10 +32,12 @@ public record RateChart(
   private static final double BELOW = 42;
   private static final double MARK_LINE_HEIGHT = 16;
 
-  /** Latencies of a queue that builds up leave those of all other rates no room. */
+  /**
+   * Caps the y axis at this multiple of the target, so that overload does not dwarf other trials.
+   */
   private static final double MOST_TIMES_TARGET = 5;
 
-  /** What a trial has shown. */
+  /** Whether a trial met the targets. */
   public enum Outcome {
     HOLDS("passed", Ink.BETTER, Marker.CIRCLE),
     FAILS("failed", Ink.WORSE, Marker.CROSS),
@@ -58,9 +59,9 @@ public record RateChart(
   }
 
   /**
-   * A load at one rate.
+   * A trial at one rate.
    *
-   * @param ms its response time; NaN if it is not known, as of a cluster that fell behind
+   * @param ms the response time; NaN if unknown, as when the cluster could not keep up
    */
   public record Trial(double perSec, double ms, Outcome outcome) {
     public Trial {
@@ -70,11 +71,7 @@ public record RateChart(
     }
   }
 
-  /**
-   * A response time that should be held.
-   *
-   * @param label as it is printed on its line
-   */
+  /** A labeled upper limit on the response time. */
   public record Target(String label, double ms) {}
 
   /** A rate that is drawn as a labelled vertical line. */
@@ -163,7 +160,7 @@ public record RateChart(
     axes.left(ys, Unit.MS, figure + " response time" + (ys.logarithmic() ? " (log)" : ""));
     axes.bottom(xs, Unit.PER_SEC.ticks(xs), "offered request rate");
     marks(svg, frame, xs);
-    // the trials behind an estimate lie close together, where a line would only zigzag
+    // an estimate's trials lie close together, so a line through them would zigzag
     if (marks.isEmpty()) {
       line(svg, xs, ys);
     }
@@ -179,7 +176,7 @@ public record RateChart(
     return svg.finish();
   }
 
-  /** What is beyond the axis, or not known as the cluster fell behind, stands at its end. */
+  /** Plots off-scale and unknown latencies at the top of the axis. */
   private static double place(Scale ys, Trial trial) {
     return ys.has(trial.ms()) ? ys.at(trial.ms()) : ys.to();
   }

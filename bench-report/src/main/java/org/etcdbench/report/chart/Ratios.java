@@ -2,7 +2,7 @@ package org.etcdbench.report.chart;
 
 import org.etcdbench.core.internal.Units;
 
-/** Ratios as people say them: {@code -47%}. */
+/** Formats ratios as percentage changes, such as {@code -47%}. */
 final class Ratios {
   private Ratios() {}
 
@@ -10,7 +10,7 @@ final class Ratios {
     return ratio == 1 ? "0%" : Units.change(ratio);
   }
 
-  /** {@code -47% (-50% to -44%)}. */
+  /** Formats a change with its interval, as in {@code -47% (-50% to -44%)}. */
   static String text(double ratio, Interval interval) {
     return text(ratio) + " (" + text(interval.low()) + " to " + text(interval.high()) + ")";
   }

@@ -2,13 +2,13 @@ package org.etcdbench.report.chart;
 
 import java.util.List;
 
-/** The name of a row at its left: on two lines where it is long, and whole where it is cut. */
+/** Draws a row label on up to two lines, with the full text as a tooltip if truncated. */
 final class RowLabel {
   private static final double LINE = 14;
 
   private RowLabel() {}
 
-  /** Draws it from x = 0, around y. */
+  /** Draws the label at the left edge, vertically centered on {@code y}. */
   static void draw(Svg svg, String label, double y, double room) {
     List<String> lines = TextWidth.wrap(label, room, Svg.FONT);
     double first = y + 4 - (lines.size() - 1) * LINE / 2;

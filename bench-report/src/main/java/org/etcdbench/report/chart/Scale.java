@@ -4,18 +4,17 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 
 /**
- * Where values lie on an axis.
+ * Maps values to pixel positions along an axis.
  *
- * @param low the least value that has a place; above 0 if logarithmic
- * @param high the greatest one; above low
- * @param from where low is
- * @param to where high is
- * @param ticks the values to mark
+ * @param low the minimum value; positive if logarithmic
+ * @param high the maximum value; above the minimum
+ * @param from the position of the minimum
+ * @param to the position of the maximum
  */
 record Scale(
     boolean logarithmic, double low, double high, double from, double to, List<Double> ticks) {
 
-  /** Latencies spread over more than this are drawn on a logarithmic axis. */
+  /** Values that span more than this factor get a logarithmic axis. */
   private static final double LOG_FROM = 20;
 
   Scale {
@@ -26,7 +25,7 @@ record Scale(
     ticks = List.copyOf(ticks);
   }
 
-  /** A linear axis from 0, or from below it, to at least the greatest of some values. */
+  /** Returns a linear scale that covers 0 and all values. */
   static Scale fromZero(DoubleStream values, double from, double to, int most) {
     double[] finite = finite(values);
     double low = Math.min(0, DoubleStream.of(finite).min().orElse(0));
@@ -34,7 +33,7 @@ record Scale(
     return rounded(low, high > low ? high : low + 1, from, to, most);
   }
 
-  /** A linear axis about some values, with 0 where that costs little. */
+  /** Returns a linear scale around the values, from 0 if that at most doubles the range. */
   static Scale around(DoubleStream values, double from, double to, int most) {
     double[] finite = finite(values);
     double low = DoubleStream.of(finite).min().orElse(0);
@@ -46,7 +45,7 @@ record Scale(
     return rounded(low - margin, high + margin, from, to, most);
   }
 
-  /** A logarithmic axis about those of the values that are above 0. */
+  /** Returns a logarithmic scale that covers the positive values. */
   static Scale log(DoubleStream values, double from, double to, int most) {
     double[] positive = DoubleStream.of(finite(values)).filter(v -> v > 0).toArray();
     double low = Ticks.roundDown(DoubleStream.of(positive).min().orElse(1));
@@ -58,7 +57,7 @@ record Scale(
     return new Scale(true, low, high, from, to, Ticks.log(low, high, most));
   }
 
-  /** Logarithmic where the values are above 0 and far apart, and linear from 0 else. */
+  /** Returns a logarithmic scale for widely spread positive values, otherwise a linear one. */
   static Scale fitting(DoubleStream values, double from, double to, int most) {
     double[] finite = finite(values);
     double low = DoubleStream.of(finite).min().orElse(0);
@@ -84,12 +83,12 @@ record Scale(
     return values.filter(Double::isFinite).toArray();
   }
 
-  /** Whether a value has a place. */
+  /** Whether the value can be plotted on this kind of scale. */
   boolean has(double value) {
     return Double.isFinite(value) && (!logarithmic || value > 0);
   }
 
-  /** The place of a value; what lies outside of the axis is put at its end. */
+  /** Returns a value's position, clamped to the axis. */
   double at(double value) {
     double clamped = Math.min(Math.max(value, low), high);
     double share =

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Names beside signs, above a chart, in as many lines as they need or there may be. */
+/** Lays out marker labels above a chart, in a limited number of rows. */
 final class SideLabels {
   static final double LANE = 15;
   private static final double SIGN = 6;
@@ -12,19 +12,19 @@ final class SideLabels {
 
   private SideLabels() {}
 
-  /** What is named, where; these come from left to right. */
+  /** A labeled marker. Markers must be ordered from left to right. */
   record Mark(double x, String label) {}
 
   /**
-   * Where a sign and its name stand.
+   * The position of a marker and its label.
    *
-   * @param lane of these lines, from 0
-   * @param named whether the name has room; there is only the sign if not
-   * @param leftwards whether the name ends before the sign, as it has no room behind it
+   * @param lane the row index, from 0
+   * @param named whether the label fits; otherwise only the marker is drawn
+   * @param leftwards whether the label is left of the marker, to stay inside the chart
    */
   record Place(double x, String label, int lane, boolean named, boolean leftwards) {
 
-    /** Draws the name around y. */
+    /** Draws the label vertically centered on {@code y}. */
     void draw(Svg svg, double y) {
       if (named && leftwards) {
         svg.labelBefore(x - BESIDE, y + 4, label);
@@ -34,7 +34,7 @@ final class SideLabels {
     }
   }
 
-  /** Finds each mark a line, the uppermost that has room; a line below is for signs alone. */
+  /** Puts each marker in the highest free row, or unlabeled in an extra row if none is free. */
   static List<Place> place(List<Mark> marks, double fontSize, int lanes) {
     Lanes free = new Lanes(lanes);
     List<Place> places = new ArrayList<>();
@@ -50,7 +50,7 @@ final class SideLabels {
     return List.copyOf(places);
   }
 
-  /** What they take. */
+  /** Returns the total height of the rows in use. */
   static double height(List<Place> places) {
     return places.stream().mapToInt(place -> place.lane() + 1).max().orElse(0) * LANE;
   }

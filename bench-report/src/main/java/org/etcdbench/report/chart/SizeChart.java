@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ByteSizes;
 
 /**
- * Figures of one unit against the size of the database.
+ * Plots metrics that share a unit against the database size.
  *
  * @param lines may be empty
  */
@@ -22,11 +22,7 @@ public record SizeChart(String title, Unit unit, List<Line> lines) implements Ch
     lines = List.copyOf(lines);
   }
 
-  /**
-   * One figure.
-   *
-   * @param values by ascending size
-   */
+  /** One metric's values, by ascending database size. */
   public record Line(String label, List<Value> values) {
     public Line {
       values = List.copyOf(values);

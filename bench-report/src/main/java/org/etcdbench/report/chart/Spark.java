@@ -5,12 +5,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * A line of a few values that stands in a line of text, to show where it rose or fell. It says
- * nothing that the text beside it does not say.
- */
+/** A decorative inline sparkline. The adjacent text must convey the same information. */
 public final class Spark {
-  /** What varies by less than this share of the middle is to look even. */
+  /** The y range covers at least this fraction around the median, so that noise looks flat. */
   private static final double EVEN = 0.15;
 
   private static final double HEIGHT = 20;

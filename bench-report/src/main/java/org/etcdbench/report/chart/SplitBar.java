@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a whole is made of: a bar for each row, of parts, with the whole at its end.
+ * A stacked horizontal bar chart with each row's total at its end.
  *
  * @param rows from top to bottom; may be empty
  * @param divider a line between two rows; null for none
@@ -27,12 +27,12 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
    */
   public record Divider(int rowsAbove, String label) {}
 
-  /** Without a divider. */
+  /** Creates a chart without a divider. */
   public SplitBar(String title, Unit unit, List<Row> rows) {
     this(title, unit, rows, null);
   }
 
-  /** A bar. */
+  /** One stacked bar. */
   public record Row(String label, List<Part> parts) {
     public Row {
       parts = List.copyOf(parts);
@@ -44,10 +44,10 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
   }
 
   /**
-   * A part of it.
+   * One segment of a bar. Segments of 0 are hidden.
    *
-   * @param name parts of one name look alike; in all charts, if these name the same parts in one
-   *     order, of which those of 0 are not shown
+   * @param name selects the color; colors match across charts that list the same names in the same
+   *     order
    * @param value finite, at least 0
    */
   public record Part(String name, double value) {
@@ -89,7 +89,7 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
     return part.name() + " " + text(part.value());
   }
 
-  /** All in one unit, so that they can be added up. */
+  /** Formats all values in one unit, so that they visibly add up. */
   private String text(double value) {
     return unit.textBeside(greatest(), value);
   }
@@ -167,7 +167,7 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
     svg.text(text(row.whole())).end();
   }
 
-  /** The name and value, or the value, or its number, or nothing: what has room. */
+  /** Returns the longest label that fits: name and value, value, bare number or nothing. */
   private String fitting(Part part, double room) {
     String value = text(part.value());
     String number = unit.numberBeside(greatest(), part.value());

@@ -4,13 +4,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.regex.Pattern;
 
-/** Writes elements. What is not a finite number cannot be written as one. */
+/** A streaming SVG writer that escapes text and rejects non-finite numbers. */
 final class Svg {
 
-  /** The width of a chart that has another one beside it, or a narrow screen to itself. */
+  /** The width of a half-page chart. */
   static final double WIDTH = 540;
 
-  /** The width of a chart that takes a whole page's. */
+  /** The width of a full-page chart. */
   static final double WIDE = 1080;
 
   static final double FONT = 12;
@@ -76,12 +76,12 @@ final class Svg {
     return this;
   }
 
-  /** What is within is drawn in this ink. */
+  /** Sets the color of the current element and its children. */
   Svg ink(Ink ink) {
     return attr("class", ink.cssClass()).attr("color", ink.onWhite());
   }
 
-  /** The element's outline is drawn, and nothing inside of it. */
+  /** Draws the current element as an outline without fill. */
   Svg stroked(double width) {
     return attr("fill", "none").attr("stroke", "currentColor").attr("stroke-width", width);
   }
@@ -104,7 +104,7 @@ final class Svg {
     return this;
   }
 
-  /** Ends the innermost element, which says this text when it is pointed at. */
+  /** Adds a tooltip to the current element and ends the element. */
   Svg endWithTip(String tip) {
     return start("title").text(tip).end().end();
   }
@@ -121,7 +121,7 @@ final class Svg {
     return start("g");
   }
 
-  /** Begins a group that says this text when it is pointed at. */
+  /** Starts a group with a tooltip. */
   Svg groupWithTip(String tip) {
     return group().start("title").text(tip).end();
   }
@@ -134,32 +134,32 @@ final class Svg {
     return start("rect").attr("x", x).attr("y", y).attr("width", width).attr("height", height);
   }
 
-  /** A text that begins at x, its baseline at y; to be ended. */
+  /** Starts a text element with its baseline at y. The caller must end it. */
   Svg textAt(double x, double y) {
     return start("text").attr("x", x).attr("y", y);
   }
 
-  /** A whole element of text that begins at x. */
+  /** Writes text that is left-aligned at x. */
   Svg label(double x, double y, String content) {
     return textAt(x, y).text(content).end();
   }
 
-  /** A whole element of text that ends at x. */
+  /** Writes text that is right-aligned at x. */
   Svg labelBefore(double x, double y, String content) {
     return textAt(x, y).attr("text-anchor", "end").text(content).end();
   }
 
-  /** A whole element of text around x. */
+  /** Writes text that is centered on x. */
   Svg labelAround(double x, double y, String content) {
     return textAt(x, y).attr("text-anchor", "middle").text(content).end();
   }
 
-  /** Of a place, for which a tenth of a pixel is near enough. */
+  /** Formats a coordinate rounded to 0.1 pixel. */
   static String tenths(double value) {
     return number(Math.round(value * 10) / 10.0);
   }
 
-  /** With at most two decimals, and no more than are needed. */
+  /** Formats a number with at most two decimals and no trailing zeros. */
   static String number(double value) {
     if (!Double.isFinite(value)) {
       throw new IllegalArgumentException("a coordinate must be finite, got: " + value);
@@ -195,7 +195,7 @@ final class Svg {
     }
   }
 
-  /** Whether XML 1.0 has this character. */
+  /** Whether XML 1.0 allows this character. */
   private static boolean isXml(int c) {
     return (c >= 0x20 && c <= 0xd7ff) || (c >= 0xe000 && c <= 0xfffd) || c >= 0x10000;
   }

@@ -1,10 +1,10 @@
 package org.etcdbench.report.chart;
 
-/** Marks what was asked for: values should stay on one side of it. */
+/** Draws a target as a labeled dashed line. */
 final class TargetLine {
   private TargetLine() {}
 
-  /** Draws it at y from the frame's left to x, and down from there unless that is the right. */
+  /** Draws from the left edge to (x, y), then down to the axis unless x is the right edge. */
   static void draw(Svg svg, String label, Frame frame, double y, double x) {
     String line = "M%s %sH%s".formatted(Svg.number(frame.left()), Svg.number(y), Svg.number(x));
     String down = x < frame.right() ? "V" + Svg.number(frame.bottom()) : "";

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * About how wide a text is. A browser's fonts are not known, so this takes those of a wide one
- * (DejaVu Sans): what has room by this has it in others.
+ * Estimates text width. The browser's font is unknown, so this conservatively assumes a wide one,
+ * DejaVu Sans.
  */
 final class TextWidth {
   private static final String NARROW = "iljI.,:;'|!()[] /";
@@ -31,12 +31,12 @@ final class TextWidth {
     return Character.isUpperCase(c) ? 0.73 : 0.65;
   }
 
-  /** The widest of some texts; 0 of none. */
+  /** Returns the largest width; 0 for an empty list. */
   static double widest(List<String> texts, double fontSize) {
     return texts.stream().mapToDouble(text -> of(text, fontSize)).max().orElse(0);
   }
 
-  /** The text, or as much of it as has room, and an ellipsis. */
+  /** Truncates the text with an ellipsis if it does not fit. */
   static String cut(String text, double room, double fontSize) {
     if (of(text, fontSize) <= room) {
       return text;
@@ -49,7 +49,7 @@ final class TextWidth {
     return new String(letters, 0, length).strip() + ELLIPSIS;
   }
 
-  /** The text on one line or two, the second cut where it does not end in time. */
+  /** Wraps the text onto at most two lines, truncating the second if needed. */
   static List<String> wrap(String text, double room, double fontSize) {
     if (of(text, fontSize) <= room) {
       return List.of(text);

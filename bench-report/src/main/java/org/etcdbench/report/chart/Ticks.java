@@ -3,14 +3,14 @@ package org.etcdbench.report.chart;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Round values of an axis, ascending. */
+/** Chooses round tick values, in ascending order. */
 final class Ticks {
   private static final double[] ROUND = {1, 2, 5};
   private static final double SLACK = 1e-9;
 
   private Ticks() {}
 
-  /** The least step of 1, 2 or 5 times a power of ten that makes at most so many ticks. */
+  /** Returns the smallest step of 1, 2 or 5 times a power of ten within the tick limit. */
   static double step(double low, double high, int most) {
     double rough = (high - low) / Math.max(1, most - 1);
     double power = Math.pow(10, Math.floor(Math.log10(rough)));
@@ -22,7 +22,7 @@ final class Ticks {
     return 10 * power;
   }
 
-  /** Multiples of a step within the bounds; none if these are not in order. */
+  /** Returns evenly spaced ticks; empty unless {@code low < high}. */
   static List<Double> linear(double low, double high, int most) {
     if (!(low < high)) {
       return List.of();
@@ -36,7 +36,7 @@ final class Ticks {
     return List.copyOf(ticks);
   }
 
-  /** 1, 2 and 5 times the powers of ten, or powers of ten alone, or only some of these. */
+  /** Returns ticks at 1, 2 and 5 times each power of ten, thinned to fit the limit. */
   static List<Double> log(double low, double high, int most) {
     List<Double> fine = powers(low, high, 1, ROUND);
     if (fine.size() <= most) {
@@ -50,7 +50,7 @@ final class Ticks {
     return ticks;
   }
 
-  /** Round ratios, 1 among them: powers of two, or steps around 1 where the range is narrow. */
+  /** Returns ticks around 1: powers of two, or linear steps if the range is narrow. */
   static List<Double> ratio(double low, double high, int most) {
     double widest = Math.max(high, 1 / low);
     if (widest < 1.6) {
@@ -64,7 +64,7 @@ final class Ticks {
     return ticks.stream().filter(t -> t >= low * (1 - SLACK) && t <= high * (1 + SLACK)).toList();
   }
 
-  /** The greatest round value, of 1, 2 or 5 times a power of ten, that is not above this. */
+  /** Rounds down to 1, 2 or 5 times a power of ten. */
   static double roundDown(double value) {
     double power = Math.pow(10, Math.floor(Math.log10(value) + SLACK));
     double down = power;
@@ -76,7 +76,7 @@ final class Ticks {
     return down;
   }
 
-  /** The least round value that is not below this. */
+  /** Rounds up to 1, 2 or 5 times a power of ten. */
   static double roundUp(double value) {
     double down = roundDown(value);
     if (down >= value * (1 - SLACK)) {

@@ -9,14 +9,12 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
- * Values over time: one panel above the other, over the same seconds, with what happened marked
- * across all of them.
+ * A time series chart: stacked panels that share a time axis and event markers.
  *
  * @param panels from top to bottom; at least one
- * @param sections where a part begins that is to be told from the one before, as a further run;
- *     ascending; may be empty
- * @param events what happened, in any order; may be empty
- * @param pointSec how many seconds a point stands for, at least 1
+ * @param sections labeled periods, such as runs, in ascending order; may be empty
+ * @param events in any order; may be empty
+ * @param pointSec the number of seconds per point, at least 1
  */
 public record TimeChart(
     String title, List<Panel> panels, List<Section> sections, List<Event> events, int pointSec)
@@ -29,17 +27,16 @@ public record TimeChart(
   private static final double ONE_PANEL = 230;
   private static final double OF_MANY = 110;
 
-  /** Parts of the time, about, that say their values when pointed at. */
+  /** The approximate number of tooltip columns. */
   private static final int COLUMNS = 12;
 
   /**
-   * Lines that share an axis.
+   * Lines that share a y axis.
    *
-   * @param label what the axis shows
-   * @param logarithmic whether values that are not above 0 are gaps, for they have no place
-   * @param lines lines of one label, of other runs say, are drawn alike and thin, and named once
-   * @param targets what its values should stay below or above; may be empty
-   * @param reach further values that have a place on its axis; may be empty
+   * @param label the axis title
+   * @param logarithmic whether to use a log scale, on which values at or below 0 are gaps
+   * @param lines lines with the same label are drawn thin, with one style and one name
+   * @param reach additional values that the axis must cover
    */
   public record Panel(
       String label,
@@ -54,12 +51,12 @@ public record TimeChart(
       reach = List.copyOf(reach);
     }
 
-    /** Without targets. */
+    /** Creates a panel without targets. */
     public Panel(String label, Unit unit, boolean logarithmic, List<Line> lines) {
       this(label, unit, logarithmic, lines, List.of(), List.of());
     }
 
-    /** The names of its lines, each once. */
+    /** The distinct line labels. */
     List<String> labels() {
       return lines.stream().map(Line::label).distinct().toList();
     }
@@ -72,14 +69,14 @@ public record TimeChart(
           .flatMapToDouble(values -> values);
     }
 
-    /** The ends of its axis, for one of another panel that is to be like it. */
+    /** The extreme values that another panel must cover to have the same scale. */
     private Stream<Double> ends() {
       double[] finite = values().filter(Double::isFinite).sorted().toArray();
       return finite.length == 0
           ? Stream.empty()
           : DoubleStream.of(
                   finite[0],
-                  // where a logarithmic one begins
+                  // the lower bound on a logarithmic axis
                   DoubleStream.of(finite).filter(value -> value > 0).findFirst().orElse(0),
                   finite[finite.length - 1])
               .boxed();
@@ -105,7 +102,7 @@ public record TimeChart(
                   unit.text(values[values.length / 2]));
     }
 
-    /** Of all lines of this name, ascending. */
+    /** Returns the sorted finite values of all lines with this label. */
     private double[] finite(String name, Function<Line, DoubleStream> of) {
       return lines.stream()
           .filter(line -> line.label().equals(name))
@@ -116,11 +113,7 @@ public record TimeChart(
     }
   }
 
-  /**
-   * A value that somebody asked for.
-   *
-   * @param label what was asked, as it is printed on its line
-   */
+  /** A target value, drawn as a labeled horizontal line. */
   public record Target(String label, double value) {
     public Target {
       if (!(value > 0 && Double.isFinite(value))) {
@@ -130,12 +123,11 @@ public record TimeChart(
   }
 
   /**
-   * A line.
+   * One time series.
    *
-   * @param summary how several values become one
+   * @param summary how tooltips aggregate several points
    * @param points x in seconds, ascending; a y of NaN makes a gap
-   * @param ranges within what the points' values were, where these stand for several; likewise; may
-   *     be empty
+   * @param ranges the minimum and maximum of aggregated points, ascending in time; may be empty
    */
   public record Line(String label, Summary summary, List<Point> points, List<Range> ranges) {
     public Line {
@@ -143,7 +135,7 @@ public record TimeChart(
       ranges = List.copyOf(ranges);
     }
 
-    /** Of points that are what was measured. */
+    /** Creates a line of unaggregated points. */
     public Line(String label, List<Point> points) {
       this(label, Summary.MEAN, points, List.of());
     }
@@ -155,21 +147,17 @@ public record TimeChart(
     }
   }
 
-  /** How several values become one. */
+  /** How to aggregate values. */
   public enum Summary {
-    /** Their mean. */
     MEAN,
-    /** Their mean, with the least and the greatest of them. */
     MEAN_AND_RANGE,
-    /** The greatest of them. */
     GREATEST
   }
 
   /**
-   * The least and the greatest of the values that a point stands for.
+   * The minimum and maximum of the values aggregated into one point.
    *
-   * @param atSec x of the point
-   * @param low NaN makes a gap, and high then is too
+   * @param low NaN, together with {@code high}, for a gap
    */
   public record Range(double atSec, double low, double high) {
     public Range {
@@ -181,7 +169,7 @@ public record TimeChart(
     }
   }
 
-  /** A part of the time, which ends where the next one begins. */
+  /** A labeled period that lasts until the next section. */
   public record Section(double fromSec, String label) {
     public Section {
       requireFinite("fromSec", fromSec);
@@ -189,10 +177,10 @@ public record TimeChart(
   }
 
   /**
-   * Something that happened.
+   * An event marked on the time axis.
    *
-   * @param kind the sort of it in a word or two, which is printed
-   * @param text what it was, which is shown to who points at it
+   * @param kind a label of one or two words
+   * @param text the tooltip
    */
   public record Event(double atSec, Marker marker, String kind, String text) {
     public Event {
@@ -206,12 +194,11 @@ public record TimeChart(
     }
   }
 
-  /** A chart whose points each stand for a second. */
+  /** Creates a chart with one point per second. */
   public TimeChart(String title, List<Panel> panels, List<Section> sections, List<Event> events) {
     this(title, panels, sections, events, 1);
   }
 
-  /** Copies the lists; there must be a panel. */
   public TimeChart {
     if (pointSec < 1) {
       throw new IllegalArgumentException("pointSec must be at least 1, got: " + pointSec);
@@ -224,7 +211,7 @@ public record TimeChart(
     }
   }
 
-  /** The same charts, but panels of one label have one scale, so that they can be compared. */
+  /** Returns copies of the charts in which panels with the same label share a scale. */
   public static List<TimeChart> alike(List<TimeChart> charts) {
     Map<String, List<Double>> ends =
         charts.stream()

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One panel of a {@link TimeChart}, where it is drawn.
+ * Draws one panel of a {@link TimeChart}.
  *
- * @param names of the lines of all panels: a line's style is that of its name's place here
- * @param named whether lines are named at their ends
+ * @param names the line labels of all panels; a label's index selects its style
+ * @param named whether to label the lines at their ends
  */
 record TimePanel(TimeChart.Panel panel, Frame frame, Scale xs, List<String> names, boolean named) {
   private static final int MOST_TICKS = 6;
 
-  /** Of a line; where there are fewer, each gets a mark, for one alone makes no line. */
+  /** Lines with fewer points get markers, so that isolated points are visible. */
   private static final int FEW_POINTS = 25;
 
   static Scale scale(TimeChart.Panel panel, double bottom, double top) {
@@ -22,7 +22,6 @@ record TimePanel(TimeChart.Panel panel, Frame frame, Scale xs, List<String> name
         : Scale.fromZero(panel.values(), bottom, top, MOST_TICKS);
   }
 
-  /** Draws it, with its title at this height. */
   void draw(Svg svg, double titleY) {
     Scale ys = scale(panel, frame.bottom(), frame.top());
     Axes axes = new Axes(svg, frame);
@@ -43,7 +42,7 @@ record TimePanel(TimeChart.Panel panel, Frame frame, Scale xs, List<String> name
     TargetLine.draw(svg, target.label(), frame, ys.at(target.value()), frame.right());
   }
 
-  /** What the line's points lie within, as an area. */
+  /** Shades the area between a line's minimum and maximum. */
   private void shade(Svg svg, TimeChart.Line line, Scale ys) {
     StringBuilder path = new StringBuilder();
     List<TimeChart.Range> together = new ArrayList<>();

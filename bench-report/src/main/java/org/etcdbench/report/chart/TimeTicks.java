@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
 
-/** Round moments: of seconds, or of minutes where there are many. */
+/** Chooses ticks for a time axis at round seconds, minutes or hours. */
 final class TimeTicks {
   private static final double MINUTE = 60;
   private static final double HOUR = 3600;

@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.stream.DoubleStream;
 
-/**
- * Columns over a {@link TimeChart} that cannot be seen and say its values when pointed at. None of
- * them holds seconds of two sections.
- */
+/** Draws invisible tooltip columns over a {@link TimeChart}. No column spans two sections. */
 final class TimeTips {
   private final Svg svg;
   private final TimeChart chart;
@@ -22,10 +19,10 @@ final class TimeTips {
     this.xs = xs;
   }
 
-  /** A part of the time, and what it is called; empty if it is all of it. */
+  /** A period of time; the label is empty outside any section. */
   private record Part(double fromSec, double toSec, String label) {}
 
-  /** Draws about so many columns, and at least one for each section. */
+  /** Draws about {@code columns} columns, and at least one per section. */
   static void draw(Svg svg, TimeChart chart, Frame frame, Scale xs, int columns) {
     svg.group().attr("fill-opacity", 0);
     new TimeTips(svg, chart, frame, xs).draw(columns);
@@ -62,7 +59,7 @@ final class TimeTips {
   }
 
   private void column(String label, double from, double to, boolean last) {
-    // the end of all is in the last column, that of another section is in the next one
+    // columns exclude their end, except the chart's last column
     double before = last && to >= xs.high() ? Double.POSITIVE_INFINITY : to;
     List<String> values = values(from, before);
     if (!values.isEmpty()) {

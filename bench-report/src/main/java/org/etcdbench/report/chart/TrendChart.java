@@ -9,11 +9,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Scores in their order, one per night say, with the mean of each stretch between changes as a
- * step, the changes named, and what stands out ringed.
+ * Plots a series of scores, such as nightly results, with segment means, change points and spikes.
  *
- * @param scores in their order, drawn at equal distances; may be empty
- * @param segments by their first score
+ * @param scores in chronological order, drawn evenly spaced; may be empty
+ * @param segments ordered by first score
  * @param changes in any order
  */
 public record TrendChart(
@@ -29,14 +28,14 @@ public record TrendChart(
   /**
    * One score.
    *
-   * @param date as it is printed; the same in every locale if the caller sees to it
-   * @param value NaN if there is none: a gap
-   * @param spike whether it stands out of its neighbours
+   * @param date the label, which the caller must format independently of the locale
+   * @param value NaN for a gap
+   * @param spike whether the score is an outlier among its neighbors
    */
   public record Score(String date, double value, boolean spike) {}
 
   /**
-   * Scores without a change among them.
+   * The scores between two change points.
    *
    * @param first the index of its first score
    * @param last the index of its last score
@@ -53,10 +52,10 @@ public record TrendChart(
   }
 
   /**
-   * A change.
+   * A change point.
    *
-   * @param at the index of the first score after it
-   * @param label as {@code +12 %}
+   * @param at the index of the first score after the change
+   * @param label the size of the change, such as {@code +12 %}
    */
   public record Change(int at, String label, Call call) {
     public Change {
@@ -66,7 +65,6 @@ public record TrendChart(
     }
   }
 
-  /** Copies the lists; all indices must be those of scores. */
   public TrendChart {
     scores = List.copyOf(scores);
     segments = List.copyOf(segments);
@@ -176,7 +174,7 @@ public record TrendChart(
     return new Legend.Entry(label, style, kind);
   }
 
-  /** Half a step wider than the scores at either end. */
+  /** Pads the x axis by half a step at each end. */
   private Scale xs(double left, double right) {
     int most = (int) Math.max(2, (right - left) / widestDate());
     int last = Math.max(0, scores.size() - 1);

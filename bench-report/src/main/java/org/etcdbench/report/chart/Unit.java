@@ -6,7 +6,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.function.DoubleFunction;
 
-/** What numbers count, and how they are written: short, and the same in every locale. */
+/** The unit of chart values, with compact, locale-independent formatting. */
 public enum Unit {
   /** Milliseconds; written as ns, µs, ms or s. */
   MS(
@@ -14,24 +14,19 @@ public enum Unit {
       new Step(1e-3, "\u202f\u00b5s"),
       new Step(1, "\u202fms"),
       new Step(1e3, "\u202fs")),
-  /** Seconds, and no other unit. */
+  /** Seconds, never rescaled. */
   SECONDS(new Step(1, "\u202fs")),
-  /** Something per second: k for thousands. */
+  /** A rate per second; written with k or M if large. */
   PER_SEC(new Step(1, "/s"), new Step(1e5, 1e4, 1e3, "k/s"), new Step(1e6, "M/s")),
   PERCENT(new Step(1, "%")),
-  /** Mebibytes, and no other unit. */
+  /** Mebibytes, never rescaled. */
   MIB(new Step(1, "\u202fMiB"));
 
   private static final MathContext TICK = new MathContext(8);
   private static final double SLACK = 1e-9;
   private static final int MOST_DECIMALS = 300;
 
-  /**
-   * From a value on, numbers are divided by the divisor and end with the suffix.
-   *
-   * @param from this value
-   * @param tickFrom this value, for ticks
-   */
+  /** A unit prefix, used for values from {@code from} and for ticks from {@code tickFrom}. */
   private record Step(double from, double tickFrom, double divisor, String suffix) {
     Step(double from, String suffix) {
       this(from, from, from, suffix);
@@ -45,7 +40,7 @@ public enum Unit {
     this.steps = List.of(steps);
   }
 
-  /** With three digits, or all before the point where these are more; {@code -} of NaN. */
+  /** Formats with three significant digits but keeps all integer digits; NaN gives {@code -}. */
   String text(double value) {
     if (!Double.isFinite(value)) {
       return "-";
@@ -53,7 +48,7 @@ public enum Unit {
     double size = Math.abs(value);
     Step step = stepOf(size);
     String number = threeDigits(size / step.divisor());
-    // what is rounded up to the next step is written in it
+    // use the next unit if rounding reaches it
     Step next = size == 0 ? step : stepOf(Double.parseDouble(number) * step.divisor());
     if (!next.equals(step)) {
       number = threeDigits(size / next.divisor());
@@ -61,25 +56,25 @@ public enum Unit {
     return sign(value, number) + number + next.suffix();
   }
 
-  /** In the unit and with the decimals that a greater value has, so that they can be added up. */
+  /** Formats with the unit and decimals of {@code greatest}, so that parts visibly add up. */
   String textBeside(double greatest, double value) {
     return numberBeside(greatest, value) + stepOf(greatest).suffix();
   }
 
-  /** The same without the unit. */
+  /** Like {@link #textBeside}, without the unit. */
   String numberBeside(double greatest, double value) {
     double divisor = stepOf(greatest).divisor();
     BigDecimal number = BigDecimal.valueOf(value / divisor);
     return number.setScale(decimals(greatest / divisor), RoundingMode.HALF_UP).toPlainString();
   }
 
-  /** How the ticks of a scale are written: in one unit if it is linear. */
+  /** Returns the tick formatter. All ticks of a linear scale use one unit. */
   DoubleFunction<String> ticks(Scale scale) {
     Step step = tickStepOf(Math.max(Math.abs(scale.low()), Math.abs(scale.high())));
     return scale.logarithmic() ? this::tick : value -> tick(value, step);
   }
 
-  /** A round value, with all its digits. */
+  /** Formats a tick value with all its digits. */
   String tick(double value) {
     return tick(value, tickStepOf(Math.abs(value)));
   }
@@ -96,7 +91,7 @@ public enum Unit {
   private Step stepOf(double size) {
     Step found = steps.get(0);
     for (Step step : steps) {
-      // zero is written in the unit that the values are handed in
+      // write zero in the base unit
       if (size >= step.from() * (1 - SLACK) || (size == 0 && step.divisor() <= 1)) {
         found = step;
       }

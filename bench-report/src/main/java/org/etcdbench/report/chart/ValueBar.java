@@ -1,19 +1,16 @@
 package org.etcdbench.report.chart;
 
-/**
- * A bar that stands in a line of text and takes its share of the room there, so that it fits every
- * screen. It says nothing that the text beside it does not say.
- */
+/** A decorative inline bar for an adjacent value. Its width is relative, so it fits any screen. */
 public final class ValueBar {
   private static final double PERCENT = 100;
 
   private ValueBar() {}
 
   /**
-   * The bar as an {@code svg} element.
+   * Returns the bar as an {@code svg} element.
    *
-   * @param series bars of one series look alike, from 0
-   * @param share of the room, 0..1
+   * @param series the zero-based series index, which selects the color
+   * @param share the fraction of the available width, 0..1
    */
   public static String svg(int series, double share) {
     if (!(share >= 0 && share <= 1)) {

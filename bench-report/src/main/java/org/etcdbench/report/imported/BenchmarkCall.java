@@ -12,26 +12,26 @@ import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.Consistency;
 
 /**
- * A call of etcd's {@code benchmark} that somebody kept before its output, as a shell echoes it.
+ * A command line of etcd's {@code benchmark}, found before its output.
  *
  * @param subcommand such as {@code put}
- * @param arguments what follows the subcommand, such as the key and the end of a range
- * @param flags by name, without dashes; of one without a value {@code true}
+ * @param arguments positional arguments, such as the key and the range end
+ * @param flags values by flag name, without dashes; {@code true} for a switch
  */
 record BenchmarkCall(String subcommand, List<String> arguments, Map<String, String> flags) {
-  /** What a shell takes for one word. */
+  /** One shell word, including quoted parts. */
   private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*\"|'[^']*'|[\"'])++");
 
-  /** What editors make of two hyphens. */
+  /** The dash that word processors substitute for two hyphens. */
   private static final Pattern DASH = Pattern.compile("(?<=\\s)[—–](?=[a-z])");
 
-  /** How many words may precede the program, as those of a prompt or of kubectl exec do. */
+  /** The limit on words before the program name, such as a prompt or kubectl exec. */
   private static final int MAX_WORDS_BEFORE = 60;
 
   private static final Pattern TOOL = Pattern.compile("(?:.*/)?benchmark");
   private static final Pattern NEXT_COMMAND = Pattern.compile("[|>&;#].*|[12]>.*");
 
-  /** Flags that tell the tool under any other name. */
+  /** Flags that identify the tool even if its binary was renamed. */
   private static final Set<String> ITS_OWN =
       Set.of(
           "conns", "clients", "total", "val-size", "key-size", "key-space-size", "target-leader");
@@ -46,8 +46,8 @@ record BenchmarkCall(String subcommand, List<String> arguments, Map<String, Stri
   }
 
   /**
-   * The call on a line; empty if there is none. A sentence about {@code benchmark put} is none: a
-   * call has a flag, or ends with what it is to do.
+   * Parses the command on a line, if any. To exclude prose that mentions {@code benchmark put}, a
+   * command must have a flag or end with its subcommand.
    */
   static Optional<BenchmarkCall> on(String line) {
     return CODE.matcher(line)
@@ -113,7 +113,7 @@ record BenchmarkCall(String subcommand, List<String> arguments, Map<String, Stri
     return flags.getOrDefault(name, otherwise);
   }
 
-  /** The same as a number; empty if it is a variable that the shell had yet to fill in. */
+  /** Returns a numeric flag; empty if its value is not a number, such as a shell variable. */
   OptionalInt number(String name, int otherwise) {
     String value = flag(name, Integer.toString(otherwise));
     return NUMBER.matcher(value).matches()
@@ -126,7 +126,7 @@ record BenchmarkCall(String subcommand, List<String> arguments, Map<String, Stri
     return !Set.of("false", "f", "0").contains(flag(name, "false").toLowerCase(Locale.ROOT));
   }
 
-  /** Consistency of its reads; empty if a variable has it. */
+  /** The read consistency; empty for an unknown value, such as a shell variable. */
   Optional<String> consistency() {
     return switch (flag("consistency", "l")) {
       case "l" -> Optional.of(Consistency.LINEARIZABLE.label());

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Pairs each output of etcd's {@code benchmark} with the command that printed it. */
 final class BenchmarkCommands {
-  /** Commands further before an output are not considered. */
+  /** Only this many of the commands before an output are considered. */
   private static final int MAX_PENDING = 100;
 
   private record Command(BenchmarkCall call, int line) {}
@@ -34,7 +34,7 @@ final class BenchmarkCommands {
     }
   }
 
-  /** Gives the output the settings of the nearest command that does not contradict it. */
+  /** Applies the settings of the nearest command that is consistent with the output. */
   void pair(BenchmarkOutput output) throws ImportException {
     RowDraft first = output.parts().get(0).row();
     if (ambiguous) {

@@ -6,10 +6,11 @@ import java.util.Set;
 
 /**
  * Every flag of the importable subcommands of etcd's {@code benchmark}, from {@code
- * tools/benchmark/cmd} of 3.0 to 3.7. {@link BenchmarkSettings} takes those that change the load.
+ * tools/benchmark/cmd} of 3.0 to 3.7. {@link BenchmarkSettings} interprets the flags that affect
+ * the load.
  */
 final class BenchmarkFlags {
-  /** Those of all subcommands: the load, the output, and how the clients connect. */
+  /** Flags shared by all subcommands. */
   private static final Set<String> GLOBAL =
       Set.of(
           "conns",
@@ -78,7 +79,7 @@ final class BenchmarkFlags {
                   "watchers-per-stream",
                   "prevkv"));
 
-  /** These measure no single request, or no server. */
+  /** Subcommands that do not measure individual requests to a server. */
   private static final Set<String> UNSUPPORTED = Set.of("stm", "mvcc", "watch", "lease-keepalive");
 
   private static final Set<String> WITHOUT_VALUE =

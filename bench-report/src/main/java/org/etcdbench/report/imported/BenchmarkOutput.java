@@ -9,15 +9,15 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one command of etcd's {@code benchmark} printed.
+ * The output of one command of etcd's {@code benchmark}.
  *
- * @param consistency of its "bench with" line; null without one
- * @param parts one summary, or those of the reads and the writes of {@code txn-mixed}
+ * @param consistency from the "bench with" line; null if absent
+ * @param parts one summary, or the read and write summaries of {@code txn-mixed}
  */
 record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
   private static final int DEFAULT_TOTAL = 10_000;
 
-  /** The limiter lets one request through at once, and the times are rounded. */
+  /** Allows for the rate limiter's initial burst of one request, and for rounded times. */
   private static final double RATE_TOLERANCE = 1.1;
 
   BenchmarkOutput {
@@ -31,7 +31,7 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
     }
   }
 
-  /** Why this command cannot have printed it; empty if it can. */
+  /** Returns why the command cannot have produced this output; empty if it can. */
   Optional<String> contradiction(BenchmarkCall call) {
     Part first = parts.get(0);
     String subcommand = call.subcommand();
@@ -88,7 +88,7 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
         : Optional.empty();
   }
 
-  /** Tells its rows what the command did. */
+  /** Applies a command's settings to the rows. */
   void tell(BenchmarkCall call) {
     for (Part part : parts) {
       BenchmarkSettings.tell(call, part.name().equals("Read"), part.row().scenario());
@@ -96,7 +96,7 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
     }
   }
 
-  /** Tells its rows what the output alone shows. */
+  /** Applies the settings that can be inferred from the output alone. */
   void tellWithoutCommand() {
     for (Part part : parts) {
       ScenarioDraft scenario = part.row().scenario();

@@ -8,9 +8,9 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 
-/** Tells a row what a command of etcd's {@code benchmark} did, with the tool's own defaults. */
+/** Maps a command of etcd's {@code benchmark} to scenario keys, using that tool's defaults. */
 final class BenchmarkSettings {
-  /** The page of {@code range --paginate}. */
+  /** The page size of {@code range --paginate}. */
   private static final int PAGE_KEYS = 10_000;
 
   private static final int MIXED_LIMIT = 1000;
@@ -23,7 +23,7 @@ final class BenchmarkSettings {
     this.scenario = scenario;
   }
 
-  /** Tells the row of one summary; {@code reads} selects the half of {@code txn-mixed}. */
+  /** Sets the keys for one summary; {@code reads} selects the read half of {@code txn-mixed}. */
   static void tell(BenchmarkCall call, boolean reads, ScenarioDraft scenario) {
     BenchmarkSettings settings = new BenchmarkSettings(call, scenario);
     settings.number(ScenarioKey.CONNS, "conns", 1);
@@ -137,7 +137,7 @@ final class BenchmarkSettings {
     scenario.addVariant(puts + (puts.equals("1") ? " put" : " puts") + " per transaction");
   }
 
-  /** Its reads list all keys up to the limit; the tool overrides {@code --end-key}. */
+  /** Mixed reads list all keys up to the limit, because the tool overrides {@code --end-key}. */
   private void txnMixed(boolean reads) {
     operation(reads ? Operation.LIST : Operation.PUT);
     data();
@@ -149,7 +149,7 @@ final class BenchmarkSettings {
     if (rate.equals("0")) {
       number(ScenarioKey.CLIENTS, "clients", 1);
     }
-    // the writes depend on the reads beside them, so the name has the settings of both
+    // concurrent reads affect the writes, so the name includes the settings of both
     scenario.put(
         ScenarioKey.MIX,
         "txn-mixed, rw-ratio "
@@ -162,7 +162,7 @@ final class BenchmarkSettings {
             + (rate.equals("0") ? "" : ", rate " + rate + ", clients " + clients));
   }
 
-  /** One client reads, whatever {@code --clients} says. */
+  /** {@code watch-get} reads with one client, regardless of {@code --clients}. */
   private void watchGet() {
     scenario.put(ScenarioKey.OPERATION, Operation.RANGE.label());
     scenario.put(ScenarioKey.CONSISTENCY, Consistency.SERIALIZABLE.label());

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what etcd's {@code benchmark} prints: any number of summaries, between progress bars,
- * messages of gRPC, and the calls that somebody kept. One thread reads one file.
+ * Parses the output of etcd's {@code benchmark}: summaries mixed with progress bars, gRPC messages
+ * and command lines. Not thread-safe.
  */
 final class BenchmarkText {
   private static final String NUMBER = "(\\d+(?:\\.\\d+)?(?:e[+-]?\\d{1,3})?)";
@@ -35,7 +35,7 @@ final class BenchmarkText {
   private static final Pattern PART =
       Pattern.compile("\\s*(?:Total (?<mixed>Read|Write) Ops: \\d+|(?<other>.*) summary:)\\s*");
 
-  /** How every line of a summary begins; what is like one and is none was cut off, or edited. */
+  /** Matches the start of a summary line, to detect lines that were truncated or edited. */
   private static final Pattern ALIKE =
       Pattern.compile(
           "\\s*(Total|Slowest|Fastest|Average|Stddev|Requests/sec):.*|\\s*[\\d.]+% in.*"
@@ -60,28 +60,28 @@ final class BenchmarkText {
     this.commands = new BenchmarkCommands(file, notes);
   }
 
-  /** Whether it can have a summary, without a look at each line. */
+  /** A fast check for whether the text might contain a summary. */
   static boolean mayBeIn(String text) {
     return text.contains("Summary:") || text.contains("Error distribution:");
   }
 
-  /** Whether it has a summary. */
+  /** Whether the lines contain a summary. */
   static boolean in(List<String> lines) {
     return shown(lines).stream()
         .anyMatch(line -> START.matcher(line).matches() || ERRORS.matcher(line).matches());
   }
 
   /**
-   * The rows.
+   * Parses one row per summary.
    *
-   * @throws ImportException naming file and line of what is wrong
+   * @throws ImportException with the file and line of the error
    */
   static List<RowDraft> rows(String file, List<String> lines, Notes notes) throws ImportException {
     BenchmarkText text = new BenchmarkText(file, notes);
     List<String> shown = shown(lines);
     StringBuilder continued = new StringBuilder();
     for (int i = 0; i < shown.size(); i++) {
-      // with > a shell asks for the rest of a command
+      // strip the shell's continuation prompt
       String line = continued.isEmpty() ? shown.get(i) : shown.get(i).replaceFirst("^\\s*>\\s", "");
       if (line.endsWith("\\")) {
         continued.append(line, 0, line.length() - 1).append(' ');
@@ -102,7 +102,7 @@ final class BenchmarkText {
     return LogPrefix.removed(lines.stream().map(BenchmarkText::shown).toList());
   }
 
-  /** What a terminal would show of a line in which a progress bar was drawn again and again. */
+  /** Keeps only the text after the last carriage return, as a terminal would. */
   private static String shown(String line) {
     String plain = line.stripTrailing();
     return plain.substring(plain.lastIndexOf('\r') + 1);

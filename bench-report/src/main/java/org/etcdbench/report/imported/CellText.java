@@ -7,12 +7,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Takes away from cells and headings what only makes them look nice. */
+/** Removes formatting from table cells and headings. */
 final class CellText {
-  /**
-   * Breaks and blanks of HTML, what was struck out, references to notes, and how far off a figure
-   * may be.
-   */
+  /** HTML tags and spaces, strikethrough text, footnote references and error margins. */
   private static final Pattern NOTHING =
       Pattern.compile(
           "</?(?:b|i|em|strong|code|span|font|small|u)(?:"
@@ -30,11 +27,11 @@ final class CellText {
   private static final Pattern LOOSE_STAR = Pattern.compile("^\\*(?!\\*)|(?<!\\*)\\*$");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
 
-  /** Raised digits behind a ten; ordinary ones, once the text is normalized. */
+  /** A superscript exponent of ten, which Unicode normalization would turn into plain digits. */
   private static final Pattern POWER_OF_TEN =
       Pattern.compile("(?<![\\d.,])10([\u207a\u207b]?[\u2070\u00b9\u00b2\u00b3\u2074-\u2079]+)");
 
-  /** Raised, lowered and circled digits, fractions: ordinary digits too, once normalized. */
+  /** Superscripts, subscripts, circled digits and fractions, which also normalize to digits. */
   private static final Pattern OTHER_DIGITS = Pattern.compile("\\p{No}|\\^");
 
   private static final Set<String> EMPTY =
@@ -45,9 +42,9 @@ final class CellText {
   private CellText() {}
 
   /**
-   * The cell without markup; empty if it says nothing.
+   * Returns the cell without markup; empty for a blank cell or a placeholder such as n/a.
    *
-   * @throws IllegalArgumentException if it has digits that are none of its number
+   * @throws IllegalArgumentException if the cell has an ambiguous digit, such as a footnote marker
    */
   static Optional<String> of(String cell) {
     String text = plain(cell);
@@ -80,7 +77,7 @@ final class CellText {
     return Normalizer.normalize(powers, Normalizer.Form.NFKC).replace('\u2212', '-').strip();
   }
 
-  /** A heading without markup, in small letters. */
+  /** Returns a heading in lower case, without markup. */
   static String heading(String heading) {
     String spaced = heading.replaceAll("(?<=[a-z]{2})(?=[A-Z])", " ");
     return Normalizer.normalize(

@@ -9,8 +9,8 @@ import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.report.imported.NumberSigns.Kind;
 
 /**
- * Reads the numbers in the cells of one table. What it refuses is an {@link
- * IllegalArgumentException}. Stateless but for what the signs of its numbers mean.
+ * Parses the numbers in one table, and throws {@link IllegalArgumentException} for invalid ones.
+ * Its only state is the table's inferred decimal separator.
  */
 final class Cells {
   private static final Map<String, Double> TIME_UNITS =
@@ -36,7 +36,7 @@ final class Cells {
           Map.entry("seconds", 1e9),
           Map.entry("秒", 1e9));
 
-  /** Thousands, and what is counted in Chinese by ten thousands. */
+  /** Powers of ten by suffix, including the Chinese ten thousand (万 or w). */
   private static final Map<String, Integer> ZEROS =
       Map.of("", 0, "k", 3, "千", 3, "w", 4, "万", 4, "m", 6, "百万", 6);
 
@@ -60,7 +60,7 @@ final class Cells {
     this.signs = signs;
   }
 
-  /** Nanoseconds of a unit of time. */
+  /** Returns the length of a named time unit in nanoseconds. */
   static Optional<Double> timeUnit(String name) {
     String plain = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
     return Optional.ofNullable(TIME_UNITS.get(plain.toLowerCase(Locale.ROOT)));
@@ -73,14 +73,12 @@ final class Cells {
   }
 
   /**
-   * A latency.
+   * A latency as written.
    *
-   * @param number as it is written
-   * @param unitNs its unit in nanoseconds; empty if the cell names none
+   * @param unitNs the unit in nanoseconds; empty if the cell has no unit
    */
   record Latency(BigDecimal number, Optional<Double> unitNs) {}
 
-  /** A latency in the unit that it names. */
   Latency latency(String text) {
     Numeral numeral = numeral(text);
     Optional<Double> unit = timeUnit(numeral.unit());
@@ -91,7 +89,7 @@ final class Cells {
     return new Latency(signs.read(numeral, Kind.LATENCY), unit);
   }
 
-  /** Requests per second, times a factor that the heading may name. */
+  /** Parses requests per second, scaled by the heading's power of ten, {@code zeros}. */
   Quantity perSec(String text, int zeros) {
     Numeral numeral = numeral(text);
     String unit = numeral.unit().toLowerCase(Locale.ROOT);
@@ -105,7 +103,7 @@ final class Cells {
     return Quantity.of(signs.read(numeral, Kind.RATE).scaleByPowerOfTen(zeros + more), 1);
   }
 
-  /** A number of requests or the like. */
+  /** Parses an integer count. */
   long whole(String text, Kind kind) {
     Numeral numeral = numeral(text);
     String unit = numeral.unit().toLowerCase(Locale.ROOT);
@@ -122,7 +120,7 @@ final class Cells {
     return number.longValueExact();
   }
 
-  /** A number of bytes, as a text of digits. */
+  /** Parses a size and returns the number of bytes as a string. */
   String bytes(String text) {
     Numeral numeral = numeral(text);
     if (numeral.unit().isEmpty() || BYTES.matcher(numeral.unit()).matches()) {
@@ -134,13 +132,13 @@ final class Cells {
     return Long.toString(ByteSizes.parse(text));
   }
 
-  /** A number of any kind, as a text that programs read. */
+  /** Normalizes a number to plain decimal notation. */
   String decimal(String text) {
     Numeral numeral = numeral(text);
     return signs.read(numeral, Kind.RATE).stripTrailingZeros().toPlainString();
   }
 
-  /** Takes a cell for what its signs tell of the others. */
+  /** Uses a cell as evidence of the table's decimal separator. */
   void learn(String text, Kind kind) {
     Numeral.of(text).ifPresent(numeral -> signs.learn(numeral, kind));
   }

@@ -14,9 +14,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads what {@code etcdctl check perf} prints, according to its {@code check.go} of 3.2 to 3.7.
- */
+/** Parses the output of {@code etcdctl check perf}, as in {@code check.go} of 3.2 to 3.7. */
 final class CheckPerfText {
   private static final Pattern THROUGHPUT =
       Pattern.compile("(?:PASS: Throughput is|(FAIL): Throughput too low:) (\\d{1,9}) writes/s");
@@ -137,7 +135,7 @@ final class CheckPerfText {
             .filter(one -> one.name().equals(name) || one.longName().equals(name))
             .findFirst()
             .orElse(null);
-    // it prints the throughput plus 1, so both verdicts are possible at the limit
+    // etcdctl prints the throughput plus 1, so both verdicts are possible at the limit
     if (load == null
         || (passed ? perSec < PASSING * load.perSec() : perSec > PASSING * load.perSec() + 1)
         || perSec > RATE_TOLERANCE * load.perSec()) {

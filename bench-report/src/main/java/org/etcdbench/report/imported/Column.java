@@ -5,60 +5,50 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.jspecify.annotations.Nullable;
 
-/** What a column of a table means. */
+/** The meaning of a table column. */
 sealed interface Column {
 
   /** A scenario's key; target and consistency often share a column. */
   record Key(ScenarioKey key) implements Column {}
 
-  /** What was measured. */
+  /** A column of measurements. */
   sealed interface Figure extends Column {
-    /** Of which requests. */
     Subject subject();
   }
 
   /**
-   * A latency.
+   * A latency column.
    *
-   * @param unit in which its cells are that name none, in nanoseconds; null if the heading has none
+   * @param unit the default unit in nanoseconds; null if the heading has none
    */
   record Latency(LatencyKind kind, @Nullable Double unit, Subject subject) implements Figure {}
 
   /**
    * Successful requests per second.
    *
-   * @param zeros that its cells leave out, as 3 in thousands per second
+   * @param zeros the power of ten to multiply by, such as 3 for thousands
    */
   record Qps(int zeros, Subject subject) implements Figure {}
 
-  /**
-   * Which requests a heading says a figure is of.
-   *
-   * @param operation of them; null if the heading does not tell
-   * @param consistency of reads; likewise
-   * @param members of the cluster that answered them; likewise
-   */
+  /** The requests to which a heading refers. Components that it does not specify are null. */
   record Subject(
       @Nullable Operation operation, @Nullable Consistency consistency, @Nullable Integer members) {
-    /** The heading does not tell. */
     static final Subject ANY = new Subject(null, null, null);
   }
 
-  /** What needs no more than a name. */
+  /** Column kinds without parameters. */
   enum Plain implements Column {
     /** Measured requests of each run. */
     REQUESTS,
-    /** Requests of all runs that failed. */
+    /** Failed requests across all runs. */
     ERRORS,
-    /** Repetitions. */
     RUNS,
-    /** Of an etcd-bench's own table. */
+    /** The verdict, in a table that etcd-bench wrote. */
     VERDICT,
     /** Whether a CPU quota added to the latencies, in a table that etcd-bench wrote. */
     LATENCY_THROTTLED,
-    /** Version of the members. */
     ETCD_VERSION,
-    /** What is not kept. */
+    /** An unrecognized column. */
     UNREAD
   }
 }

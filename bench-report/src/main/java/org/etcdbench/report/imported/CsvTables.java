@@ -14,18 +14,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.etcdbench.report.text.SpreadsheetText;
 
-/**
- * Reads tables of separated values. Titles, comments and notes may stand around them, as in a sheet
- * that was saved whole.
- */
+/** Parses delimited tables, which may be surrounded by titles, comments and notes. */
 final class CsvTables {
-  /** Where headings are looked for, to tell what separates the cells. */
+  /** The number of lines searched for a header row when detecting the delimiter. */
   private static final int LINES_TO_TELL = 50;
 
-  /** Stands for two blanks or more, as between columns in a terminal. */
+  /** Represents a delimiter of two or more spaces, as in terminal output. */
   private static final char BLANKS = ' ';
 
-  /** Also the comma and the semicolon of Chinese keyboards. */
+  /** Includes the full-width comma and semicolon of Chinese text. */
   private static final List<Character> SEPARATORS =
       List.of(',', ';', '\t', '|', '\uff0c', '\uff1b', BLANKS);
 
@@ -33,7 +30,7 @@ final class CsvTables {
   private static final Pattern RULE = Pattern.compile("[=-]*");
   private static final Pattern NUMBER = Pattern.compile("[\\d.,]+");
 
-  /** What Excel puts into a first line, for itself. */
+  /** Excel's delimiter hint on the first line. */
   private static final Pattern SEPARATOR_LINE =
       Pattern.compile("\\s*\"?sep=(.)\"?[\\s,;]*", Pattern.CASE_INSENSITIVE);
 
@@ -48,7 +45,7 @@ final class CsvTables {
 
   private CsvTables() {}
 
-  /** Whether there is any, by its headings. */
+  /** Whether the lines contain a recognized header row. */
   static boolean in(String file, List<String> lines) {
     return separator(file, lines).isPresent();
   }
@@ -66,12 +63,12 @@ final class CsvTables {
           .filter(row -> separator != BLANKS || row.cells().size() > 1)
           .anyMatch(row -> headings(row).isPresent());
     } catch (ImportException e) {
-      // what parts other cells may part these anywhere, also within quotes
+      // the wrong delimiter can cause quoting errors
       return false;
     }
   }
 
-  /** The cells, if they are headings; some programs write them as a comment. */
+  /** Returns the cells of a header row, which some programs write as a comment. */
   private static Optional<List<String>> headings(TextTable.Row row) {
     List<String> cells = new ArrayList<>(row.cells());
     cells.set(0, cells.get(0).replaceFirst("^#\\s*", ""));
@@ -79,9 +76,9 @@ final class CsvTables {
   }
 
   /**
-   * The tables.
+   * Parses all tables.
    *
-   * @throws ImportException if there are no headings, or a quote does not end
+   * @throws ImportException if there is no header row, or a quote is unterminated
    */
   static List<TextTable> of(String file, List<String> lines) throws ImportException {
     Optional<Character> told = separator(file, lines);
@@ -103,14 +100,14 @@ final class CsvTables {
     return tables.tables();
   }
 
-  /** What to say of a file without headings that are known. */
+  /** Builds the error message for a file without recognized headings. */
   static String unknown(String file, List<String> lines) {
     for (char separator : SEPARATORS) {
       List<TextTable.Row> rows = List.of();
       try {
         rows = rows(file, lines.subList(0, Math.min(LINES_TO_TELL, lines.size())), separator);
       } catch (ImportException e) {
-        // likewise
+        // wrong delimiter; try the next
       }
       for (int i = 0; i + 1 < rows.size(); i++) {
         List<String> cells = rows.get(i).cells();

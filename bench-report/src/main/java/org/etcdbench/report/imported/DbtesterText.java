@@ -33,7 +33,7 @@ final class DbtesterText {
   private final Notes notes;
   private final List<RowDraft> rows = new ArrayList<>();
 
-  /** The rows of the current table, by their columns. */
+  /** The result row for each column of the current table, by column index. */
   private final Map<Integer, RowDraft> columns = new LinkedHashMap<>();
 
   private int width;
@@ -57,7 +57,7 @@ final class DbtesterText {
 
   private static List<String> cells(String line) {
     if (line.startsWith("|")) {
-      // a row that was cut off loses its last cell, and is refused
+      // a truncated row loses its last cell here, and is rejected later
       List<String> cells = Stream.of(line.split("\\|", -1)).map(String::strip).toList();
       return cells.subList(1, cells.size() - 1);
     }
@@ -117,7 +117,7 @@ final class DbtesterText {
     return row;
   }
 
-  /** The other rows describe the machines, or single seconds of the test. */
+  /** Reads one statistic. Ignores those about machines or individual seconds. */
   private static void take(String name, Supplier<BigDecimal> figure, FiguresDraft figures) {
     Matcher percentile = PERCENTILE.matcher(name);
     switch (name) {

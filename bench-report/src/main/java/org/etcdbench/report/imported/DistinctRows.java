@@ -10,14 +10,14 @@ import org.etcdbench.core.result.ImportedRow;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 
-/** Refuses rows that nothing tells apart: they would be compared with each other. Stateless. */
+/** Rejects rows with identical keys, which would be compared with each other. */
 final class DistinctRows {
   private DistinctRows() {}
 
   /**
    * Checks that no two rows have the same keys.
    *
-   * @throws ImportException naming both, if two have
+   * @throws ImportException naming both duplicates
    */
   static void check(List<ScenarioResult> rows, String unreadColumns) throws ImportException {
     Map<List<Optional<String>>, ScenarioResult> seen = new HashMap<>();

@@ -13,9 +13,8 @@ import org.etcdbench.report.imported.Column.Subject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Understands headings of latencies and throughputs word by word, in English and Chinese, so that
- * order, unit and filling words do not matter. A word that is not known makes it another figure:
- * {@code p99 of fsync} is no latency of requests. One thread reads one heading.
+ * Parses an English or Chinese latency or throughput heading word by word, in any word order. An
+ * unknown word rejects the heading: {@code p99 of fsync} is not a request latency. Not thread-safe.
  */
 final class FigureHeading {
   private enum Word {
@@ -49,7 +48,7 @@ final class FigureHeading {
     FILLER(
         "per|requests?|reqs?|operations?|each|of|the|in|for|a|etcd|client|cluster|percentiles?|%ile|pctl?|at|quantiles?|单位|每个?|请求|操作|的|个|次|值");
 
-    /** Latin words end where no letter follows; Chinese ones have no blanks between them. */
+    /** A word boundary for Latin text that also matches between Chinese characters. */
     private static final String EDGE = "(?:(?<![a-z0-9])|(?![a-z0-9]))";
 
     private final Pattern pattern;
@@ -72,7 +71,7 @@ final class FigureHeading {
 
   private FigureHeading() {}
 
-  /** The figure; empty if it is none, or not one that is kept. */
+  /** Returns the column; empty if the heading is not a supported measurement. */
   static Optional<Column> of(String heading) {
     FigureHeading figure = new FigureHeading();
     return figure.takeAll(heading.replace('_', ' ')) ? figure.column() : Optional.empty();
@@ -95,7 +94,7 @@ final class FigureHeading {
     return true;
   }
 
-  /** Takes the word that stands there; where it ends, or where it began if it is not known. */
+  /** Consumes the word at {@code at} and returns its end, or {@code at} if it is unknown. */
   private int takeOne(String heading, int at) {
     for (Word word : Word.values()) {
       Matcher matcher =

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.etcdbench.core.result.ImportedFigures;
 import org.jspecify.annotations.Nullable;
 
-/** Figures while they are read. One thread makes one row's. */
+/** Collects the measurements of one row during parsing. Not thread-safe. */
 final class FiguresDraft {
   private static final double PERCENT = 100;
 
@@ -48,7 +48,7 @@ final class FiguresDraft {
     }
   }
 
-  /** Takes a latency of which nobody says the unit, and where it stands. */
+  /** Records a latency whose unit must be inferred, with its location in the file. */
   void latencyWithoutUnit(LatencyKind kind, BigDecimal number, String place) {
     placeWithoutUnit = withoutUnit.isEmpty() ? place : placeWithoutUnit;
     withoutUnit.put(kind, number);
@@ -62,12 +62,12 @@ final class FiguresDraft {
     return Optional.ofNullable(withoutUnit.get(kind));
   }
 
-  /** Where the first latency without a unit stands. */
+  /** The location of the first latency without a unit. */
   String placeWithoutUnit() {
     return placeWithoutUnit;
   }
 
-  /** Settles in which unit those are, in nanoseconds. */
+  /** Applies a unit, in nanoseconds, to the latencies that have none. */
   void unit(double ns) {
     withoutUnit.forEach((kind, number) -> latency(kind, Quantity.of(number, ns)));
     withoutUnit.clear();
@@ -84,9 +84,9 @@ final class FiguresDraft {
   }
 
   /**
-   * The figures.
+   * Builds the figures.
    *
-   * @throws IllegalArgumentException if they contradict each other
+   * @throws IllegalArgumentException if they are inconsistent
    */
   ImportedFigures figures() {
     return new ImportedFigures(

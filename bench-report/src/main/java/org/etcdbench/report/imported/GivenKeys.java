@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
- * What the user says of all rows, where the file does not.
+ * User-supplied defaults for values that an imported file does not specify.
  *
  * @param keys values of scenario keys, as {@link ScenarioKey#of} gives them
  * @param etcdVersion version of the members; empty if it is not given
@@ -24,9 +24,9 @@ public record GivenKeys(Map<ScenarioKey, String> keys, String etcdVersion) {
   }
 
   /**
-   * Reads {@code name=value} each.
+   * Parses {@code name=value} settings.
    *
-   * @throws IllegalArgumentException naming the one that is wrong, and what would be right
+   * @throws IllegalArgumentException if a setting is invalid
    */
   public static GivenKeys parse(List<String> settings) {
     Map<ScenarioKey, String> keys = new EnumMap<>(ScenarioKey.class);
@@ -53,17 +53,17 @@ public record GivenKeys(Map<ScenarioKey, String> keys, String etcdVersion) {
     return new GivenKeys(keys, etcdVersion);
   }
 
-  /** A value as a cell may have it too; one that tells two keys, like linearizable, tells both. */
+  /** Parses a value like a table cell. One value may set several keys. */
   private static void take(ScenarioKey key, String value, Map<ScenarioKey, String> keys) {
     ScenarioDraft draft = new ScenarioDraft();
     try {
       new RowCells(new Cells(new NumberSigns(',')), new Notes()).take(value, key, draft);
     } catch (IllegalArgumentException e) {
-      // says it in the words of keys, where these do not know it either
+      // fall back to the key's own syntax, whose error message names the key
       draft.put(key, ScenarioDraft.checked(key, value));
     }
     if (key == ScenarioKey.CONSISTENCY) {
-      // said of all rows, it is of those that are reads
+      // a default consistency applies only to reads and does not imply the operation
       draft.forget(ScenarioKey.OPERATION);
     }
     for (ScenarioKey told : ScenarioKey.values()) {

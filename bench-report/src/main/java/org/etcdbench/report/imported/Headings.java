@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.jspecify.annotations.Nullable;
 
-/** What headings of tables mean, in English and Chinese. */
+/** Maps English and Chinese table headings to columns. */
 final class Headings {
   private static final Pattern OTHER = Pattern.compile("[^\\p{L}\\p{N}%./]+");
   private static final Pattern IN_BYTES =
       Pattern.compile("(?:[\\s(\\[/_,]|\\bin\\s|单位[:\\s]*)+(?:b|bytes?|字节)[)\\]\\s]*$");
 
-  /** What tells that it is a number, and not of what. */
+  /** Qualifiers such as "number of" and "count", which do not affect a heading's meaning. */
   private static final Pattern COUNT =
       Pattern.compile(
           "^(?:the )?(?:total )?(?:(?:number|no\\.?|nr\\.?|num|count|amount) (?:of )?)?"
@@ -89,7 +89,7 @@ final class Headings {
     }
   }
 
-  /** What a heading means; {@link Column.Plain#UNREAD} if it is not known. */
+  /** Returns a heading's column, or {@link Column.Plain#UNREAD} if it is unknown. */
   static Column of(String heading) {
     if (heading.length() > MAX_CHARS) {
       return Column.Plain.UNREAD;
@@ -115,8 +115,8 @@ final class Headings {
   }
 
   /**
-   * Whether these are headings of measurements: some are of figures, and some others are known too,
-   * or there are no others.
+   * Whether the cells form a header row: a measurement heading, either alone or with another
+   * recognized heading.
    */
   static boolean in(List<String> cells) {
     List<Column> columns =

@@ -1,6 +1,6 @@
 package org.etcdbench.report.imported;
 
-/** Something cannot be imported; the message says where, what is wrong, and what would be right. */
+/** A file cannot be imported. The message gives the location, the problem and the fix. */
 public final class ImportException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,6 @@ public final class ImportException extends Exception {
     super(message);
   }
 
-  /** What is wrong at a place. */
   ImportException(String place, String message) {
     super(place + ": " + message);
   }

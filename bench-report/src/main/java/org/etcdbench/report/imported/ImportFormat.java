@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What can be imported. */
+/** The supported input formats. */
 public enum ImportFormat {
   /** The text that etcd's own {@code benchmark} prints. */
   BENCHMARK("etcd's benchmark"),
-  /** The JSON that it writes with {@code --report-perfdash}. */
+  /** The JSON that {@code benchmark --report-perfdash} writes. */
   PERFDASH("etcd's benchmark (perfdash)"),
   /** A Markdown file with tables. */
   MARKDOWN("a Markdown table"),
@@ -30,7 +30,7 @@ public enum ImportFormat {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** What such a file comes from, for people. */
+  /** A readable description of the format's source. */
   String origin() {
     return origin;
   }
@@ -41,9 +41,9 @@ public enum ImportFormat {
   }
 
   /**
-   * The format of this name.
+   * Returns the format with this name.
    *
-   * @throws IllegalArgumentException naming all, if there is none
+   * @throws IllegalArgumentException if the name is unknown
    */
   public static ImportFormat parse(String label) {
     return Arrays.stream(values())

@@ -5,14 +5,12 @@ import java.util.Objects;
 import org.etcdbench.core.result.ScenarioResult;
 
 /**
- * What a file says.
+ * The parsed contents of an imported file.
  *
- * @param name the file's name
- * @param text its content
- * @param format what it is
- * @param rows one per row or summary of it, in its order, at least one
- * @param etcdVersions versions of etcd that it names, each once
- * @param warnings what it says and could not be kept, a sentence each
+ * @param text the original content
+ * @param rows one per table row or summary, in file order; at least one
+ * @param etcdVersions the distinct etcd versions in the file
+ * @param warnings one sentence for each assumption made or part ignored
  */
 public record ImportedFile(
     String name,

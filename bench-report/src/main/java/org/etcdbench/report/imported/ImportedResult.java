@@ -12,9 +12,9 @@ import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.ImportedRow;
 import org.etcdbench.core.result.ScenarioResult;
 
-/** Makes a result of imported files. */
+/** Builds a result from imported files. */
 public final class ImportedResult {
-  /** In the command lines of benchmark and etcdctl. */
+  /** Matches passwords in the command lines of benchmark and etcdctl. */
   private static final Pattern PASSWORD =
       Pattern.compile(
           "(--user[= ]\\s?[^\\s:]{1,200}:|--password[= ]\\s?)(?:\"[^\"\\n]*\"|'[^'\\n]*'|\\S+)");
@@ -22,23 +22,22 @@ public final class ImportedResult {
   private ImportedResult() {}
 
   /**
-   * Checks that files can make one result.
+   * Checks that the files can be combined into one result.
    *
-   * @throws ImportException naming both, if a row of one is also one of another
+   * @throws ImportException if two rows have the same keys
    */
   public static void requireDistinctRows(List<ImportedFile> files) throws ImportException {
     DistinctRows.check(files.stream().flatMap(file -> file.rows().stream()).toList(), "");
   }
 
   /**
-   * The result of all rows of all files, in their order.
+   * Combines the rows of all files, in order.
    *
-   * @param id of the result
-   * @param at when it is imported; when it was measured, nobody says
-   * @param toolVersion version of this harness
+   * @param at the import time, since the measurement time is unknown
+   * @param toolVersion the version of etcd-bench
    * @param files at least one
-   * @param settings what the user said of all rows, as it was given
-   * @param given the same, understood
+   * @param settings the user's {@code name=value} defaults, as typed
+   * @param given the parsed settings
    */
   public static BenchResult of(
       String id,
@@ -69,7 +68,7 @@ public final class ImportedResult {
         null);
   }
 
-  /** How many rows may be used. */
+  /** Counts the valid rows that have measurements. */
   public static long usable(BenchResult result) {
     return result.scenarios().stream()
         .filter(row -> row.measuredAnything() && row.verdict().valid())

@@ -10,12 +10,12 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.text.TextFile;
 import org.jspecify.annotations.Nullable;
 
-/** Makes rows of what another tool wrote. Stateless; safe for use by several threads. */
+/** Converts another tool's output into result rows. Thread-safe. */
 public final class Importer {
   private static final String NO_FIGURES =
       "no latency or throughput column found, such as 'Average latency (ms)' or 'QPS'";
 
-  /** Of code within Markdown, with which output is copied from chats and pages. */
+  /** A Markdown code fence, common in output copied from chats and web pages. */
   private static final Pattern FENCE = Pattern.compile("(?m)^[ \\t>]*(?:```|~~~)[\\w-]*[ \\t]*$");
 
   /** One frame of the progress bar of etcd's tools, such as {@code 5 / 60 [-->___] 8.33% 1 p/s}. */
@@ -23,20 +23,20 @@ public final class Importer {
       Pattern.compile(
           "(?<!\\d)\\d{1,12}+ / \\d{1,12}+ (?:\\[[-_>]{0,1000}+\\] )?[\\d.]{1,7}+% (?:\\?|\\d{1,12}+) p/s {0,1000}+");
 
-  /** A profile makes half as many tests at most. */
+  /** Twice the maximum number of tests in a profile. */
   private static final int MOST_LINES = 20_000;
 
-  /** Some patterns take time with the square of a line's length. */
+  /** Bounds parsing time, since some patterns are quadratic in the line length. */
   private static final int MAX_LINE_CHARS = 4000;
 
   private final GivenKeys given;
   private final @Nullable ImportFormat forced;
 
   /**
-   * An importer.
+   * Creates an importer.
    *
-   * @param given what the user says of all rows
-   * @param forced what the files are; null to tell by their content
+   * @param given defaults for all rows
+   * @param forced the input format; null to detect it
    */
   public Importer(GivenKeys given, @Nullable ImportFormat forced) {
     this.given = Objects.requireNonNull(given, "given is null");
@@ -44,11 +44,10 @@ public final class Importer {
   }
 
   /**
-   * Reads a file as a whole, or not at all.
+   * Parses a file. Any error rejects the whole file.
    *
-   * @param name of the file, for messages
-   * @param content of the file
-   * @throws ImportException naming the place of what is wrong, and what would be right
+   * @param name the file name, for messages
+   * @throws ImportException with the location of the error
    */
   public ImportedFile read(String name, String content) throws ImportException {
     String text = withoutProgress(FENCE.matcher(TextFile.plain(content)).replaceAll(""));
@@ -81,12 +80,12 @@ public final class Importer {
     return new ImportedFile(name, content, format, rows, notes.etcdVersions(), notes.warnings());
   }
 
-  /** Outside a terminal, all frames are on one line, and the tool's next output continues it. */
+  /** Removes progress bar frames, which share a line with the next output when redirected. */
   private static String withoutProgress(String text) {
     return text.contains(" p/s") ? PROGRESS.matcher(text).replaceAll("") : text;
   }
 
-  /** Such lines are embedded images and the like. JSON is parsed from the whole text instead. */
+  /** Blanks overlong lines, such as embedded images. JSON parsing uses the original text. */
   private static List<String> withoutLongLines(String name, List<String> all, Notes notes)
       throws ImportException {
     List<String> lines = new ArrayList<>(all);

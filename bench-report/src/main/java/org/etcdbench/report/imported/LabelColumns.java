@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the unrecognized columns that tell rows apart which have the same keys. */
+/** Finds unrecognized columns that distinguish rows with identical keys. */
 final class LabelColumns {
   private LabelColumns() {}
 
-  /** A row of a table, and what was made of it. */
+  /** A table row and its parsed form. */
   record Labeled(TextTable.Row row, RowDraft draft) {}
 
   /**
-   * Makes those columns the rows' variants, and returns them; none if they are not needed or do not
-   * suffice.
+   * Sets the rows' variants from the label columns and returns those columns' indexes; empty if
+   * labels are unnecessary or do not make the rows distinct.
    */
   static List<Integer> take(List<Column> columns, List<String> headings, List<Labeled> rows)
       throws ImportException {
@@ -49,7 +49,7 @@ final class LabelColumns {
     }
   }
 
-  /** Numbers behind the figures are further figures, such as CPU use. */
+  /** Numeric columns after the first measurement are not labels but other data, such as CPU use. */
   private static boolean isLabel(List<Column> columns, List<Labeled> rows, int column) {
     return columns.get(column) == Column.Plain.UNREAD
         && (columns.subList(0, column).stream().noneMatch(Column.Figure.class::isInstance)

@@ -3,10 +3,9 @@ package org.etcdbench.report.imported;
 import java.util.Optional;
 
 /**
- * Which latency of a row a figure is.
+ * A latency statistic: the mean, minimum, maximum or a quantile.
  *
- * @param what the mean, an end, or a quantile
- * @param permille of a quantile, 1..999; 0 of others
+ * @param permille 1..999 for a quantile, otherwise 0
  */
 record LatencyKind(What what, int permille) {
   private static final int PERMILLE_DIGITS = 3;
@@ -23,7 +22,7 @@ record LatencyKind(What what, int permille) {
     QUANTILE
   }
 
-  /** Of digits behind a p: {@code 50}, {@code 999} for 99.9 %; {@code 100} is the greatest. */
+  /** Parses a percentile's digits: {@code 999} is p99.9, and {@code 100} is the maximum. */
   static Optional<LatencyKind> ofDigits(String digits) {
     if (digits.equals("100")) {
       return Optional.of(GREATEST);

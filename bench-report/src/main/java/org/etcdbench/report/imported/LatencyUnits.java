@@ -12,15 +12,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.etcdbench.core.scenario.ScenarioKey;
 
-/**
- * Finds the unit of latencies that a table gives without one. Throughput × mean latency is the
- * number of clients (Little's law), so each row that knows all three tells it.
- */
+/** Infers a missing latency unit from Little's law: throughput × mean latency = clients. */
 final class LatencyUnits {
-  /** Units are 1000 apart, so a row that is within this factor of its clients fits no other. */
+  /** The allowed deviation factor. Units are 1000 apart, so at most one can match. */
   private static final double NEAR = 2;
 
-  /** A median may be much below the mean, and hardly above it. */
+  /** The lower factor for a median, which may be far below the mean but rarely above it. */
   private static final double MEDIAN_NEAR = 10;
 
   private static final Map<String, Double> UNITS =
@@ -29,9 +26,9 @@ final class LatencyUnits {
   private LatencyUnits() {}
 
   /**
-   * Gives a table's latencies their unit.
+   * Infers and applies the unit.
    *
-   * @throws ImportException if rows tell different units, or none does
+   * @throws ImportException if the rows imply no unit or different units
    */
   static void settle(List<RowDraft> rows, GivenKeys given, Notes notes) throws ImportException {
     List<RowDraft> open = rows.stream().filter(row -> row.figures().lacksUnit()).toList();

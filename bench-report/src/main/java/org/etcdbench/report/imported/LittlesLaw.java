@@ -11,16 +11,16 @@ import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.ScenarioResult;
 import org.jspecify.annotations.Nullable;
 
-/** Says of an imported row that breaks Little's law (Little 1961, L = λW) by how much it does. */
+/** Reports how far an imported row deviates from Little's law (Little 1961, L = λW). */
 final class LittlesLaw {
-  /** So much can be missing by the start and the tail of a short run: they make too few. */
+  /** The shortfall that the ramp-up and ramp-down of a short run can explain. */
   private static final double ROUGH_PCT = 10;
 
   private static final double TWO_DIGITS_BELOW = 10;
 
   private LittlesLaw() {}
 
-  /** What is wrong; empty where nothing is, or too little is known to tell. */
+  /** Returns the violation; empty if there is none or the row lacks the data to check. */
   static Optional<Finding> finding(ScenarioResult row, ImportedFigures figures) {
     if (!row.breaksLittlesLaw()) {
       return Optional.empty();

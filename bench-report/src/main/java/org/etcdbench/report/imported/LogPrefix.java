@@ -7,9 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What logs, terminals and mails put before each line: a time, a pod's name, {@code >}. It is told
- * by what stands before a summary of etcd's {@code benchmark}, or before the rule of a table, or by
- * a time before all lines, and taken away.
+ * Removes line prefixes such as timestamps, pod names and {@code >}. A prefix is inferred from the
+ * text before a {@code benchmark} summary or a table rule, or from a timestamp on every line.
  */
 final class LogPrefix {
   private static final Pattern BEGIN =
@@ -17,14 +16,14 @@ final class LogPrefix {
           "(?<prefix>\\s{0,100}+\\S.{0,300}?)(?:Summary|Error distribution|Put summary):\\s*");
   private static final String NEXT = "\\s*(?:Total:\\s.*secs\\..*|\\[\\d+\\]\\s.*)";
 
-  /** A table's rule, and how any other of its lines begins. */
+  /** A table's horizontal rule, after a prefix. */
   private static final Pattern RULE =
       Pattern.compile(
           "(?<prefix>[\\s|+:-]{0,100}+[^\\s|+:-].{0,300}?\\s)(?:\\|\\s*:?-{2,}|\\+-{2,}).*");
 
   private static final String ROW = "\\s*[|+].*";
 
-  /** As docker, kubectl and CI write it. */
+  /** A timestamp in the format of docker, kubectl and CI logs. */
   private static final Pattern TIME =
       Pattern.compile(
           "^\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d:\\d\\d[\\d.,]*(?:Z|[+-]\\d\\d:?\\d\\d)?(?: |$)");
@@ -33,7 +32,6 @@ final class LogPrefix {
 
   private LogPrefix() {}
 
-  /** The lines without it. */
   static List<String> removed(List<String> lines) {
     Set<String> prefixes = new LinkedHashSet<>();
     for (int i = 0; i + 1 < lines.size(); i++) {
@@ -58,7 +56,7 @@ final class LogPrefix {
     if (prefixes.isEmpty()) {
       return withoutTimes(lines);
     }
-    // blanks at the end of a line are often lost
+    // append a space, because a prefix's trailing space is often stripped from empty lines
     Pattern any = Pattern.compile("^(?:" + String.join("|", prefixes) + ")");
     return lines.stream()
         .map(line -> any.matcher(line + " ").replaceFirst("").stripTrailing())
@@ -70,7 +68,7 @@ final class LogPrefix {
     return all ? lines.stream().map(line -> TIME.matcher(line).replaceFirst("")).toList() : lines;
   }
 
-  /** The same with any other numbers in it. */
+  /** Returns a regex that matches the prefix with any numbers and spacing. */
   private static String form(String prefix) {
     return PART.matcher(prefix)
         .replaceAll(

@@ -4,10 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Finds tables that are drawn with bars: those of Markdown, as GitHub writes them, and those with
- * which databases and scripts fill a terminal, with {@code +---+} or with box characters.
- */
+/** Parses GitHub Markdown tables, and terminal tables with {@code +---+} or box characters. */
 final class MarkdownTables {
   private static final String DASHES = "\\s*:?[-=]+:?\\s*";
   private static final Pattern RULE =
@@ -28,7 +25,7 @@ final class MarkdownTables {
 
   private MarkdownTables() {}
 
-  /** Whether there is any. */
+  /** Whether the lines contain a table. */
   static boolean in(List<String> lines) {
     for (int i = 0; i < lines.size(); i++) {
       if (begins(lines, i)) {
@@ -38,7 +35,7 @@ final class MarkdownTables {
     return false;
   }
 
-  /** Whether these are headings: a rule is below them. */
+  /** Whether the line is a header row, that is, a row followed by a rule. */
   private static boolean begins(List<String> lines, int headings) {
     return headings + 1 < lines.size()
         && isRule(plain(lines.get(headings + 1)))
@@ -53,13 +50,13 @@ final class MarkdownTables {
     return BAR.matcher(line).find() && !isRule(line);
   }
 
-  /** The line with the signs of Markdown, and without those of a quotation. */
+  /** Converts box characters to ASCII and removes block quote markers. */
   private static String plain(String line) {
     String bars = BAR_OF_BOX.matcher(LINE_OF_BOX.matcher(line).replaceAll("-")).replaceAll("|");
     return QUOTE.matcher(CROSS_OF_BOX.matcher(bars).replaceAll("+")).replaceFirst("");
   }
 
-  /** The tables; what looks like a row and belongs to none is told. */
+  /** Parses all tables, and warns about rows outside any table. */
   static List<TextTable> of(String file, List<String> lines, Notes notes) {
     TableBuilder tables = new TableBuilder('|');
     boolean within = false;
@@ -72,7 +69,7 @@ final class MarkdownTables {
       if (row && !within && begins(lines, i)) {
         tables.headings(i + 1, cells(line));
       } else if (row && (within || cells(line).size() == tables.columns())) {
-        // also behind an empty line: GitHub ends the table there, who wrote it did not
+        // unlike GitHub, continue a table after a blank line, as its author intended
         tables.row(i + 1, cells(line));
       } else if (row && line.startsWith("|")) {
         notes.warn(

@@ -7,9 +7,8 @@ import java.util.Set;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
- * Gives blank cells at the left of a row what stands above them: they are what remains of a cell
- * that was merged over several rows. That is so where the first column is one of which every row
- * has a value; other blank cells say nothing. One thread reads one table.
+ * Restores vertically merged cells by filling a row's leading blank cells from the row above.
+ * Applies only if the first recognized column needs a value in every row. Not thread-safe.
  */
 final class MergedCells {
   private static final Set<Column> OF_EVERY_ROW =
@@ -30,7 +29,7 @@ final class MergedCells {
     this.notes = notes;
   }
 
-  /** All rows, filled; a note tells of which columns that was done. */
+  /** Returns the filled rows, and warns about the affected columns. */
   List<TextTable.Row> filled() {
     if (!OF_EVERY_ROW.contains(firstThatIsRead())) {
       return table.rows();
@@ -70,7 +69,7 @@ final class MergedCells {
         .orElse(Column.Plain.UNREAD);
   }
 
-  /** Whether this cell and all before it can be merged ones. */
+  /** Whether the row's leading merged cells can extend through this cell. */
   private boolean goesOn(int column, String cell) {
     return column < columns.size()
         && !(columns.get(column) instanceof Column.Figure)

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.etcdbench.core.scenario.ScenarioKey;
 
-/** What a reader of a file wants to tell besides its rows. One thread reads one file. */
+/** Collects warnings and metadata while parsing one file. Not thread-safe. */
 final class Notes {
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<String> unread = new LinkedHashSet<>();
@@ -19,13 +19,13 @@ final class Notes {
     warnings.add(sentence);
   }
 
-  /** These columns have headings that are not known. */
+  /** Records columns with unrecognized headings. */
   void unread(String place, List<String> headings) {
     unread.addAll(headings);
     warn(place + ": ignored unrecognized columns: " + String.join(", ", headings));
   }
 
-  /** Which columns may say what is missing; empty if there are none. */
+  /** Returns a message suffix that lists the unrecognized columns, if any. */
   String unread() {
     return unread.isEmpty() ? "" : "; unrecognized columns: " + String.join(", ", unread);
   }
@@ -34,7 +34,7 @@ final class Notes {
     etcdVersions.add(version);
   }
 
-  /** A row says something else than the user. */
+  /** Records that a row's value differs from the user's default. */
   void contradicts(ScenarioKey key) {
     contradicted.merge(key, 1, Integer::sum);
   }

@@ -4,14 +4,14 @@ import java.math.BigDecimal;
 import org.etcdbench.report.imported.Numeral.Form;
 
 /**
- * What points and commas mean in the numbers of one table. Its clear numbers tell it for those that
- * can be read in two ways; without any, what can be is refused. One thread reads one table.
+ * Infers a table's decimal and thousands separators from its unambiguous numbers, and rejects
+ * numbers that remain ambiguous. Not thread-safe.
  */
 final class NumberSigns {
-  /** Whether commas or semicolons part cells: who has semicolons mostly has decimal commas. */
+  /** Semicolon-separated files usually have decimal commas. */
   private final boolean semicolons;
 
-  /** Whether commas are free to part thousands, as they are in Markdown. */
+  /** In tab-separated files, a comma may be either kind of separator. */
   private final boolean tabs;
 
   private boolean points;
@@ -25,19 +25,16 @@ final class NumberSigns {
     tabs = separator == '\t';
   }
 
-  /** What a number is of. */
+  /** The quantity that a number represents. */
   enum Kind {
     /** Cluster sizes, which have one digit. */
     MEMBERS,
-    /** Whole numbers. */
     COUNT,
-    /** Numbers per second. */
     RATE,
-    /** Times. */
     LATENCY
   }
 
-  /** Takes a number of the table for what it tells. */
+  /** Records a number as evidence of the table's separators. */
   void learn(Numeral number, Kind kind) {
     Form form = number.form();
     boolean whole = kind == Kind.COUNT || kind == Kind.MEMBERS;
@@ -53,9 +50,9 @@ final class NumberSigns {
   }
 
   /**
-   * The number.
+   * Returns the number's value.
    *
-   * @throws IllegalArgumentException saying what would be clear, if it can be two
+   * @throws IllegalArgumentException if its separator is ambiguous
    */
   BigDecimal read(Numeral number, Kind kind) {
     return number.value(pointIsDecimal(number, kind) ? '.' : ',');

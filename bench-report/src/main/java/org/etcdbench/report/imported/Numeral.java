@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A number as it is written, before it is known what its points and commas mean.
+ * A number as written, before its separators are interpreted.
  *
- * @param digits with at least one digit, and with points and commas
- * @param exponent of ten that it is times, as of {@code 1.5e3}
- * @param unit what stands behind it; may be empty
+ * @param digits at least one digit, with any points and commas
+ * @param exponent the power of ten, such as 3 in {@code 1.5e3}
+ * @param unit the trailing text; may be empty
  */
 record Numeral(String digits, int exponent, String unit) {
   private static final Pattern THOUSANDS_APART = Pattern.compile("(?<=\\d)[ '’_](?=\\d{3}(?!\\d))");
@@ -28,24 +28,24 @@ record Numeral(String digits, int exponent, String unit) {
   private static final Pattern ONLY_DIGITS = Pattern.compile("\\d+");
   private static final Pattern GROUP = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
 
-  /** Groups of three, or as in India of two before the last three. */
+  /** Western or Indian digit grouping; S is a placeholder for the separator. */
   private static final String GROUPS = "\\d{1,3}(?:S\\d{2,3})*S\\d{3}";
 
-  /** What a sign among the digits must be, or can be. */
+  /** The decimal separator that the digits imply. */
   enum Form {
-    /** There is none. */
+    /** No separator. */
     WHOLE,
-    /** The point is the decimal sign, if there is one: {@code 46.9}, {@code 1,234.5}. */
+    /** A decimal point, as in {@code 46.9} or {@code 1,234.5}. */
     POINT,
-    /** The comma is it: {@code 46,9}, {@code 1.234,5}. */
+    /** A decimal comma, as in {@code 46,9} or {@code 1.234,5}. */
     COMMA,
-    /** {@code 1.234} can be either. */
+    /** An ambiguous point, as in {@code 1.234}. */
     POINT_OR_THOUSANDS,
-    /** {@code 1,234} can be either. */
+    /** An ambiguous comma, as in {@code 1,234}. */
     COMMA_OR_THOUSANDS
   }
 
-  /** The number that a text begins with, and what is behind it; empty if it begins with none. */
+  /** Splits text into a number and a unit; empty if it does not start with a number. */
   static Optional<Numeral> of(String text) {
     String joined = THOUSANDS_APART.matcher(text).replaceAll("");
     Matcher power = POWER.matcher(joined);
@@ -75,16 +75,15 @@ record Numeral(String digits, int exponent, String unit) {
     boolean several = digits.indexOf('.') != point || digits.indexOf(',') != comma;
     boolean last = point > comma;
     boolean both = point >= 0 && comma >= 0;
-    // the last of two signs is the decimal one; one that stands there twice is not
+    // with both separators, the last is decimal; a repeated one separates thousands
     boolean pointIsDecimal = (both || !several) == last;
     return pointIsDecimal ? Form.POINT : Form.COMMA;
   }
 
   /**
-   * The number.
+   * Returns the value, given the decimal separator.
    *
-   * @param decimal the decimal sign; the other one parts thousands
-   * @throws IllegalArgumentException if the signs stand where neither can
+   * @throws IllegalArgumentException if a separator is misplaced
    */
   BigDecimal value(char decimal) {
     String other = decimal == '.' ? "," : "\\.";

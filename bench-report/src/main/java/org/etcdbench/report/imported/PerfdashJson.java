@@ -57,9 +57,9 @@ final class PerfdashJson {
   }
 
   /**
-   * The rows.
+   * Parses one row per data item.
    *
-   * @throws ImportException naming file and field of what is wrong
+   * @throws ImportException with the file and field of the error
    */
   static List<RowDraft> rows(String file, JsonNode root, Notes notes) throws ImportException {
     if (!root.path("version").asText().equals("v1")) {
@@ -129,7 +129,7 @@ final class PerfdashJson {
     } else if (!value.isNumber() || value.decimalValue().signum() < 0) {
       throw new ImportException(place, "must be a number >= 0, got: " + value);
     } else if (value.decimalValue().signum() > 0) {
-      // 0 is what it writes where there were too few requests for a percentile
+      // benchmark writes 0 if there were too few requests for a percentile
       LatencyKind.ofDigits(matcher.group(1).replace(".", ""))
           .ifPresent(kind -> row.figures().latency(kind, Quantity.of(value.decimalValue(), unit)));
     }

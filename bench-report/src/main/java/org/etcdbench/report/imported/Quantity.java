@@ -3,15 +3,15 @@ package org.etcdbench.report.imported;
 import java.math.BigDecimal;
 
 /**
- * A number that somebody rounded.
+ * A rounded number.
  *
- * @param value the number, in the unit that is wanted
- * @param rounding half its last digit ÷ the number: how far it may be off, as a share; 1 of 0
+ * @param value the number in the target unit
+ * @param rounding the maximum relative rounding error; 1 if the value is 0
  */
 record Quantity(double value, double rounding) {
   private static final double HALF = 0.5;
 
-  /** A decimal number, times what makes it the unit that is wanted. */
+  /** Multiplies by {@code unit}, and derives the rounding error from the last digit. */
   static Quantity of(BigDecimal number, double unit) {
     double half = HALF * Math.pow(10, -number.scale());
     double value = number.doubleValue();

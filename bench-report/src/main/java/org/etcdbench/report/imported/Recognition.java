@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Tells what a file is by its content. */
+/** Detects a file's format from its content. */
 final class Recognition {
-  /** Comments may stand before it, where somebody wrote it by hand. */
+  /** The start of JSON, after any comments in a hand-edited file. */
   private static final Pattern JSON = Pattern.compile("\\s*(?://.*\\s+)*+[\\[{]");
 
   private static final Pattern MARKUP = Pattern.compile("\\s*<[?!a-zA-Z]");
@@ -15,9 +15,9 @@ final class Recognition {
   private Recognition() {}
 
   /**
-   * The format.
+   * Detects the format.
    *
-   * @throws ImportException if it is none of those, or could be two
+   * @throws ImportException if the format is unknown or ambiguous
    */
   static ImportFormat of(String name, String text, List<String> lines) throws ImportException {
     List<ImportFormat> found = new ArrayList<>();
@@ -98,7 +98,7 @@ final class Recognition {
     try {
       root = PerfdashJson.parse(name, text);
     } catch (ImportException e) {
-      // a title may stand in brackets
+      // a CSV file may start with a title in brackets
       if (CsvTables.in(name, lines)) {
         return ImportFormat.CSV;
       }

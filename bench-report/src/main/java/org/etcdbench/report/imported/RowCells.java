@@ -9,9 +9,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.imported.NumberSigns.Kind;
 
-/**
- * Takes the cells of a table's rows, each for what its column means. One thread reads one table.
- */
+/** Parses the cells of one table according to their columns. Not thread-safe. */
 final class RowCells {
   private static final Pattern VERSION =
       Pattern.compile("(?:etcd[\\s-]*)?v?(\\d+\\.\\d+\\S*)", Pattern.CASE_INSENSITIVE);
@@ -24,7 +22,7 @@ final class RowCells {
     this.notes = notes;
   }
 
-  /** Takes a cell for what it tells of how numbers are written here. */
+  /** Uses a cell as evidence of the table's number format. */
   void learn(String cell, Column column) {
     kind(column).ifPresent(kind -> cells.learn(CellText.withoutChange(cell.strip()), kind));
   }
@@ -69,10 +67,10 @@ final class RowCells {
   }
 
   /**
-   * Takes a cell.
+   * Parses a cell into the draft.
    *
-   * @param place of it, for what is told later
-   * @throws IllegalArgumentException saying what would be right, if it cannot be that
+   * @param place the cell's location, for messages
+   * @throws IllegalArgumentException if the cell is invalid
    */
   void take(String cell, Column column, RowDraft draft, String place) {
     Optional<String> said = CellText.of(cell);
@@ -92,9 +90,9 @@ final class RowCells {
   }
 
   /**
-   * Takes a key's value as it stands in a cell.
+   * Parses the value of a scenario key.
    *
-   * @throws IllegalArgumentException likewise
+   * @throws IllegalArgumentException if the value is invalid
    */
   void take(String text, ScenarioKey key, ScenarioDraft scenario) {
     switch (key) {
@@ -143,7 +141,7 @@ final class RowCells {
     draft.etcdVersion(version);
   }
 
-  /** A row of an etcd-bench's table that measured nothing has 0. */
+  /** Ignores 0, which etcd-bench writes for a row without measurements. */
   private void runs(String text, RowDraft draft) {
     long runs = cells.whole(text, Kind.COUNT);
     if (runs > 0) {

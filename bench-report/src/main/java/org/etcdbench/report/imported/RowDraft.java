@@ -17,9 +17,9 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.jspecify.annotations.Nullable;
 
-/** A row while it is read. One thread makes one row. */
+/** Builds one result row during parsing. Not thread-safe. */
 final class RowDraft {
-  /** What a profile allows that says nothing of it. */
+  /** The default error limit of a profile. */
   private static final double MAX_ERROR_PCT = 0.1;
 
   private static final double PERCENT = 100;
@@ -32,10 +32,10 @@ final class RowDraft {
   private @Nullable String etcdVersion;
   private String mismatch = "";
 
-  /** A blank cell below one that says something: it may have been merged with it. */
+  /** A blank cell that may have been merged with the value above it. */
   private record Blank(String place, String above) {}
 
-  /** A row that stands there: file and place in it. */
+  /** Starts a row; {@code source} is its file and location. */
   RowDraft(String source) {
     this.source = source;
   }
@@ -44,7 +44,7 @@ final class RowDraft {
     return source;
   }
 
-  /** What the row says of a key, or what is above where its cell is blank. */
+  /** Returns a key's value, or the value above if the cell is blank. */
   Optional<String> known(ScenarioKey key) {
     Blank blank = blanks.get(key);
     return scenario.get(key).or(() -> Optional.ofNullable(blank).map(Blank::above));
@@ -58,7 +58,6 @@ final class RowDraft {
     return figures;
   }
 
-  /** Version of the members, if the row says it. */
   @Nullable String etcdVersion() {
     return etcdVersion;
   }
@@ -67,12 +66,12 @@ final class RowDraft {
     etcdVersion = version;
   }
 
-  /** A key's cell is blank, and above it stands a value. */
+  /** Records a blank key cell and the value above it. */
   void blank(ScenarioKey key, String place, String above) {
     blanks.put(key, new Blank(place, above));
   }
 
-  /** The command before it cannot have produced it, so its settings are unknown. */
+  /** Warns that the preceding command does not match this row, so its settings are unused. */
   void mismatch(String why, Notes notes) {
     mismatch = "; " + why;
     notes.warn(source + ": " + why);
@@ -83,9 +82,9 @@ final class RowDraft {
   }
 
   /**
-   * The row.
+   * Builds the row.
    *
-   * @throws ImportException if it does not say enough, or contradicts itself
+   * @throws ImportException if it is incomplete or inconsistent
    */
   ScenarioResult row(GivenKeys given, Notes notes) throws ImportException {
     for (Map.Entry<ScenarioKey, String> key : given.keys().entrySet()) {

@@ -34,7 +34,7 @@ import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
 import org.jspecify.annotations.Nullable;
 
-/** A scenario of which not all keys are known. One thread makes one scenario. */
+/** Builds a scenario from partially known keys. Not thread-safe. */
 final class ScenarioDraft {
   private static final IterationLength ANY_LENGTH = new IterationLength.Time(Duration.ofSeconds(1));
   private static final int ANY_MEMBERS = 3;
@@ -50,13 +50,13 @@ final class ScenarioDraft {
   /**
    * Sets a key.
    *
-   * @throws IllegalArgumentException saying what would be right, if the value cannot be one
+   * @throws IllegalArgumentException if the value is invalid
    */
   void put(ScenarioKey key, String value) {
     known.put(key, checked(key, value));
   }
 
-  /** Adds to what distinguishes the row beyond the other keys. */
+  /** Appends to the variant label, which describes settings that have no key. */
   void addVariant(String text) {
     put(
         ScenarioKey.VARIANT,
@@ -67,18 +67,18 @@ final class ScenarioDraft {
     keyOrder = order;
   }
 
-  /** The clients of a load with a rate, which bound its requests in flight. */
+  /** Limits the in-flight requests of a rate-limited load to its client count. */
   void maxInFlight(int clients) {
     maxInFlight = Math.min(clients, OpenLoad.MAX_IN_FLIGHT);
   }
 
-  /** The source shows a read, but not of how many keys; the user may name any kind of read. */
+  /** Assumes a single-key read, which the user may override with any other kind of read. */
   void presumeRange() {
     put(ScenarioKey.OPERATION, Operation.RANGE.label());
     presumedRange = true;
   }
 
-  /** Whether nobody has said what kind of read it is. */
+  /** Whether the kind of read is still only assumed. */
   boolean presumesRange() {
     return presumedRange;
   }
@@ -91,7 +91,7 @@ final class ScenarioDraft {
     return Optional.ofNullable(known.get(key));
   }
 
-  /** Takes a value for a key that says nothing yet; whether it is the value that the key has. */
+  /** Sets a key if it is unset. Returns false if the key has a conflicting value. */
   boolean fill(ScenarioKey key, String value) {
     boolean ofRange = key == ScenarioKey.CONSISTENCY;
     if (ofRange && !reads(known.get(ScenarioKey.OPERATION))) {
@@ -108,7 +108,7 @@ final class ScenarioDraft {
   }
 
   /**
-   * The scenario, with some legal value for what is not known.
+   * Builds the scenario, with valid placeholders for unknown keys.
    *
    * @throws IllegalArgumentException if the known keys contradict each other
    */
@@ -188,13 +188,13 @@ final class ScenarioDraft {
         : null;
   }
 
-  /** A table says how a mix is called, and has its calls in rows of their own. */
+  /** Creates a placeholder mix: a table gives only the name, and lists the calls as rows. */
   private static Mix mix(String name) {
     Data any = new Data(ANY_KEY_SIZE, 0, 1, KeyOrder.SEQUENTIAL, 0, null);
     return new Mix(List.of(new Call(Operation.PUT, null, null, any, null, 1, null)), name);
   }
 
-  /** Whether its operation reads if this one reads, or writes if this one writes. */
+  /** Whether both operations are reads or both are writes. */
   boolean hasOperationLike(Operation other) {
     Operation own = constant(ScenarioKey.OPERATION, Operation.values(), other);
     return own != Operation.MIX && (other.writes() ? own.writes() : own.hasConsistency());
@@ -221,12 +221,11 @@ final class ScenarioDraft {
         maxInFlight);
   }
 
-  /** The known keys, to tell rows apart. */
   Map<ScenarioKey, String> known() {
     return Map.copyOf(known);
   }
 
-  /** Keys that such a scenario has, and of which nothing is known. */
+  /** Returns the keys that apply to this scenario but have no known value. */
   Set<ScenarioKey> unknown() {
     Scenario scenario = scenario();
     return Arrays.stream(ScenarioKey.values())
@@ -236,9 +235,9 @@ final class ScenarioDraft {
   }
 
   /**
-   * A value, if it can be one of the key.
+   * Validates and normalizes a key's value.
    *
-   * @throws IllegalArgumentException saying what would be right
+   * @throws IllegalArgumentException if the value is invalid
    */
   static String checked(ScenarioKey key, String value) {
     ScenarioDraft alone = new ScenarioDraft();

@@ -9,9 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One summary of etcd's {@code benchmark}: what its {@code pkg/report/report.go} prints after a
- * load. The form is the same in 3.0 to 3.7, but that 3.0 and 3.1 have no 99.9 %. One thread reads
- * one summary.
+ * One summary printed by etcd's {@code benchmark} ({@code pkg/report/report.go}). The format is the
+ * same in 3.0 to 3.7, except that 3.0 and 3.1 lack p99.9. Not thread-safe.
  */
 final class Summary {
   private static final double PERCENT = 100;
@@ -36,12 +35,12 @@ final class Summary {
     perSec = value;
   }
 
-  /** A part of the output begins. */
+  /** Records the start of a section. */
   void heading(String name) {
     histogram |= name.startsWith("Response time");
   }
 
-  /** Whether it says how many requests there were. */
+  /** Whether the summary includes request counts. */
   boolean counted() {
     return histogram || failed;
   }
@@ -56,7 +55,7 @@ final class Summary {
     percentiles.put(percent, value);
   }
 
-  /** Its errors follow, of all requests if nothing was said of any success before. */
+  /** Starts the error section, which is the only section if all requests failed. */
   void failures() {
     failed = true;
   }
@@ -69,7 +68,7 @@ final class Summary {
     errors += count;
   }
 
-  /** What is missing of the output, if it was cut off. */
+  /** Names the missing part of a truncated summary. */
   Optional<String> missing() {
     if (seconds.isEmpty() && perSec == null) {
       return errors > 0 ? Optional.empty() : Optional.of("error counts");
@@ -94,12 +93,15 @@ final class Summary {
     return lastPercentile();
   }
 
-  /** All numbers have four decimals then, but for those of {@code --precise}. */
+  /** Detects {@code --precise}, without which all numbers have four decimals. */
   private boolean precise() {
     return seconds.values().stream().anyMatch(value -> value.scale() != DECIMALS);
   }
 
-  /** It prints a percentile when a request is found beyond it, and one for each request at most. */
+  /**
+   * Checks for missing percentiles. The tool prints a percentile only if a request ranks at or
+   * above it, and at most one per request.
+   */
   private Optional<String> lastPercentile() {
     int expected = 0;
     for (long i = 0; i < counted && expected < PERCENTILES.length; i++) {
@@ -112,17 +114,17 @@ final class Summary {
         : Optional.empty();
   }
 
-  /** The fewest requests that it can be of; exact if it has a histogram. */
+  /** A lower bound on the request count; exact with a histogram. */
   long leastRequests() {
     return histogram ? counted + errors : errors + (long) Math.floor(estimatedRequests(-1));
   }
 
-  /** The most requests that it can be of. */
+  /** An upper bound on the request count; exact with a histogram. */
   long mostRequests() {
     return histogram ? counted + errors : errors + (long) Math.ceil(estimatedRequests(1));
   }
 
-  /** Time times throughput, with the time rounded the other way, and 1% for figures cut by hand. */
+  /** Duration times throughput, widened by the rounding error and by 1% for hand-edited figures. */
   private double estimatedRequests(int sign) {
     BigDecimal total = seconds.get("Total");
     if (total == null || perSec == null) {

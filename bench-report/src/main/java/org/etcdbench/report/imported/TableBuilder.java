@@ -6,9 +6,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Puts rows together to tables, in the order in which a file has them: a line of text within a
- * table, such as {@code 7 nodes}, begins another one of the same headings. One thread reads one
- * file.
+ * Groups a file's rows into tables. A text line inside a table, such as {@code 7 nodes}, starts a
+ * new table with the same headings. Not thread-safe.
  */
 final class TableBuilder {
   private static final Pattern NUMBER = Pattern.compile("[\\d.,%\\s]+");
@@ -27,12 +26,11 @@ final class TableBuilder {
   private List<String> headings = List.of();
   private int headingLine;
 
-  /** For tables whose cells are parted by that. */
   TableBuilder(char separator) {
     this.separator = separator;
   }
 
-  /** Of how many columns the latest headings are; 0 if there were none. */
+  /** The number of columns in the latest header row; 0 before the first. */
   int columns() {
     return headings.size();
   }
@@ -44,7 +42,7 @@ final class TableBuilder {
     headingLine = line;
   }
 
-  /** A line of text above, within or below a table. */
+  /** Adds a line of text, which ends the current table. */
   void text(int line, String text) {
     if (!text.isBlank()) {
       close();
@@ -53,8 +51,8 @@ final class TableBuilder {
   }
 
   /**
-   * A row below the headings. One that is blank is none, one of a single text is a title, and one
-   * of units belongs to the headings.
+   * Adds a row. Skips a blank row, treats a single text cell as a title, and merges a row of units
+   * into the headings.
    */
   void row(int line, List<String> cells) {
     List<String> said = cells.stream().filter(cell -> !cell.isBlank()).toList();
@@ -73,7 +71,7 @@ final class TableBuilder {
     }
   }
 
-  /** Without blank cells behind the last heading, which spreadsheets leave there. */
+  /** Drops the blank trailing cells that spreadsheets add beyond the last heading. */
   private List<String> trimmed(List<String> cells) {
     int size = cells.size();
     while (size > columns() && cells.get(size - 1).isBlank()) {

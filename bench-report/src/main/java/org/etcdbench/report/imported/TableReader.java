@@ -10,7 +10,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.imported.Column.Subject;
 import org.jspecify.annotations.Nullable;
 
-/** Makes rows of a table whose headings say what is in it. One thread reads one table. */
+/** Converts one table to result rows, using its headings. Not thread-safe. */
 final class TableReader {
   private static final Pattern SIZE = Pattern.compile(Words.NUMBER_OF_MEMBERS);
 
@@ -34,7 +34,9 @@ final class TableReader {
         .forEach(subjects::add);
   }
 
-  /** What the headings mean, or what is in a column of which every cell is like {@code 3 nodes}. */
+  /**
+   * Classifies columns by heading, or as the cluster size if all cells are like {@code 3 nodes}.
+   */
   private static List<Column> columns(TextTable table) {
     Column members = new Column.Key(ScenarioKey.MEMBERS);
     List<Column> columns = new ArrayList<>(table.headings().stream().map(Headings::of).toList());
@@ -55,16 +57,16 @@ final class TableReader {
     return List.copyOf(columns);
   }
 
-  /** Whether it can be a table of measurements: it has a column of figures. */
+  /** Whether the table has a latency or throughput column. */
   boolean hasFigures() {
     return columns.stream().anyMatch(Column.Figure.class::isInstance);
   }
 
   /**
-   * The rows.
+   * Parses the rows.
    *
-   * @param title what the lines above the table say of all its rows
-   * @throws ImportException naming file, line and column of what is wrong
+   * @param title the cluster size stated above the table, if any
+   * @throws ImportException with the file, line and column of the error
    */
   List<RowDraft> rows(Optional<Titles.Said> title) throws ImportException {
     checkHeadings();
@@ -145,7 +147,7 @@ final class TableReader {
         .anyMatch(row -> column < row.cells().size() && !row.cells().get(column).isBlank());
   }
 
-  /** Two units of one latency are still one latency. */
+  /** Returns a key for detecting duplicate columns, which ignores their units. */
   private static Object meaning(Column column) {
     if (column instanceof Column.Latency latency) {
       return List.of(latency.kind(), latency.subject());
@@ -172,7 +174,7 @@ final class TableReader {
     }
   }
 
-  /** What the row says of these requests; of any if its headings tell of one kind at most. */
+  /** Parses the row's figures for one subject, or all of them for {@code Subject.ANY}. */
   private RowDraft row(TextTable.Row row, Subject subject) throws ImportException {
     RowDraft draft = new RowDraft(file + ", line " + row.line());
     boolean one = subject.equals(Subject.ANY);
@@ -213,7 +215,7 @@ final class TableReader {
     return (operation + " " + members).strip();
   }
 
-  /** A heading such as "read QPS" tells what the row itself does not. */
+  /** Fills in the keys implied by a heading such as "read QPS". */
   private void tellSubject(Subject subject, RowDraft draft) throws ImportException {
     if (subject.operation() != null
         && !draft.scenario().fill(ScenarioKey.OPERATION, subject.operation().label())

@@ -3,13 +3,11 @@ package org.etcdbench.report.imported;
 import java.util.List;
 
 /**
- * A table as text.
+ * A table of unparsed cells.
  *
- * @param above what stands between the table before and this one, in its order
- * @param headingLine where its headings stand, from 1
- * @param headings of its columns
- * @param rows below them
- * @param separator of its cells
+ * @param above the lines between the previous table and this one
+ * @param headingLine the line number of the header row, from 1
+ * @param separator the cell delimiter
  */
 record TextTable(
     List<Line> above, int headingLine, List<String> headings, List<Row> rows, char separator) {
@@ -19,13 +17,11 @@ record TextTable(
     rows = List.copyOf(rows);
   }
 
-  /** A row and the line on which it stands. */
   record Row(int line, List<String> cells) {
     Row {
       cells = List.copyOf(cells);
     }
   }
 
-  /** A line of text. */
   record Line(int number, String text) {}
 }

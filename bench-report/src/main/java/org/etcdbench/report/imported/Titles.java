@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds how many members a table is of in the lines above it, as in {@code > 7个节点} or {@code ## 5
- * members}. One thread reads the tables of one file, in their order.
+ * Finds a table's cluster size in the lines above it, as in {@code > 7个节点} or {@code ## 5 members}.
+ * Tables must be passed in file order, from one thread.
  */
 final class Titles {
-  /** A longer line tells something else, and may name a number of members by the way. */
+  /** Longer lines are prose, which may mention an unrelated cluster size. */
   private static final int LONGEST = 80;
 
   private static final int NO_HEADING = 7;
@@ -38,17 +38,10 @@ final class Titles {
   private Optional<Said> last = Optional.empty();
   private int level = NO_HEADING;
 
-  /**
-   * What a line says.
-   *
-   * @param members how many there are
-   * @param line where it stands
-   */
+  /** A cluster size and the line that states it. */
   record Said(int members, TextTable.Line line) {}
 
-  /**
-   * What is said of the next table; what is above a table holds for the next, too, without title.
-   */
+  /** Returns the table's cluster size. A table without a title inherits the previous size. */
   Optional<Said> of(TextTable table) {
     for (TextTable.Line line : table.above()) {
       Optional<Said> said = said(line);
@@ -61,7 +54,7 @@ final class Titles {
     return last;
   }
 
-  /** Of a heading in Markdown the number of its signs; other lines are below all of them. */
+  /** Returns the Markdown heading level. Plain lines rank below all headings. */
   private static int level(String text) {
     int signs = 0;
     while (signs < text.length() && text.charAt(signs) == '#') {

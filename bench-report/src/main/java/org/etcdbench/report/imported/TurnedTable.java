@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Turns a table whose headings stand in its first column, and whose clusters stand side by side, as
- * in {@code | | 3 members | 7 members |} above {@code | QPS | 2114 | 529 |}. Stateless.
+ * Transposes a table whose headings are in its first column, as in {@code | | 3 members | 7 members
+ * |} above {@code | QPS | 2114 | 529 |}.
  */
 final class TurnedTable {
   private static final Pattern SIZE = Pattern.compile(Words.NUMBER_OF_MEMBERS);
 
   private TurnedTable() {}
 
-  /** The same with a row for each column; empty if its headings stand above. */
+  /** Returns the transposed table; empty if the table needs no transposing. */
   static Optional<TextTable> of(TextTable table) {
     int columns = table.headings().size();
     if (columns < 2 || table.rows().stream().anyMatch(row -> row.cells().size() != columns)) {
@@ -39,7 +39,7 @@ final class TurnedTable {
         new TextTable(table.above(), table.headingLine(), headings, rows, table.separator()));
   }
 
-  /** What the first line is of: it often does not say that it is of numbers of members. */
+  /** Returns the first row's heading, which is often blank if that row lists cluster sizes. */
   private static String corner(TextTable table) {
     List<String> others = table.headings().subList(1, table.headings().size());
     boolean sizes =

@@ -11,13 +11,13 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 
-/** What people write for operations, targets and consistencies, in English and Chinese. */
+/** English and Chinese synonyms for operations, targets and consistency levels. */
 final class Words {
-  /** A member, in any of these words. */
+  /** Synonyms for "member". */
   static final String MEMBER =
       "(?:members?|nodes?|servers?|replicas?|peers?|instances?|节点|成员|副本|实例|服务器)";
 
-  /** How many there are, as in {@code 3 nodes}, {@code 7-node} or {@code 5个节点}. */
+  /** A member count, as in {@code 3 nodes}, {@code 7-node} or {@code 5个节点}. */
   static final String NUMBER_OF_MEMBERS =
       "(?<number>[1-9])[\\s-]*(?:个|台)?\\s*(?:etcd[\\s-]*)?" + MEMBER;
 
@@ -80,7 +80,7 @@ final class Words {
         .findFirst();
   }
 
-  /** Takes a cell of the column of operations; it may tell the consistency too. */
+  /** Parses an operation cell, which may also give the consistency. */
   static void operation(String text, ScenarioDraft scenario) {
     List<Operation> operations = new ArrayList<>();
     List<Consistency> consistencies = new ArrayList<>();
@@ -111,9 +111,7 @@ final class Words {
             + "'");
   }
 
-  /**
-   * The whole, or what brackets and strokes part, as in {@code 写 (put)}; words, if all are known.
-   */
+  /** Splits text such as {@code 写 (put)} into terms, unless it is a single known term. */
   private static List<String> parts(String text) {
     String lower = lower(text);
     if (meaning(OPERATIONS, lower).isPresent() || meaning(CONSISTENCIES, lower).isPresent()) {
@@ -131,7 +129,7 @@ final class Words {
         .toList();
   }
 
-  /** Takes a cell of a column of targets; in tables kept by hand consistencies stand there too. */
+  /** Parses a target cell. Hand-made tables may have a consistency here instead. */
   static void target(String text, ScenarioDraft scenario) {
     Optional<Consistency> consistency = meaning(CONSISTENCIES, lower(text));
     if (consistency.isPresent()) {
@@ -141,7 +139,7 @@ final class Words {
     scenario.put(ScenarioKey.TARGET, meaning(TARGETS, lower(text)).map(Target::label).orElse(text));
   }
 
-  /** Takes a cell of a column of consistencies; likewise. */
+  /** Parses a consistency cell. Hand-made tables may have a target here instead. */
   static void consistency(String text, ScenarioDraft scenario) {
     Optional<Target> target = meaning(TARGETS, lower(text));
     if (target.isPresent()) {

@@ -3,25 +3,22 @@ package org.etcdbench.report.stats;
 import java.util.Arrays;
 
 /**
- * Means of batches of neighbouring parts of one run. Parts that follow each other resemble each
- * other, so an interval over them is far too narrow; ten long batches resemble each other much
- * less: with 60 parts whose neighbours correlate by 0.5, the 95 % interval covers in 92 % of cases
- * rather than in 74 %.
+ * Computes batch means of one run. Consecutive samples are autocorrelated, so an interval over them
+ * is far too narrow. With 60 samples and a lag-1 correlation of 0.5, ten batches raise the coverage
+ * of the 95% interval from 74% to 92%.
  */
 public final class BatchMeans {
-  /** How many batches are made. */
   public static final int BATCHES = 10;
 
-  /** Fewer parts are too few: a batch must be more than one. */
+  /** The minimum number of samples: two per batch. */
   public static final int LEAST_PARTS = 2 * BATCHES;
 
   private BatchMeans() {}
 
   /**
-   * The means of ten batches of equal length; parts at the beginning that fill no batch are left
-   * out.
+   * Returns the means of ten equal batches, dropping leftover samples at the start.
    *
-   * @param parts in the order of time
+   * @param parts the samples in time order
    * @throws IllegalArgumentException if there are fewer than {@link #LEAST_PARTS}
    */
   public static double[] of(double... parts) {

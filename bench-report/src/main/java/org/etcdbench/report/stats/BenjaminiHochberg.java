@@ -5,20 +5,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Benjamini's and Hochberg's adjustment (1995), for tables that are looked through rather than
- * decided upon: of all that has an adjusted p of at most 5 %, on average at most 5 % was found by
- * chance. That holds for tests that are independent or move together (Benjamini and Yekutieli
- * 2001). Weaker than {@link StepDown}, and finds more.
+ * The Benjamini-Hochberg adjustment (1995), for exploratory tables. It controls the false discovery
+ * rate for independent or positively dependent tests (Benjamini and Yekutieli 2001). It has more
+ * power than {@link StepDown}, but a weaker guarantee.
  */
 public final class BenjaminiHochberg {
   private BenjaminiHochberg() {}
 
   /**
-   * The adjusted p of each test.
+   * Returns the adjusted p-values in input order, each between its raw value and 1.
    *
-   * @param p one per test, each 0..1
-   * @return in the order of the tests; never below the p itself, at most 1
-   * @throws IllegalArgumentException if a p is none: a test without an answer is no passed one
+   * @throws IllegalArgumentException if a p-value is NaN or outside 0..1
    */
   public static double[] adjusted(double... p) {
     for (double one : p) {

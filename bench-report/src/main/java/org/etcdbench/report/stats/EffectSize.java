@@ -2,7 +2,7 @@ package org.etcdbench.report.stats;
 
 import java.util.Locale;
 
-/** The share of pairs of runs in which one side is larger, in words. */
+/** Describes in words how often one side's runs exceed the other's. */
 public final class EffectSize {
   private static final int ALL = 100;
   private static final int EVEN = 50;
@@ -10,7 +10,7 @@ public final class EffectSize {
   private EffectSize() {}
 
   /**
-   * Such as {@code larger in 96 % of pairs}, or {@code as often larger as smaller}.
+   * Returns a phrase such as {@code larger in 96% of pairs}.
    *
    * @param superiority as {@link RatioEstimate#superiority()}, 0..1
    */
@@ -25,7 +25,7 @@ public final class EffectSize {
   }
 
   /**
-   * The same for a column of a table: {@code 96 % larger}, or {@code even}.
+   * Returns a table cell such as {@code 96% larger} or {@code even}.
    *
    * @param superiority as {@link RatioEstimate#superiority()}, 0..1
    */

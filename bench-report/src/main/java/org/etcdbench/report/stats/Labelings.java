@@ -6,15 +6,15 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * All ways to call some of all runs the runs of now, the way in which they were among them: each
- * once where there are few, else some that are drawn, the same every time. What was, counts as one
- * of those that are drawn, so that a share of them is a valid p (Phipson and Smyth 2010).
+ * Enumerates the group assignments of a permutation test, or samples them with a fixed seed if
+ * there are too many. The observed assignment is always included, so that the p-value is valid
+ * (Phipson and Smyth 2010).
  */
 final class Labelings {
-  /** More are not gone through one by one: 10 runs a side have 184 756. */
+  /** The limit for exhaustive enumeration; 10 runs per side give 184,756 assignments. */
   static final int MOST = 200_000;
 
-  /** With what was, 100 000. */
+  /** Makes 100,000 together with the observed assignment. */
   private static final int DRAWN = 99_999;
 
   private static final long SEED = 20_260_131;
@@ -22,13 +22,13 @@ final class Labelings {
   private final int all;
   private final int chosen;
 
-  /** Of so many places the first so many are those of now. */
+  /** The observed assignment selects the first {@code chosen} of {@code all} runs. */
   Labelings(int all, int chosen) {
     this.all = all;
     this.chosen = chosen;
   }
 
-  /** Hands over the places of each, in an array that is used again. */
+  /** Passes each assignment as the first {@code chosen} indexes of a reused array. */
   void forEach(Consumer<int[]> consumer) {
     if (choices() <= MOST) {
       each(consumer);

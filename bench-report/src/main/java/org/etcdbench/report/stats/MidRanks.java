@@ -2,10 +2,7 @@ package org.etcdbench.report.stats;
 
 import java.util.Arrays;
 
-/**
- * Ranks of values, times two so that they are whole numbers: values that are equal share the mean
- * of the ranks that they take up together.
- */
+/** Computes mid-ranks, in which tied values share their mean rank, doubled to stay integers. */
 final class MidRanks {
   private MidRanks() {}
 

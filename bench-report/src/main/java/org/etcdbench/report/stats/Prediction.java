@@ -7,21 +7,20 @@ import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A figure of a new result against what earlier ones predict for it. Each result is one draw: the
- * new one may be off by as much as results differ from each other, and by no less than the scatter
- * of the runs within it explains. See {@code docs/design/statistics.md}.
+ * Compares a metric of a new result with the prediction from earlier results. Each result is one
+ * observation. The expected variation is that between results, but at least that implied by their
+ * runs. See {@code docs/design/statistics.md}.
  *
- * @param baseSize results that predict it, at least 1
- * @param change logarithm of now ÷ before
- * @param error the standard error of that change; 0 where the spread is unknown
- * @param superiority the share of the earlier results in which the figure was smaller than now,
- *     ties half
- * @param spread between results
+ * @param baseSize the number of earlier results, at least 1
+ * @param change the logarithm of new ÷ baseline
+ * @param error the standard error of the change; 0 if the spread is unknown
+ * @param superiority the fraction of earlier results below the new one, counting ties as half
+ * @param spread the variation between results
  */
 public record Prediction(
     int baseSize, double change, double error, double superiority, StartSpread spread) {
 
-  /** Histograms hold values to 0.1 %: results that agree better do so by chance. */
+  /** Histograms have a resolution of 0.1%, so closer agreement is chance. */
   private static final double RESOLUTION = 0.001;
 
   private static final double TAIL = (1 - Sample.CONFIDENCE) / 2;
@@ -34,11 +33,11 @@ public record Prediction(
   }
 
   /**
-   * Of the scores of runs.
+   * Creates a prediction from per-run scores.
    *
-   * @param base those of each earlier result, at least one
-   * @param now those of the new one
-   * @throws IllegalArgumentException if a result has none, or a score is not a positive number
+   * @param base the scores of each earlier result; at least one result
+   * @param now the scores of the new result
+   * @throws IllegalArgumentException if a result has no scores, or a score is not positive
    */
   public static Prediction of(List<List<Double>> base, List<Double> now, StartSpread spread) {
     List<ResultLevel> before = base.stream().map(ResultLevel::of).toList();
@@ -54,7 +53,7 @@ public record Prediction(
         spread);
   }
 
-  /** The logarithm of a figure over the runs of one result, as a spread is made of. */
+  /** Reduces one result's scores to the logarithmic level used to estimate a spread. */
   public static double level(List<Double> scores) {
     return ResultLevel.of(scores).log();
   }
@@ -65,7 +64,7 @@ public record Prediction(
 
   private static double error(List<ResultLevel> base, ResultLevel now, double deviation) {
     double least = Math.max(deviation, RESOLUTION);
-    // few results may by chance agree better than their own runs allow
+    // floor the variance, since a few results may agree unusually well by chance
     double ofOne = Math.max(least * least, median(base, ResultLevel::variance));
     double runsBefore = base.stream().mapToInt(ResultLevel::runs).average().orElse(1);
     double fewer =
@@ -78,24 +77,24 @@ public record Prediction(
     OptionalDouble of(ResultLevel level);
   }
 
-  /** A result in which a run went astray must not hide what all others tell. */
+  /** Uses the median, so that one result with an outlier run cannot dominate. */
   private static double median(List<ResultLevel> base, Part part) {
     double[] sorted =
         base.stream().flatMapToDouble(level -> part.of(level).stream()).sorted().toArray();
     return sorted.length == 0 ? 0 : RatioEstimate.median(sorted);
   }
 
-  /** How many standard errors the change is large; 0 where the spread is unknown. */
+  /** The change in standard errors; 0 if the spread is unknown. */
   double errors() {
     return error == 0 ? 0 : change / error;
   }
 
-  /** How likely a change at least as large is by chance alone; 1 where the spread is unknown. */
+  /** The two-sided p-value of the change; 1 if the spread is unknown. */
   public double p() {
     return spread.p(errors());
   }
 
-  /** The same as a ratio, with the 95 % interval of the change; without where nothing is known. */
+  /** Returns the change as a ratio, with a 95% interval if the spread is known. */
   public RatioEstimate estimate() {
     return new RatioEstimate(
         RatioEstimate.Design.RESULTS, baseSize, 1, Math.exp(change), interval(), p(), superiority);

@@ -8,19 +8,15 @@ import java.util.Map;
 import java.util.OptionalDouble;
 
 /**
- * Figures of one new result, judged together: figures whose spread was measured in the same results
- * count as one ({@link SharedResults}), others each, by Holm's steps ({@link StepDown}).
+ * Tests the metrics of one new result jointly. Metrics whose spread comes from the same results
+ * form a group ({@link SharedResults}), and {@link StepDown} adjusts across groups.
  */
 public final class Predictions {
   private final List<Prediction> figures;
   private final double[] adjusted;
   private final OptionalDouble[] limits;
 
-  /**
-   * Of these figures.
-   *
-   * @param alpha the risk that any is found to have changed although none has, 0..1
-   */
+  /** Tests the metrics at the family-wise error rate {@code alpha}, 0..1. */
   public Predictions(List<Prediction> figures, double alpha) {
     this.figures = List.copyOf(figures);
     this.limits = new OptionalDouble[figures.size()];
@@ -36,7 +32,7 @@ public final class Predictions {
     this.adjusted = StepDown.adjusted(groups, figures.size());
   }
 
-  /** Figures without a spread that was measured share nothing with others. */
+  /** Returns a metric's group key. A metric without a measured spread is its own group. */
   private Object sharing(int figure) {
     return figures.get(figure).spread() instanceof StartSpread.Measured measured
         ? List.of(measured.results(), measured.levels().size())
@@ -55,14 +51,14 @@ public final class Predictions {
     return new StepDown.Group(places, List.of(new SharedRuns.Step(0, first.p())));
   }
 
-  /** How likely a change as large as this figure's is in any of them, by chance alone. */
+  /** Returns a metric's p-value, adjusted for multiple comparisons. */
   public double adjustedP(int figure) {
     return adjusted[figure];
   }
 
   /**
-   * The least change of a figure that would be told from chance in four cases of five: 0.07 is 1.07
-   * times as much; empty where the spread is unknown.
+   * Returns the smallest change detectable with 80% power, such as 0.07 for a factor of 1.07; empty
+   * if the spread is unknown.
    */
   public OptionalDouble visible(int figure) {
     Prediction prediction = figures.get(figure);

@@ -4,20 +4,19 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The distribution of the sum of the ranks that a group has among all values, if it is no other
- * than the rest: each choice of so many values is as likely as any other. With ranks without ties
- * it is that of Mann's and Whitney's U (1947); with mid-ranks it is the permutation distribution,
- * so ties need no correction. It is exact for up to {@link #MOST_EXACT} values; of more, the work
- * would grow with their fourth power, and the normal approximation, corrected for ties, differs
- * from it in the third digit only. Ranks are doubled, see {@link MidRanks}.
+ * The null distribution of a group's rank sum. Without ties it is equivalent to that of
+ * Mann-Whitney U (1947); with mid-ranks it is the permutation distribution, which needs no tie
+ * correction. It is exact for up to {@link #MOST_EXACT} values, at O(n⁴) cost. Larger samples use
+ * the tie-corrected normal approximation, which differs only in the third digit. Ranks are doubled;
+ * see {@link MidRanks}.
  */
 final class RankSum {
-  /** Values in both groups together; 50 runs a side. */
+  /** The limit for both groups together: 50 runs per side. */
   static final int MOST_EXACT = 100;
 
   private RankSum() {}
 
-  /** The distribution for a group of so many of the values that have these doubled ranks. */
+  /** Returns the distribution of the sum of {@code group} of these ranks. */
   static SumDistribution of(int[] doubledRanks, int group) {
     return doubledRanks.length <= MOST_EXACT
         ? exact(doubledRanks, group)
@@ -40,7 +39,7 @@ final class RankSum {
     return new SumDistribution.Exact(ways[group]);
   }
 
-  /** The variance of the sum of so many numbers that are taken without putting any back. */
+  /** The normal approximation, with the variance for sampling without replacement. */
   private static SumDistribution normal(int[] doubledRanks, int group) {
     double all = doubledRanks.length;
     double mean = IntStream.of(doubledRanks).average().orElse(0);
@@ -50,7 +49,6 @@ final class RankSum {
     return new SumDistribution.Normal(group * mean, Math.sqrt(variance));
   }
 
-  /** The distribution where no two of the values are equal. */
   static SumDistribution withoutTies(int group, int rest) {
     return of(IntStream.rangeClosed(1, group + rest).map(rank -> 2 * rank).toArray(), group);
   }

@@ -9,21 +9,20 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many times as large the scores of one group are as those of another.
+ * The estimated ratio between the scores of two groups.
  *
  * <p>{@link #ofFigures} adds a Student t interval to the quotient of two printed figures. The other
  * factories use ranks: the Hodges-Lehmann estimate on logarithms (1963) with its exact interval
  * (Moses; Bauer 1972) and the exact p of the rank test, or the normal approximation above 100
  * scores. See docs/design/statistics.md.
  *
- * @param design how the scores belong to each other
- * @param baseSize scores of the base, at least 1
- * @param size scores of the other group, at least 1
+ * @param baseSize the number of base scores, at least 1
+ * @param size the number of scores in the other group, at least 1
  * @param ratio other ÷ base
- * @param interval its 95 % interval; null where so few scores allow none
- * @param p how likely a difference at least as large is by chance alone, 0..1
- * @param superiority the share of pairs in which the other's score is the larger one, ties half:
- *     0.5 means no difference (Vargha and Delaney's A, 2000)
+ * @param interval the 95% interval; null if there are too few scores
+ * @param p the two-sided p-value
+ * @param superiority the fraction of pairs in which the other score is larger, counting ties as
+ *     half; 0.5 means no difference (Vargha and Delaney's A, 2000)
  */
 public record RatioEstimate(
     Design design,
@@ -50,30 +49,30 @@ public record RatioEstimate(
     }
   }
 
-  /** How the scores of the two groups belong to each other. */
+  /** The experimental design that relates the two groups. */
   public enum Design {
     /** Independent runs. */
     UNPAIRED,
-    /** Runs that took turns: the first with the first, the second with the second. */
+    /** Interleaved runs, paired by index. */
     PAIRED,
-    /** Parts of a single run each: how runs differ from each other is not in it. */
+    /** Batches of one run per side, which do not capture run-to-run variation. */
     WITHIN_RUN,
-    /** A result against others, each of which is one draw: see {@link Prediction}. */
+    /** One result against earlier results; see {@link Prediction}. */
     RESULTS
   }
 
   /**
-   * Of independent runs.
+   * Estimates the ratio from independent runs.
    *
-   * @throws IllegalArgumentException if a group is empty or a score is not a positive number: what
-   *     is not known must not pass for no difference
+   * @throws IllegalArgumentException if a group is empty or a score is not a positive number, so
+   *     that missing data never appears as "no difference"
    */
   public static RatioEstimate unpaired(double[] base, double[] other) {
     return independent(Design.UNPAIRED, base, other);
   }
 
   /**
-   * Of parts of a single run each, by the means of batches of them.
+   * Estimates the ratio from the batch means of one run per side.
    *
    * @throws IllegalArgumentException as {@link #unpaired}, or if there are too few parts
    * @see BatchMeans
@@ -106,10 +105,8 @@ public record RatioEstimate(
   }
 
   /**
-   * Of runs that took turns.
+   * Estimates the ratio from interleaved runs, paired by index.
    *
-   * @param base in the order of the runs
-   * @param other likewise, as many
    * @throws IllegalArgumentException as {@link #unpaired}, or if the groups differ in size
    */
   public static RatioEstimate paired(double[] base, double[] other) {
@@ -165,7 +162,7 @@ public record RatioEstimate(
         (1 + signs.average().orElse(0)) / 2);
   }
 
-  /** The means of all pairs of differences, each with itself too, ascending. */
+  /** Returns the sorted means of all pairs, including each value paired with itself. */
   static double[] walshAverages(double[] differences) {
     DoubleStream.Builder averages = DoubleStream.builder();
     for (int i = 0; i < differences.length; i++) {
@@ -176,16 +173,16 @@ public record RatioEstimate(
     return averages.build().sorted().toArray();
   }
 
-  /** Its 95 % interval; empty where so few scores allow none. */
+  /** The 95% interval; empty if there are too few scores. */
   public Optional<Interval> interval95() {
     return Optional.ofNullable(interval);
   }
 
   /**
-   * The interval between the k-th of the sorted differences from either end, with the largest k for
-   * which both tails together are not above 5 %.
+   * Returns the interval from the k-th smallest to the k-th largest difference, for the largest k
+   * whose two tails total at most 5%.
    *
-   * @param upTo the probability of a statistic of at most this
+   * @param upTo the cumulative distribution function of the statistic
    */
   private static @Nullable Interval interval(double[] sorted, IntToDoubleFunction upTo) {
     int k = 0;

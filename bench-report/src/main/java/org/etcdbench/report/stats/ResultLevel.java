@@ -4,20 +4,19 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * Where a figure stood in one result, by all its runs: what is one draw of all that the result's
- * start decided.
+ * A metric's runs in one result, reduced to a single observation.
  *
- * @param log the pseudomedian of the runs' logarithms (Hodges and Lehmann 1963): a bad run in five
- *     does little harm
- * @param runs how many there were, at least 1
- * @param ofRuns the variance of the runs' logarithms; 0 of a single one, which says nothing of it
+ * @param log the pseudomedian of the runs' logarithms (Hodges and Lehmann 1963), which tolerates
+ *     one outlier in five
+ * @param runs the number of runs, at least 1
+ * @param ofRuns the variance of the runs' logarithms; 0 for a single run
  */
 record ResultLevel(double log, int runs, double ofRuns) {
 
   /**
-   * That of these scores.
+   * Summarizes per-run scores.
    *
-   * @throws IllegalArgumentException if there is none, or one is not a positive number
+   * @throws IllegalArgumentException if there are none, or one is not positive
    */
   static ResultLevel of(List<Double> scores) {
     double[] logs = RatioEstimate.logarithms(scores.stream().mapToDouble(s -> s).toArray());
@@ -26,12 +25,12 @@ record ResultLevel(double log, int runs, double ofRuns) {
     return new ResultLevel(log, logs.length, deviation * deviation);
   }
 
-  /** The variance of its runs; empty of a single one, which says nothing of it. */
+  /** The variance between runs; empty for a single run. */
   OptionalDouble varianceOfRuns() {
     return runs == 1 ? OptionalDouble.empty() : OptionalDouble.of(ofRuns);
   }
 
-  /** How far off the level may be for the scatter of its runs alone, likewise. */
+  /** The variance of the level due to run-to-run noise; empty for a single run. */
   OptionalDouble variance() {
     return runs == 1 ? OptionalDouble.empty() : OptionalDouble.of(ofRuns / runs);
   }

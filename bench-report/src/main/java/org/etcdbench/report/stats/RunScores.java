@@ -6,12 +6,10 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
- * The scores of one figure in runs before and in runs now.
+ * One metric's per-run scores in the baseline ({@code base}) and the new result ({@code other}).
  *
- * @param runs what is equal for figures of the same runs, such as the runs' numbers: figures with
- *     equal ones have their scores in the same order of runs
- * @param base before, one per run
- * @param other now, one per run
+ * @param runs identifies the runs; metrics with equal values must list their scores in the same run
+ *     order
  */
 public record RunScores(Object runs, List<Double> base, List<Double> other) {
 
@@ -24,19 +22,19 @@ public record RunScores(Object runs, List<Double> base, List<Double> other) {
     }
   }
 
-  /** What tells figures of the same runs from others. */
+  /** A key that is equal for metrics measured in the same runs. */
   Object sharing() {
     return List.of(runs, base.size(), other.size());
   }
 
-  /** The doubled ranks of all scores, those of now first. */
+  /** The doubled ranks of all scores, new scores first. */
   int[] doubledRanks() {
     return MidRanks.doubled(pooled().toArray());
   }
 
   /**
-   * The distances of all logarithms from their mean, over the root of the sum of their squares;
-   * zeros if all are equal. Those of now first.
+   * The logarithms of all scores, new scores first, centered and scaled to unit length; zeros if
+   * all scores are equal.
    */
   double[] standardized() {
     double[] logarithms = pooled().map(Math::log).toArray();

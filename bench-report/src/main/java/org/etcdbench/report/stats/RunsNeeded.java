@@ -3,16 +3,16 @@ package org.etcdbench.report.stats;
 import org.apache.commons.math3.distribution.NormalDistribution;
 
 /**
- * How many runs a side it takes to tell a change of a certain size from chance: n ≈ 2 ((z(1 − α/2)
- * + z(power)) · CV ÷ ln(1 + change))². That it is larger than anything is another question.
+ * Estimates the runs per side needed to detect a change: n ≈ 2 ((z(1 − α/2) + z(power)) · CV ÷ ln(1
+ * + change))². Detecting a change does not show that it exceeds a tolerance.
  */
 public final class RunsNeeded {
-  /** How often a change of that size is to be told from chance. */
+  /** The statistical power: the probability of detecting the change. */
   public static final double POWER = 0.8;
 
   /**
-   * With fewer, only groups that are wholly apart can be told from each other at 5 %, so the
-   * formula, which knows nothing of ranks, would promise too much.
+   * With fewer runs, a rank test reaches 5% only if the groups do not overlap, so the formula would
+   * be too optimistic.
    */
   private static final int LEAST = 5;
 
@@ -21,12 +21,11 @@ public final class RunsNeeded {
   private RunsNeeded() {}
 
   /**
-   * Runs a side.
+   * Returns the number of runs per side, at least 5.
    *
-   * @param cv deviation of runs ÷ their mean, at least 0
-   * @param change the least change that matters: 0.05 is 5 %; more than 0
-   * @param alpha the risk of a false alarm in this one test, after any adjustment
-   * @return at least 5
+   * @param cv the runs' coefficient of variation, at least 0
+   * @param change the smallest relevant change, such as 0.05 for 5%; positive
+   * @param alpha the significance level of this test, after any adjustment
    */
   public static int perSide(double cv, double change, double alpha) {
     if (!(cv >= 0) || !(change > 0) || !(alpha > 0 && alpha < 1)) {
@@ -42,12 +41,8 @@ public final class RunsNeeded {
   }
 
   /**
-   * The least change that so many runs tell from chance that often: 0.07 is 1.07 times as much.
-   *
-   * @param cv as in {@link #perSide}
-   * @param baseRuns on the one side, at least 1
-   * @param runs on the other, likewise
-   * @param alpha as in {@link #perSide}
+   * Returns the smallest change detectable with {@link #POWER}, such as 0.07 for a factor of 1.07.
+   * Both run counts must be at least 1. See {@link #perSide} for the other parameters.
    */
   public static double visibleChange(double cv, int baseRuns, int runs, double alpha) {
     double z =
@@ -56,10 +51,10 @@ public final class RunsNeeded {
     return Math.expm1(z * cv * Math.sqrt(1.0 / baseRuns + 1.0 / runs));
   }
 
-  /** The fewest runs a side with which any difference at all can have a p of at most this. */
+  /** Returns the fewest runs per side at which a rank test can reach significance. */
   public static int leastFor(double alpha) {
     int runs = 1;
-    // two of all choices of n out of 2n are as extreme as can be
+    // the smallest possible p-value is 2 / C(2n, n)
     double choices = 2;
     while (2 / choices > alpha) {
       runs++;

@@ -6,18 +6,18 @@ import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 
 /**
- * Some scores, and what can be said of them. What cannot be said is NaN, and a score that is NaN
- * makes all but the percentiles NaN. Immutable, so safe for use by several threads.
+ * Descriptive statistics of a list of scores. Undefined statistics are NaN, and a NaN score
+ * propagates to everything except percentiles. Immutable and thread-safe.
  *
- * <p>Sums run in the order of the scores, as JMH's {@code AbstractStatistics} has it, so that the
- * figures equal JMH's to the last bit.
+ * <p>Sums are computed in input order, as in JMH's {@code AbstractStatistics}, so the results match
+ * JMH's bit for bit.
  */
 public final class Sample {
 
   /** The confidence of every error that JMH prints. */
   public static final double JMH_CONFIDENCE = 0.999;
 
-  /** The confidence of our own intervals. */
+  /** The confidence level of etcd-bench's intervals. */
   public static final double CONFIDENCE = 0.95;
 
   /** JMH gives no error for fewer scores. */
@@ -31,22 +31,21 @@ public final class Sample {
     this.scores = scores;
   }
 
-  /** The sample of these scores; there may be none. */
+  /** Creates a sample, which may be empty. */
   public static Sample of(double... scores) {
     return new Sample(scores.clone());
   }
 
-  /** The sample of all scores of all lists, in their order. */
+  /** Concatenates the lists into one sample. */
   public static Sample pooled(List<List<Double>> lists) {
     return new Sample(lists.stream().flatMap(List::stream).mapToDouble(d -> d).toArray());
   }
 
-  /** How many scores there are. */
   public int size() {
     return scores.length;
   }
 
-  /** The arithmetic mean; NaN of no scores. */
+  /** The arithmetic mean; NaN for an empty sample. */
   public double mean() {
     double sum = 0;
     for (double score : scores) {
@@ -55,7 +54,7 @@ public final class Sample {
     return scores.length == 0 ? Double.NaN : sum / scores.length;
   }
 
-  /** The unbiased standard deviation, Σ(x − mean)² ÷ (n − 1) below the root; NaN if n < 2. */
+  /** The sample standard deviation, with divisor n − 1; NaN for fewer than two scores. */
   public double standardDeviation() {
     if (scores.length < 2) {
       return Double.NaN;
@@ -69,8 +68,8 @@ public final class Sample {
   }
 
   /**
-   * Half the width of the 99.9 % t-interval of the mean, as JMH's {@code getMeanErrorAt(0.999)} has
-   * it: NaN for fewer than three scores.
+   * The half-width of the mean's 99.9% t interval, like JMH's {@code getMeanErrorAt(0.999)}; NaN
+   * for fewer than three scores.
    */
   public double jmhError() {
     return scores.length < LEAST_FOR_JMH_ERROR ? Double.NaN : halfWidth(JMH_CONFIDENCE);
@@ -92,8 +91,8 @@ public final class Sample {
   }
 
   /**
-   * The percentile as JMH computes it: commons-math3's default, position p(n + 1)/100 between the
-   * sorted scores; the least score for rank 0. NaN of no scores; scores that are NaN are left out.
+   * Computes a percentile as JMH does, at position p(n + 1)/100 (the commons-math3 default). Rank 0
+   * gives the minimum. Ignores NaN scores, and returns NaN for an empty sample.
    *
    * @param rank 0..100
    */

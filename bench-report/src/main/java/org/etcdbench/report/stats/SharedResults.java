@@ -8,15 +8,16 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Figures of the same results, tested together by rotation (Langsrud 2005, "Rotation tests",
- * Statistics and Computing 15). If nothing has changed, the new result's place among the others,
- * seen as a direction, is any direction: how often the most that any figure then shows is as much
- * as what was found, is the p of all of them together. Figures that move together so count as few,
- * however many they are, and a handful of results is enough, which exchanging them would not be:
- * that has no p below 1 ÷ results. It takes the logarithms of levels to be normal.
+ * Jointly tests metrics of the same results with a rotation test (Langsrud 2005, "Rotation tests",
+ * Statistics and Computing 15). Under the null hypothesis, the new result's contrast is a uniformly
+ * random direction. The joint p-value is the fraction of directions whose largest statistic reaches
+ * the observed one.
+ *
+ * <p>This accounts for correlated metrics and works with few results, whereas a permutation test
+ * has no p-value below 1 ÷ results. It assumes log-normal scores.
  */
 final class SharedResults {
-  /** The p of 5 % is then right to 0.2 %. */
+  /** Estimates a p-value of 5% to about 0.2 percentage points. */
   private static final int DRAWS = 20_000;
 
   private static final long SEED = 20260131;
@@ -29,7 +30,7 @@ final class SharedResults {
   private final long[] asMuch;
   private final double[] most;
 
-  /** Of these figures, at least one, all with spreads of the same results. */
+  /** Requires at least one metric, and spreads measured from the same results. */
   SharedResults(List<Prediction> figures) {
     this.axes = spread(figures.get(0)).levels().size();
     this.directions = figures.stream().map(SharedResults::direction).toArray(double[][]::new);
@@ -52,10 +53,7 @@ final class SharedResults {
     throw new IllegalArgumentException("the spread must be measured, got: " + figure.spread());
   }
 
-  /**
-   * A vector of length 1: first the change, then how the earlier results differ, in as many
-   * directions at right angles as they can (Helmert's).
-   */
+  /** Returns a unit vector: the change, then the Helmert contrasts of the earlier results. */
   private static double[] direction(Prediction figure) {
     double[] levels = spread(figure).levels().stream().mapToDouble(level -> level).toArray();
     int degrees = levels.length - 1;
@@ -72,36 +70,33 @@ final class SharedResults {
     double ofOthers = Math.sqrt(1 - ofChange * ofChange);
     double length = Math.sqrt(squares);
     for (int i = 1; i < levels.length; i++) {
-      // results that are all equal differ in no direction: then any will do
+      // identical results have no direction, so choose an arbitrary one
       direction[i] = length == 0 ? ofOthers / Math.sqrt(degrees) : direction[i] * ofOthers / length;
     }
     direction[0] = ofChange;
     return direction;
   }
 
-  /** The figures by what they show, that which shows most first. */
+  /** Returns the step-down sequence, most extreme metric first. */
   List<SharedRuns.Step> steps() {
     List<SharedRuns.Step> steps = new ArrayList<>();
     for (int place = 0; place < order.size(); place++) {
       int figure = order.get(place);
       double jointP = (asMuch[place] + 1.0) / (DRAWS + 1.0);
-      // the last is alone, so its own p is exact
+      // the last step tests one metric, so its own p-value is exact
       boolean alone = place == order.size() - 1;
       steps.add(new SharedRuns.Step(figure, alone ? ownP[figure] : Math.max(ownP[figure], jointP)));
     }
     return steps;
   }
 
-  /**
-   * How many standard errors any figure exceeds by chance with this probability, in either
-   * direction.
-   */
+  /** Returns the two-sided critical value for the most extreme metric, in standard errors. */
   double errorsAbove(double probability) {
     double part = most[(int) Math.min(DRAWS - 1L, Math.round(DRAWS * (1 - probability)))];
     return part * Math.sqrt((axes - 1) / (1 - part * part));
   }
 
-  /** How much each figure, and all behind it, would show in any other direction. */
+  /** Simulates the null distribution of the maximum statistic at each step. */
   private void draw() {
     Random random = new Random(SEED);
     for (int draw = 0; draw < DRAWS; draw++) {
@@ -115,7 +110,7 @@ final class SharedResults {
     Arrays.sort(most);
   }
 
-  /** Any direction, as likely as any other. */
+  /** Returns a uniformly random unit vector. */
   private double[] turned(Random random) {
     double[] turned = new double[axes];
     double squares = 0;

@@ -6,18 +6,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Figures of the same runs, tested together by the permutation of runs (Westfall and Young 1993,
- * step-down). If nothing differs, the runs of before and of now may be exchanged as they are, with
- * all their figures: how often the most that any figure then shows is as much as what was found, is
- * the p of all of them together. Figures that move together so count as few, and nothing is assumed
- * of how they do.
+ * Jointly tests metrics of the same runs with a step-down permutation test (Westfall and Young
+ * 1993). Under the null hypothesis, whole runs are exchangeable between the two sides. The joint
+ * p-value is the fraction of permutations whose most extreme statistic reaches the observed one,
+ * which accounts for any correlation between metrics.
  *
- * <p>What a figure shows is its rank p, and where that is equal, as with few runs it mostly is, the
- * distance of the means of logarithms over the deviation of all: a loss far beyond the scatter is
- * more than runs that are apart by chance.
+ * <p>The statistic is the rank test's p-value. Ties, which are common with few runs, are broken by
+ * the standardized difference of mean logarithms, so that large changes rank first.
  */
 final class SharedRuns {
-  /** What is equal may differ in its last digits. */
+  /** The tolerance factor for floating-point equality. */
   private static final double EQUAL = 1 + 1e-9;
 
   private final int all;
@@ -27,21 +25,20 @@ final class SharedRuns {
   private final SumDistribution[] distributions;
 
   /**
-   * A figure, and what is said of it and of all behind it together.
+   * One step of the step-down procedure.
    *
-   * @param figure its place among the figures
-   * @param jointP how likely any of it and all behind it shows as much by chance alone; at least
-   *     its own p
+   * @param figure the metric's index
+   * @param jointP the joint p-value of this metric and all less extreme ones; at least its raw
+   *     p-value
    */
   record Step(int figure, double jointP) {}
 
-  /** What a figure shows. */
+  /** A metric's rank p-value, with the standardized distance as a tiebreaker. */
   private record Shown(double p, double distance) {
     static final Comparator<Shown> MOST_FIRST =
         Comparator.comparingDouble(Shown::p).thenComparing(shown -> -shown.distance);
     static final Shown NOTHING = new Shown(1, 0);
 
-    /** Whether this is at least as much. */
     boolean asMuchAs(Shown other) {
       if (p * EQUAL < other.p) {
         return true;
@@ -50,7 +47,7 @@ final class SharedRuns {
     }
   }
 
-  /** Of these figures, at least one, all with as many scores on each side. */
+  /** Requires at least one metric, and the same run counts for all metrics. */
   SharedRuns(List<RunScores> figures) {
     RunScores first = figures.get(0);
     this.group = first.other().size();
@@ -65,7 +62,7 @@ final class SharedRuns {
     }
   }
 
-  /** The figures by what they show, that which shows most first. */
+  /** Returns the step-down sequence, most extreme metric first. */
   List<Step> steps() {
     int[] found = IntStream.range(0, group).toArray();
     List<Shown> shown =
@@ -86,7 +83,7 @@ final class SharedRuns {
     return steps;
   }
 
-  /** The last of the counters counts all. */
+  /** Updates each step's counter for one permutation. The last counter is the total. */
   private void count(int[] places, List<Integer> order, List<Shown> found, long[] asMuch) {
     Shown most = Shown.NOTHING;
     for (int place = order.size() - 1; place >= 0; place--) {
@@ -100,7 +97,7 @@ final class SharedRuns {
     asMuch[order.size()]++;
   }
 
-  /** What it would show if the runs at these places were those of now. */
+  /** Computes the statistic as if the runs at these indexes were the new ones. */
   private Shown shown(int figure, int[] places) {
     int rankSum = 0;
     double distance = 0;

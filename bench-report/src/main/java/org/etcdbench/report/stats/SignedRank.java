@@ -4,18 +4,17 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * The distribution of the sum of the ranks of positive differences (Wilcoxon 1945), if each
- * difference is as likely to be negative as to be positive. It is exact for up to {@link
- * #MOST_EXACT} differences, and the normal approximation for more. Ranks are doubled, see {@link
- * MidRanks}; differences of zero are left out, as Wilcoxon did.
+ * The null distribution of the Wilcoxon signed-rank statistic (1945): exact for up to {@link
+ * #MOST_EXACT} differences, then approximated as normal. Ranks are doubled (see {@link MidRanks}),
+ * and zero differences are dropped.
  */
 final class SignedRank {
-  /** Beyond it, the approximation differs in the third digit only. */
+  /** Above this size, the normal approximation differs only in the third digit. */
   static final int MOST_EXACT = 100;
 
   private SignedRank() {}
 
-  /** The distribution for differences whose sizes have these doubled ranks. */
+  /** Returns the distribution for the doubled ranks of the absolute differences. */
   static SumDistribution of(int[] doubledRanks) {
     int most = IntStream.of(doubledRanks).sum();
     if (doubledRanks.length > MOST_EXACT) {
@@ -32,7 +31,6 @@ final class SignedRank {
     return new SumDistribution.Exact(ways);
   }
 
-  /** The distribution where no two differences have the same size. */
   static SumDistribution withoutTies(int differences) {
     return of(IntStream.rangeClosed(1, differences).map(rank -> 2 * rank).toArray());
   }

@@ -8,33 +8,32 @@ import org.apache.commons.math3.distribution.RealDistribution;
 import org.apache.commons.math3.distribution.TDistribution;
 
 /**
- * How much a figure differs from result to result although nothing has changed: another start has
- * its code compiled in another way, another hour and other neighbours.
+ * A metric's normal variation between separate invocations, caused by JIT compilation, the time of
+ * day and other workloads on the machine.
  */
 public sealed interface StartSpread {
-  /** With fewer results, too little is known of how much they differ. */
+  /** The minimum number of results needed to estimate the spread. */
   int LEAST_RESULTS = 5;
 
-  /** The standard deviation of the logarithms of results; empty where nobody knows. */
+  /** The standard deviation of the results' logarithms; empty if unknown. */
   OptionalDouble deviation();
 
   /**
-   * How many standard errors are exceeded by chance with a probability, in one direction; empty
-   * where nobody knows.
+   * Returns the one-sided critical value in standard errors; empty if the spread is unknown.
    *
    * @param probability above 0 and below 1
    */
   OptionalDouble errorsAbove(double probability);
 
-  /** How likely so many standard errors, in either direction, are by chance; 1 if nobody knows. */
+  /** The two-sided p-value of a change given in standard errors; 1 if the spread is unknown. */
   double p(double errors);
 
   /**
-   * That of some results.
+   * A spread estimated from earlier results.
    *
-   * @param results what is equal for figures of the same results, such as their ids: figures with
-   *     equal ones have their levels in the same order of results
-   * @param levels the logarithm of the figure in each of them, at least {@link #LEAST_RESULTS}
+   * @param results identifies the results; metrics with equal values must list their levels in the
+   *     same order
+   * @param levels the metric's logarithm in each result; at least {@link #LEAST_RESULTS}
    */
   record Measured(Object results, List<Double> levels) implements StartSpread {
     public Measured {
@@ -68,9 +67,9 @@ public sealed interface StartSpread {
   }
 
   /**
-   * One that somebody knows.
+   * A spread supplied by the user.
    *
-   * @param share the standard deviation of results ÷ their mean: 0.06 is 6 %; more than 0
+   * @param share the coefficient of variation, such as 0.06 for 6%; positive
    */
   record Given(double share) implements StartSpread {
     private static final NormalDistribution NORMAL = new NormalDistribution(null, 0, 1);
@@ -98,12 +97,12 @@ public sealed interface StartSpread {
   }
 
   /**
-   * Nobody knows.
+   * A spread that cannot be estimated yet.
    *
-   * @param results how many there are of which it could be told if they were {@link #LEAST_RESULTS}
+   * @param results the number of available results, below {@link #LEAST_RESULTS}
    */
   record Unknown(int results) implements StartSpread {
-    /** How many more it takes. */
+    /** The number of additional results needed. */
     public int missing() {
       return LEAST_RESULTS - results;
     }

@@ -6,22 +6,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holm's step-down adjustment (1979) in which figures of the same runs count as one: of these, the
- * p of all that are not yet found is that of {@link SharedRuns}. Where no two figures share their
- * runs it is Holm's, where all do it is Westfall's and Young's. Rejecting what has an adjusted p of
- * at most 5 % finds anything that is not so in at most 5 % of cases, in all figures together and
- * whichever of them do differ: at each step the risk is shared out to the groups that have any
- * figure left, and fewer figures left never make a p larger (Goeman and Solari 2010).
+ * Holm's step-down adjustment (1979) across groups of metrics that share their runs, with {@link
+ * SharedRuns} testing each group. It equals Holm's method if no metrics share runs, and
+ * Westfall-Young if all do.
+ *
+ * <p>It strongly controls the family-wise error rate: each step divides alpha among the remaining
+ * groups, and rejecting a metric never increases another p-value (Goeman and Solari 2010).
  */
 public final class StepDown {
   private StepDown() {}
 
-  /**
-   * The adjusted p of each figure.
-   *
-   * @param figures in any order
-   * @return in their order; at most 1
-   */
+  /** Returns the adjusted p-values in input order, capped at 1. */
   public static double[] adjusted(List<RunScores> figures) {
     List<Group> groups = new ArrayList<>();
     for (List<Integer> places : sharing(figures).values()) {
@@ -32,14 +27,14 @@ public final class StepDown {
   }
 
   /**
-   * Figures that are tested together.
+   * Metrics that are tested jointly.
    *
-   * @param places of them among all figures
-   * @param steps that which shows most first; its figures are numbered within the group
+   * @param places their indexes among all metrics
+   * @param steps most extreme first, with indexes relative to the group
    */
   record Group(List<Integer> places, List<SharedRuns.Step> steps) {}
 
-  /** The adjusted p of each of so many figures, each of which is in one of the groups. */
+  /** Returns the adjusted p-values. Each metric must belong to exactly one group. */
   static double[] adjusted(List<Group> groups, int figures) {
     List<Remaining> left = new ArrayList<>(groups.stream().map(Remaining::new).toList());
     double[] adjusted = new double[figures];
@@ -58,7 +53,7 @@ public final class StepDown {
     return adjusted;
   }
 
-  /** How many groups of figures there are that share their runs. */
+  /** Counts the groups of metrics that share their runs. */
   public static int groups(List<RunScores> figures) {
     return sharing(figures).size();
   }
@@ -86,7 +81,7 @@ public final class StepDown {
       return steps.get(taken).jointP();
     }
 
-    /** The place of the next figure, which is then no longer left. */
+    /** Removes the next metric and returns its index. */
     int take() {
       return places.get(steps.get(taken++).figure());
     }

@@ -2,27 +2,25 @@ package org.etcdbench.report.stats;
 
 import org.apache.commons.math3.distribution.NormalDistribution;
 
-/**
- * How a sum of doubled ranks is distributed if nothing but chance decides; see {@link MidRanks}.
- */
+/** The null distribution of a sum of doubled ranks; see {@link MidRanks}. */
 sealed interface SumDistribution {
 
-  /** The probability of a doubled sum of at most this. */
+  /** Returns P(sum ≤ doubledSum). */
   double upTo(int doubledSum);
 
-  /** The probability of a doubled sum of at least this. */
+  /** Returns P(sum ≥ doubledSum). */
   double from(int doubledSum);
 
-  /** The probability of a sum at least as far out as this one on either side. */
+  /** Returns the two-sided p-value of a sum. */
   default double twoSided(int doubledSum) {
     return Math.min(1, 2 * Math.min(upTo(doubledSum), from(doubledSum)));
   }
 
-  /** Every sum with its own probability. */
+  /** The exact distribution, as a cumulative table. */
   final class Exact implements SumDistribution {
     private final double[] upTo;
 
-    /** Of the number of ways in which each sum comes about; changes the array. */
+    /** Takes the number of combinations that give each sum, and overwrites that array. */
     Exact(double[] ways) {
       for (int i = 1; i < ways.length; i++) {
         ways[i] += ways[i - 1];
@@ -45,13 +43,7 @@ sealed interface SumDistribution {
     }
   }
 
-  /**
-   * The normal distribution that it comes near to, corrected for that sums of ranks are whole
-   * numbers.
-   *
-   * @param mean of the doubled sum
-   * @param deviation its standard deviation, at least 0
-   */
+  /** The normal approximation of the doubled sum, with a continuity correction. */
   record Normal(double mean, double deviation) implements SumDistribution {
     private static final NormalDistribution STANDARD = new NormalDistribution(null, 0, 1);
 

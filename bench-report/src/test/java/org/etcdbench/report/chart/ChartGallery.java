@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** All sample charts on one page, to be looked at: with a style sheet, and without. */
+/** Renders all sample charts for visual review, with and without a style sheet. */
 final class ChartGallery {
   private ChartGallery() {}
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Charts of figures as they are measured, usual ones and awkward ones. */
+/** Sample charts with realistic data, including edge cases. */
 final class ChartSamples {
   private static final List<String> ROWS =
       List.of(
@@ -26,7 +26,7 @@ final class ChartSamples {
 
   private ChartSamples() {}
 
-  /** By name: these have golden files. */
+  /** The charts that have golden files, by name. */
   static Map<String, Chart> all() {
     Map<String, Chart> charts = new LinkedHashMap<>();
     charts.put("intervals", intervals());
@@ -178,7 +178,7 @@ final class ChartSamples {
         List.of(new TimeChart.Event(400, Marker.CROSS, "member lost", "m3 is gone")));
   }
 
-  /** Points of 10 seconds, in one of which nothing succeeded for three. */
+  /** Ten-second points, one of which contains a three-second outage. */
   private static Chart timeOfMinutes() {
     List<Point> points = new ArrayList<>();
     List<TimeChart.Range> ranges = new ArrayList<>();
@@ -345,7 +345,7 @@ final class ChartSamples {
             new SplitBar.Part("waiting", rest)));
   }
 
-  /** Charts of nothing, of one value, of equal values: they must be drawn too. */
+  /** Charts with no values, one value or identical values. */
   static Map<String, Chart> degenerate() {
     Map<String, Chart> charts = new LinkedHashMap<>();
     charts.put("no-intervals", new IntervalChart("t", 0, List.of()));

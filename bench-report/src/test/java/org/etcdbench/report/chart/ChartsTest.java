@@ -28,7 +28,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** What {@link ChartGallery} shows is to be looked at whenever a golden file changes. */
+/** Review the {@link ChartGallery} whenever a golden file changes. */
 class ChartsTest {
   private final Locale before = Locale.getDefault();
 

@@ -65,7 +65,7 @@ class PaletteTest {
     }
   }
 
-  /** How far colours are apart in CIE L*a*b*: what differs by 2 can be told, side by side. */
+  /** The color distance in CIE L*a*b*, where 2 is just noticeable. */
   private static double distance(String one, String other) {
     double[] a = lab(one);
     double[] b = lab(other);

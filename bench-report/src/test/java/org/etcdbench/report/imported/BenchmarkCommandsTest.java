@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the subcommands and flags of etcd's {@code benchmark} become, and which output they get. */
+/** Tests how commands of etcd's {@code benchmark} are interpreted and paired with output. */
 class BenchmarkCommandsTest {
   private static final String READS = "bench with linearizable range\n";
 

@@ -17,9 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Output of etcd 3.4.23's {@code benchmark} against a member of the same version, but for {@code
- * txn-mixed.txt} and {@code perfdash.json}, which later versions have: these are made by the
- * formats in their source.
+ * The fixtures are real output of {@code benchmark} against etcd 3.4.23, except {@code
+ * txn-mixed.txt} and {@code perfdash.json}, which follow the source of later versions.
  */
 class BenchmarkImportTest {
 
@@ -198,7 +197,7 @@ class BenchmarkImportTest {
     for (int at = start; at < end; at += 7) {
       String part = text.substring(0, at);
       if (part.stripTrailing().endsWith("835.0859")) {
-        // as much is often copied on purpose
+        // users often copy just this part on purpose
         continue;
       }
       assertThatThrownBy(() -> Fixtures.read("put.txt", part, "members=1"))

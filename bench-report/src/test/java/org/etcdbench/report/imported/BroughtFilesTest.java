@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tables and outputs as people save, copy and write them. */
+/** Tests tables and tool output in the forms that users save, paste and type. */
 class BroughtFilesTest {
   private static final int ENOUGH = 1 << 20;
 
@@ -35,7 +35,7 @@ class BroughtFilesTest {
     }
   }
 
-  /** Keys and figures that are known, the latter in ms and per second. */
+  /** Formats a row's known keys and figures, with latencies in ms and rates per second. */
   private static String said(ScenarioResult row) {
     ImportedFigures figures = Fixtures.figures(row);
     String keys =

@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.ScenarioResult;
 
-/** Files of other tools, and what is read of them. */
+/** Loads and imports fixture files. */
 final class Fixtures {
   private Fixtures() {}
 

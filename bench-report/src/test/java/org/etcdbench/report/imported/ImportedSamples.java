@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 
-/** Made-up results of other tools, for tests of what is made of them. */
+/** Synthetic imported results for tests. */
 public final class ImportedSamples {
-  /** Rows that are sound, broken, failed, and of which hardly anything is known. */
+  /** Valid, inconsistent, failed and mostly empty rows. */
   private static final String TABLE =
       """
       | Members | Operation | Target | Consistency | Requests | Value size | Connections | Clients | Average latency (ms) | p99 (ms) | QPS | Errors |
@@ -23,12 +23,12 @@ public final class ImportedSamples {
 
   private ImportedSamples() {}
 
-  /** Two sizes, of one run each, of which some is unknown in every row. */
+  /** Two cluster sizes with one run each, and unknown values in every row. */
   public static BenchResult twoSizes() {
     return result(TABLE, "etcd_version=3.5.16");
   }
 
-  /** What is made of a file. */
+  /** Imports the content as a result. */
   public static BenchResult result(String content, String... settings) {
     List<String> said = List.of(settings);
     GivenKeys given = GivenKeys.parse(said);

@@ -186,7 +186,7 @@ class TableImportTest {
     assertThat(rows.get(4).littlesLawPct()).isCloseTo(-12.7, within(0.1));
     assertThat(rows.get(4).littlesLawLimitPct()).isCloseTo(16.7, within(0.1));
     assertThat(rows.get(4).verdict().valid()).isTrue();
-    // 5.5 ms is 5.45 to 5.55: that does not make 779 of 1000
+    // 5.5 ms is 5.45 to 5.55, which cannot explain 779 in flight with 1000 clients
     assertThat(rows.get(5).verdict().label()).isEqualTo("LITTLES_LAW");
   }
 

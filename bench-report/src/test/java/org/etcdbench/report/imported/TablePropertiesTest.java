@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whoever writes a table, and whatever saves it: what the table says is what {@code results.csv}
- * has. A table that can be read in two ways may be refused; it is never read in the wrong one.
+ * Checks that randomly formatted tables reach {@code results.csv} with their values intact. An
+ * ambiguous table may be rejected, but never misread.
  */
 class TablePropertiesTest {
   private static final int TABLES = 400;
@@ -44,14 +44,14 @@ class TablePropertiesTest {
 
   @TempDir private static Path directory;
 
-  /** What {@code results.csv} calls it, and what people do. */
+  /** A column's name in {@code results.csv}, and the headings that users give it. */
   private record Column(String name, boolean number, List<String> headings) {
     Column(String name, boolean number, String... headings) {
       this(name, number, List.of(headings));
     }
   }
 
-  /** How somebody writes numbers. */
+  /** A number format. */
   private record Numbers(char decimal, String thousands) {
     String write(BigDecimal number) {
       String[] parts = number.toPlainString().split("\\.", 2);
@@ -104,7 +104,7 @@ class TablePropertiesTest {
                             number(random, 1_000_000, random.nextInt(4));
                         case "qps" -> number(random, 1_000_000, random.nextInt(2));
                         case "key_size" -> number(random, 1_000, 0);
-                        // of fewer there is no 99th percentile
+                        // fewer requests would have no 99th percentile
                         case "requests" -> Integer.toString(1_000 + random.nextInt(1_000_000));
                         default -> number(random, 100_000, 0);
                       })
@@ -193,7 +193,7 @@ class TablePropertiesTest {
     return ((mark ? "\ufeff" : "") + text).getBytes(charset);
   }
 
-  /** The same columns of {@code results.csv}, with numbers as plain as they can be. */
+  /** Reads the given columns from {@code results.csv}, with normalized numbers. */
   private static List<String> results(ImportedFile file, List<Column> columns) throws IOException {
     StringBuilder csv = new StringBuilder();
     ReportFormats.byName("csv")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rank distributions against printed tables, a library, and all choices counted one by one. */
+/** Checks the rank distributions against published tables, a library and brute force. */
 class ExactTablesTest {
   private static final double EXACT = 1e-12;
 
@@ -88,7 +88,7 @@ class ExactTablesTest {
     }
   }
 
-  /** Beyond what is exact, ties too, and where all choices are more than a double can count. */
+  /** Covers samples above the exact limit, ties, and combination counts that overflow a double. */
   @ParameterizedTest
   @CsvSource({"51,50", "60,60", "4,120", "600,600"})
   void thePOfManyRunsIsTheApproximationOfTheLibrary(int n, int m) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What guards many tests at once, plans them, and words them. */
+/** Tests multiple-comparison adjustments, sample size planning and effect size labels. */
 class FamilyTest {
 
   /** R: {@code p.adjust(c(0.01, 0.04, 0.03, 0.005), "holm")}. */
@@ -96,7 +96,7 @@ class FamilyTest {
     assertThatThrownBy(() -> BatchMeans.of(new double[19])).hasMessageContaining("got: 19");
   }
 
-  /** AR(1), 60 parts: by parts the t-interval would cover in 74 % of cases. */
+  /** For 60 AR(1) samples, a t interval without batching would have only 74% coverage. */
   @Test
   void batchesOfPartsThatResembleEachOtherCoverNearlyAsOftenAsTheySay() {
     Random random = new Random(20_260_131);

@@ -4,17 +4,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Holm's adjustment (1979), against which {@link StepDown} is held. */
+/** A reference implementation of Holm's adjustment (1979), for checking {@link StepDown}. */
 final class Holm {
   private Holm() {}
 
-  /**
-   * The adjusted p of each test.
-   *
-   * @param p one per test, each 0..1
-   * @return in the order of the tests; never below the p itself, at most 1
-   * @throws IllegalArgumentException if a p is none: a test without an answer is no passed one
-   */
+  /** Returns the adjusted p-values in input order. */
   static double[] adjusted(double... p) {
     for (double one : p) {
       if (!(one >= 0 && one <= 1)) {

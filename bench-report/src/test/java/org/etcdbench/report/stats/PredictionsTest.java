@@ -19,7 +19,7 @@ class PredictionsTest {
 
   private final Random random = new Random(4711);
 
-  /** Student's t for the next of a normal series: (x − mean) ÷ (s √(1 + 1/n)), n − 1 degrees. */
+  /** The t prediction statistic: (x − mean) ÷ (s √(1 + 1/n)), with n − 1 degrees of freedom. */
   @Test
   void theNextResultIsHeldAgainstHowResultsDiffer() {
     List<List<Double>> nights = singles(100, 104, 96, 102, 98, 101);
@@ -92,9 +92,7 @@ class PredictionsTest {
     assertThat(many.adjustedP(0)).isCloseTo(one.p(), within(0.005));
   }
 
-  /**
-   * What the whole procedure promises: any false find in at most 5 % of nights, and not far less.
-   */
+  /** The family-wise false alarm rate must be close to 5%, and not above it. */
   @Test
   @SystemTest
   void findsAnythingThatIsNoneAsOftenAsItMay() {
@@ -104,7 +102,7 @@ class PredictionsTest {
     assertThat(found / (double) nights).isBetween(0.02, 0.08);
   }
 
-  /** Figures of which each has half of what it shows in common with all others. */
+  /** Simulates metrics that share half of their variance. */
   private boolean findsAny(int figures) {
     double[] shared = DoubleStream.generate(random::nextGaussian).limit(9).toArray();
     List<Prediction> predictions = new ArrayList<>();

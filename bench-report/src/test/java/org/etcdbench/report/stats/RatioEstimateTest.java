@@ -138,7 +138,7 @@ class RatioEstimateTest {
         .hasMessageContaining("got: 2, 1");
   }
 
-  /** By simulation with a fixed seed: 4000 experiments, so that chance is within 1 %. */
+  /** Simulates 4000 experiments with a fixed seed, for a sampling error within 1%. */
   @ParameterizedTest
   @CsvSource({"5,0", "10,0", "10,0.1", "20,0.1"})
   @SystemTest

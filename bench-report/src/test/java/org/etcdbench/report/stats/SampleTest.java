@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SampleTest {
 
-  /** With n scores the error is t · sd ÷ √n, so it gives t away. */
+  /** The error is t · sd ÷ √n, so t can be recovered from it. */
   @ParameterizedTest
   @CsvSource({"3, 31.599", "5, 8.610", "10, 4.781"})
   void takesTheErrorOfJmhFromStudentsT(int n, double t) {

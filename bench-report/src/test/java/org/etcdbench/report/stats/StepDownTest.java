@@ -46,7 +46,7 @@ class StepDownTest {
     }
   }
 
-  /** All 252 choices, and for each step the share that shows as much, one by one. */
+  /** Checks the p-values against counts over all 252 permutations. */
   @Test
   void isTheShareOfAllExchangesOfRuns() {
     List<Double> before = List.of(1.0, 2.0, 3.0, 4.0, 5.0);
@@ -55,7 +55,7 @@ class StepDownTest {
     RunScores first = new RunScores("all", before, apart);
     RunScores second = new RunScores("all", before, nearly);
 
-    // apart: 2 choices; the second shows as much in 2 others, of which it is less far apart
+    // 2 permutations are as extreme as the first metric, and 4 as extreme as the second
     assertThat(StepDown.adjusted(List.of(second, first)))
         .containsExactly(new double[] {4.0 / 252, 2.0 / 252}, within(EXACT));
     assertThat(StepDown.adjusted(List.of(first, first, first)))
