@@ -33,7 +33,7 @@ public class RequestBenchmark {
   private static final long NS_PER_REQUEST = 1_000;
 
   private static final long START_DELAY_NS = 200;
-  private static final long LEAST_LATENCY_NS = 200_000;
+  private static final long MIN_LATENCY_NS = 200_000;
   private static final int LATENCY_MASK = (1 << 20) - 1;
 
   private final Workload puts =
@@ -71,7 +71,7 @@ public class RequestBenchmark {
   @Benchmark
   public void record() {
     elapsedNs += NS_PER_REQUEST;
-    long latencyNs = LEAST_LATENCY_NS + ((elapsedNs * 0x9E3779B97F4A7C15L) >>> 20 & LATENCY_MASK);
+    long latencyNs = MIN_LATENCY_NS + ((elapsedNs * 0x9E3779B97F4A7C15L) >>> 20 & LATENCY_MASK);
     recorder.record(Outcome.OK, elapsedNs, latencyNs, latencyNs, START_DELAY_NS);
   }
 

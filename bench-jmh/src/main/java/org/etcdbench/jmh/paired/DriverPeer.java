@@ -18,7 +18,7 @@ final class DriverPeer implements Peer {
   /** Warm-up ends when consecutive windows differ by at most this fraction in CPU per request. */
   private static final double STEADY = 0.05;
 
-  private static final int MOST_WINDOWS = 10;
+  private static final int MAX_WINDOWS = 10;
   private static final Lengths WINDOW = new Lengths(Duration.ZERO, Duration.ofSeconds(2));
 
   private final DriverKind kind;
@@ -48,10 +48,10 @@ final class DriverPeer implements Peer {
   }
 
   @Override
-  public void prepare(Bed bed) throws IOException {
+  public void prepare(TestBed bed) throws IOException {
     for (Asked asked : Asked.values()) {
       double beforeNs = Double.NaN;
-      for (int i = 0; i < MOST_WINDOWS; i++) {
+      for (int i = 0; i < MAX_WINDOWS; i++) {
         double nowNs = measure(bed, Cell.of(asked, 100, 100), WINDOW).clientCpuNs();
         if (Math.abs(nowNs / beforeNs - 1) <= STEADY) {
           break;
@@ -62,7 +62,7 @@ final class DriverPeer implements Peer {
   }
 
   @Override
-  public Sample measure(Bed bed, Cell cell, Lengths lengths) throws IOException {
+  public Sample measure(TestBed bed, Cell cell, Lengths lengths) throws IOException {
     return measure(bed, cell, lengths, 1).get(0).sample();
   }
 
@@ -70,10 +70,10 @@ final class DriverPeer implements Peer {
   record Iteration(long requests, Sample sample) {}
 
   /** Measures iterations one after the other. */
-  List<Iteration> measure(Bed bed, Cell cell, Lengths lengths, int count) throws IOException {
-    out.println(new Order(bed.endpoints(), cell, lengths, count).toLine());
-    List<Reading> begins = new ArrayList<>();
-    List<Reading> ends = new ArrayList<>();
+  List<Iteration> measure(TestBed bed, Cell cell, Lengths lengths, int count) throws IOException {
+    out.println(new MeasureRequest(bed.endpoints(), cell, lengths, count).toLine());
+    List<CpuSnapshot> begins = new ArrayList<>();
+    List<CpuSnapshot> ends = new ArrayList<>();
     List<Iteration> iterations = new ArrayList<>();
     while (iterations.size() < count) {
       String line = in.readLine();
@@ -81,11 +81,12 @@ final class DriverPeer implements Peer {
         throw new IOException("the process of " + name() + " exited; see its output above");
       }
       switch (line) {
-        case Generator.BEGINS -> begins.add(Reading.take(bed, process.pid()));
-        case Generator.ENDS -> ends.add(Reading.take(bed, process.pid()));
+        case Generator.BEGINS -> begins.add(CpuSnapshot.take(bed, process.pid()));
+        case Generator.ENDS -> ends.add(CpuSnapshot.take(bed, process.pid()));
         default -> {
           int at = iterations.size();
-          iterations.add(iteration(cell, begins.get(at), ends.get(at), Answer.parse(line)));
+          iterations.add(
+              iteration(cell, begins.get(at), ends.get(at), MeasureResponse.parse(line)));
         }
       }
     }
@@ -96,7 +97,8 @@ final class DriverPeer implements Peer {
    * The CPU readings also cover one request per client before the window opens, and the requests in
    * flight when it closes.
    */
-  private static Iteration iteration(Cell cell, Reading begin, Reading end, Answer answer) {
+  private static Iteration iteration(
+      Cell cell, CpuSnapshot begin, CpuSnapshot end, MeasureResponse answer) {
     return new Iteration(
         answer.requests(),
         begin.until(

@@ -49,22 +49,24 @@ final class Generator {
     try (BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
-        generator.carryOut(Order.parse(line)).forEach(answer -> out.println(answer.toLine()));
+        generator
+            .measure(MeasureRequest.parse(line))
+            .forEach(answer -> out.println(answer.toLine()));
       }
     }
     System.exit(0);
   }
 
-  private List<Answer> carryOut(Order order) throws IOException {
+  private List<MeasureResponse> measure(MeasureRequest request) throws IOException {
     Scenario scenario =
         Scenarios.of(
-            order.endpoints().size(),
+            request.endpoints().size(),
             driver,
-            order.cell().asked(),
-            order.cell().load(),
-            Bed.KEY_SPACE,
-            iterations(1, order.lengths().warmup()),
-            iterations(order.iterations(), order.lengths().measured()));
+            request.cell().asked(),
+            request.cell().load(),
+            TestBed.KEY_SPACE,
+            iterations(1, request.lengths().warmup()),
+            iterations(request.iterations(), request.lengths().measured()));
     Plan plan =
         new Plan(
             new ProfileSource("paired", "", List.of()),
@@ -80,7 +82,7 @@ final class Generator {
         new Benchmark(
                 plan,
                 "paired",
-                new RunningMembers(order.endpoints()),
+                new RunningMembers(request.endpoints()),
                 "",
                 Time.SYSTEM,
                 new WindowMarks(out))
@@ -97,15 +99,15 @@ final class Generator {
         new IterationLength.Time(length.isZero() ? IterationLength.Time.SHORTEST : length));
   }
 
-  private static List<Answer> answers(RunResult run) throws IOException {
+  private static List<MeasureResponse> answers(RunResult run) throws IOException {
     if (run.findings().stream().anyMatch(finding -> finding.invalidates())) {
       throw new IOException("the run is invalid: " + run.findings());
     }
     return run.measured().stream().map(Generator::answer).toList();
   }
 
-  private static Answer answer(IterationResult measured) {
-    return new Answer(
+  private static MeasureResponse answer(IterationResult measured) {
+    return new MeasureResponse(
         measured.requests(), measured.okPerSec(), measured.ok().meanNs(), measured.errors());
   }
 }

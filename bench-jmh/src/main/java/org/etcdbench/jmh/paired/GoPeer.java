@@ -31,7 +31,7 @@ final class GoPeer implements Peer {
   }
 
   @Override
-  public Sample measure(Bed bed, Cell cell, Lengths lengths)
+  public Sample measure(TestBed bed, Cell cell, Lengths lengths)
       throws IOException, InterruptedException {
     Double perSec = lastPerSec.get(cell);
     if (perSec == null) {
@@ -44,7 +44,7 @@ final class GoPeer implements Peer {
     return sample;
   }
 
-  private Sample run(Bed bed, Cell cell, long total) throws IOException, InterruptedException {
+  private Sample run(TestBed bed, Cell cell, long total) throws IOException, InterruptedException {
     long clientBeforeNs = ProcessCpu.ofEndedChildrenNs();
     long serverBeforeNs = bed.membersCpuNs();
     Process process =
@@ -68,7 +68,7 @@ final class GoPeer implements Peer {
         output.failed());
   }
 
-  private List<String> command(Bed bed, Cell cell, long total) throws IOException {
+  private List<String> command(TestBed bed, Cell cell, long total) throws IOException {
     if (cell.asked().operation() == Operation.TXN) {
       throw new IOException("etcd's benchmark tool cannot send this transaction; exclude the tool");
     }
@@ -82,10 +82,11 @@ final class GoPeer implements Peer {
       command.add("put");
       command.add("--key-size=" + Scenarios.KEY_BYTES);
       command.add("--val-size=" + Scenarios.VALUE_BYTES);
-      command.add("--key-space-size=" + Bed.KEY_SPACE);
+      command.add("--key-space-size=" + TestBed.KEY_SPACE);
     } else {
       command.add("range");
-      command.add(new String(Bed.workload(cell.asked()).keys().key(0), StandardCharsets.US_ASCII));
+      command.add(
+          new String(TestBed.workload(cell.asked()).keys().key(0), StandardCharsets.US_ASCII));
       boolean serializable = cell.asked().consistency() == Consistency.SERIALIZABLE;
       command.add("--consistency=" + (serializable ? "s" : "l"));
     }

@@ -20,7 +20,7 @@ final class GrpcBody {
 
   /** The first request of the benchmark's workload. */
   static byte[] of(Asked asked) {
-    Workload workload = Bed.workload(asked);
+    Workload workload = TestBed.workload(asked);
     Request request = workload.newRequest();
     workload.fill(request, 0);
     byte[] message = message(asked, request);

@@ -32,12 +32,12 @@ final class H2loadPeer implements Peer {
 
   /** h2load closes its connections with one request per client in flight. */
   @Override
-  public int leavesUnderWay(Cell cell) {
+  public int abandonedRequests(Cell cell) {
     return cell.load().clients();
   }
 
   @Override
-  public Sample measure(Bed bed, Cell cell, Lengths lengths)
+  public Sample measure(TestBed bed, Cell cell, Lengths lengths)
       throws IOException, InterruptedException {
     Path body = scratch.resolve(cell.asked() + ".bin");
     Files.write(body, GrpcBody.of(cell.asked()));
@@ -47,12 +47,12 @@ final class H2loadPeer implements Peer {
             .redirectErrorStream(true)
             .start();
     StringBuilder printed = new StringBuilder();
-    Reading begin = null;
+    CpuSnapshot begin = null;
     long membersAtEndNs = 0;
     try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         if (line.startsWith(BEGINS)) {
-          begin = Reading.take(bed, process.pid());
+          begin = CpuSnapshot.take(bed, process.pid());
         } else if (line.startsWith(ENDS)) {
           membersAtEndNs = bed.membersCpuNs();
         }
@@ -67,10 +67,10 @@ final class H2loadPeer implements Peer {
     if (exit != 0 || begin == null || membersAtEndNs == 0) {
       throw new IOException("h2load failed, exit code " + exit + ":\n" + printed);
     }
-    return sample(begin, new Reading(clientNs, membersAtEndNs), printed.toString(), lengths);
+    return sample(begin, new CpuSnapshot(clientNs, membersAtEndNs), printed.toString(), lengths);
   }
 
-  private static Sample sample(Reading begin, Reading end, String printed, Lengths lengths)
+  private static Sample sample(CpuSnapshot begin, CpuSnapshot end, String printed, Lengths lengths)
       throws IOException {
     H2loadOutput output = H2loadOutput.parse(printed);
     double requests = output.okPerSec() * lengths.measured().toMillis() / 1e3;

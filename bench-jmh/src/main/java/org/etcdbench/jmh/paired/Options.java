@@ -32,8 +32,8 @@ final class Options {
         --markdown FILE     writes the table there too
       """;
 
-  private static final int MOST_ROUNDS = 200;
-  private static final int MOST_SECONDS = 60;
+  private static final int MAX_ROUNDS = 200;
+  private static final int MAX_SECONDS = 60;
 
   String etcdVersion = "";
   int rounds = 3;
@@ -81,7 +81,7 @@ final class Options {
     switch (name) {
       case "--etcd-version" -> etcdVersion = value;
       case "--tls" -> tls = flag(name, value);
-      case "--rounds" -> rounds = number(name, value, MOST_ROUNDS);
+      case "--rounds" -> rounds = number(name, value, MAX_ROUNDS);
       case "--warmup" -> warmup = seconds(name, value);
       case "--measure" -> measured = seconds(name, value);
       case "--within" -> withinPct = OptionalInt.of(number(name, value, 100));
@@ -116,9 +116,8 @@ final class Options {
 
   private static Duration seconds(String name, String value) {
     double seconds = value.matches("\\d{1,9}(\\.\\d{1,3})?") ? Double.parseDouble(value) : 0;
-    if (seconds < 0.1 || seconds > MOST_SECONDS) {
-      throw new IllegalArgumentException(
-          name + " must be 0.1.." + MOST_SECONDS + ", got: " + value);
+    if (seconds < 0.1 || seconds > MAX_SECONDS) {
+      throw new IllegalArgumentException(name + " must be 0.1.." + MAX_SECONDS + ", got: " + value);
     }
     return Duration.ofMillis(Math.round(seconds * 1000));
   }

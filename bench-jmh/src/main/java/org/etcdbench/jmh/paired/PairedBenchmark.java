@@ -50,7 +50,7 @@ public final class PairedBenchmark {
     List<Peer> peers = new ArrayList<>();
     try (ClusterProvider clusters = Members.prepare(options.etcdVersion, scratch, options.tls)) {
       addPeers(peers, options, scratch);
-      err.println("# " + Circumstances.of(options, clusters.etcdOrigin()));
+      err.println("# " + SetupDescription.of(options, clusters.etcdOrigin()));
       err.printf(
           Locale.ROOT,
           "# This takes %s %.0f minutes.%n",
@@ -69,7 +69,7 @@ public final class PairedBenchmark {
       if (options.markdownFile().isPresent()) {
         Files.writeString(
             options.markdownFile().get(),
-            Circumstances.of(options, clusters.etcdOrigin()) + "\n\n" + grid.markdown());
+            SetupDescription.of(options, clusters.etcdOrigin()) + "\n\n" + grid.markdown());
       }
     } finally {
       peers.forEach(Peer::close);

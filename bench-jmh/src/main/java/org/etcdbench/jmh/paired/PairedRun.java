@@ -17,7 +17,7 @@ final class PairedRun {
   static final int MEMBERS = 3;
 
   /** A measurement is retried if the leader changes. */
-  private static final int TRIES = 3;
+  private static final int MAX_ATTEMPTS = 3;
 
   private final ClusterProvider clusters;
   private final Time time;
@@ -43,7 +43,7 @@ final class PairedRun {
       throws ClusterException, IOException, InterruptedException {
     List<Cell> open = new ArrayList<>(cells);
     for (int round = 1; round <= rounds && !open.isEmpty(); round++) {
-      try (Bed bed = new Bed(clusters.open(MEMBERS, "round" + round), time)) {
+      try (TestBed bed = new TestBed(clusters.open(MEMBERS, "round" + round), time)) {
         if (round == 1) {
           prepare(bed);
         }
@@ -59,7 +59,7 @@ final class PairedRun {
     return samples;
   }
 
-  private void prepare(Bed bed) throws IOException, InterruptedException {
+  private void prepare(TestBed bed) throws IOException, InterruptedException {
     progress.println("# Warming up ...");
     for (Peer peer : peers) {
       peer.prepare(bed);
@@ -73,14 +73,14 @@ final class PairedRun {
     return order;
   }
 
-  private void measure(Bed bed, int round, Cell cell, Peer peer)
+  private void measure(TestBed bed, int round, Cell cell, Peer peer)
       throws IOException, InterruptedException {
-    for (int attempt = 1; attempt <= TRIES; attempt++) {
+    for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
       Endpoint leader = bed.leader();
-      long badBefore = bed.badCalls();
+      long badBefore = bed.failedCalls();
       Sample sample = peer.measure(bed, cell, lengths);
       if (bed.leader().equals(leader)) {
-        long seen = bed.badCalls() - badBefore - peer.leavesUnderWay(cell);
+        long seen = bed.failedCalls() - badBefore - peer.abandonedRequests(cell);
         long bad = Math.max(sample.failed(), seen);
         samples.add(cell, peer.name(), sample.withFailed(bad));
         progress.printf(
@@ -99,6 +99,7 @@ final class PairedRun {
       }
       progress.println("# the leader changed; repeating the run");
     }
-    throw new IOException("the leader changed in each of " + TRIES + " tries of " + cell.label());
+    throw new IOException(
+        "the leader changed in each of " + MAX_ATTEMPTS + " tries of " + cell.label());
   }
 }

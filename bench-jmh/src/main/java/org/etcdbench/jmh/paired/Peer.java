@@ -8,10 +8,10 @@ interface Peer extends AutoCloseable {
   String name();
 
   /** Warms up the client before the first round. Native programs need no warm-up. */
-  default void prepare(Bed bed) throws IOException, InterruptedException {}
+  default void prepare(TestBed bed) throws IOException, InterruptedException {}
 
   /** The number of requests abandoned at shutdown, which the member counts as failed. */
-  default int leavesUnderWay(Cell cell) {
+  default int abandonedRequests(Cell cell) {
     return 0;
   }
 
@@ -20,7 +20,7 @@ interface Peer extends AutoCloseable {
    *
    * @throws IOException if the client fails or its output cannot be parsed
    */
-  Sample measure(Bed bed, Cell cell, Lengths lengths) throws IOException, InterruptedException;
+  Sample measure(TestBed bed, Cell cell, Lengths lengths) throws IOException, InterruptedException;
 
   @Override
   void close();

@@ -12,7 +12,7 @@ import org.etcdbench.report.stats.RatioEstimate;
 /** The samples of each cell and client, one per round. */
 final class Samples {
   /** Fewer rounds may agree by chance and stop the benchmark too early. */
-  private static final int LEAST_ROUNDS = 12;
+  private static final int MIN_ROUNDS = 12;
 
   private final Map<Cell, Map<String, List<Sample>>> all = new LinkedHashMap<>();
 
@@ -55,7 +55,7 @@ final class Samples {
    * only the intervals' width, not their position (Chow and Robbins 1965).
    */
   boolean within(Cell cell, String client, int pct) {
-    return of(cell, client).size() >= LEAST_ROUNDS
+    return of(cell, client).size() >= MIN_ROUNDS
         && Stream.of(
                 toH2load(cell, client, Sample::okPerSec),
                 toH2load(cell, client, Sample::clientCpuNs))

@@ -47,7 +47,7 @@ public final class SamplingBenchmark {
   private static final double PERCENT = 100;
 
   private final Cluster cluster;
-  private final Bed bed;
+  private final TestBed bed;
   private final EngineAccess engine;
   private final long periodNs;
   private final PrintWriter out;
@@ -61,7 +61,7 @@ public final class SamplingBenchmark {
   private record Observation(double okPerSec, double cpuNs) {}
 
   private SamplingBenchmark(
-      Cluster cluster, Bed bed, EngineAccess engine, long periodNs, PrintWriter out) {
+      Cluster cluster, TestBed bed, EngineAccess engine, long periodNs, PrintWriter out) {
     this.cluster = cluster;
     this.periodNs = periodNs;
     this.bed = bed;
@@ -85,11 +85,11 @@ public final class SamplingBenchmark {
     try (ClusterProvider clusters = Members.prepare(args[3], scratch);
         Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(TIMEOUT))) {
       Cluster cluster = clusters.open(Integer.parseInt(args[0]), "sampling");
-      try (Bed bed = new Bed(cluster, Time.SYSTEM)) {
+      try (TestBed bed = new TestBed(cluster, Time.SYSTEM)) {
         List<Connection> connections = connect(driver, cluster.endpoints());
         EngineAccess engine =
             new EngineAccess(
-                Scenarios.of(Asked.LINEARIZABLE, LoadParam.C100_100.load(), Bed.KEY_SPACE),
+                Scenarios.of(Asked.LINEARIZABLE, LoadParam.C100_100.load(), TestBed.KEY_SPACE),
                 connections);
         out.println(clusters.etcdOrigin() + ", " + cluster.endpoints().size() + " members");
         long periodNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(args[2]));

@@ -102,7 +102,7 @@ public final class StartupBenchmark {
   private void steadiness(Path scratch) throws Exception {
     out.println("From the first request until steady, range linearizable 100/100");
     try (ClusterProvider clusters = Members.prepare("", scratch);
-        Bed bed = new Bed(clusters.open(PairedRun.MEMBERS, "startup"), Time.SYSTEM)) {
+        TestBed bed = new TestBed(clusters.open(PairedRun.MEMBERS, "startup"), Time.SYSTEM)) {
       for (int round = 0; round < rounds; round++) {
         for (DriverKind kind : DriverKind.ours()) {
           if (kind != DriverKind.LOOPBACK) {
@@ -113,7 +113,7 @@ public final class StartupBenchmark {
     }
   }
 
-  private void steadiness(Bed bed, DriverKind kind) throws IOException, ClusterException {
+  private void steadiness(TestBed bed, DriverKind kind) throws IOException, ClusterException {
     try (DriverPeer peer = DriverPeer.start(kind)) {
       Optional<Steadiness> steady =
           Steadiness.of(peer.measure(bed, Cell.of(Asked.LINEARIZABLE, 100, 100), WINDOW, WINDOWS));

@@ -23,7 +23,7 @@ public final class TrendBenchmark {
   private static final double NOISE = 0.03;
 
   /** Limits the results written with per-run data, which takes nearly all their disk space. */
-  private static final int MOST_WHOLE = 500;
+  private static final int MAX_WHOLE = 500;
 
   private static final Pattern RUNS = Pattern.compile("(?s)\n {6}\"runs\": \\[\n.*?\n {6}]");
   private static final Pattern HISTOGRAM = Pattern.compile("\"HISTF[^\"]+\"");
@@ -60,7 +60,7 @@ public final class TrendBenchmark {
   }
 
   private void measure(String template, int count) throws IOException, InterruptedException {
-    int few = Math.min(count, MOST_WHOLE);
+    int few = Math.min(count, MAX_WHOLE);
     Path whole = results("whole", template, few);
     launch(few + " whole results, without summaries", whole);
     Scratch.delete(whole);

@@ -44,11 +44,11 @@ public final class ScaleOutTable {
       String name, NewMembers joining, Map<Integer, Cause.Kind> causes, SlowMembers slow) {}
 
   private static final Set<String> NEW = Set.of("m4", "m5", "m6", "m7");
-  private static final SlowMembers NOBODY = new SlowMembers(Set.of(), Set.of());
+  private static final SlowMembers NONE_SLOW = new SlowMembers(Set.of(), Set.of());
 
   private static final List<Case> CASES =
       List.of(
-          new Case("equal", NewMembers.EQUAL, Map.of(), NOBODY),
+          new Case("equal", NewMembers.EQUAL, Map.of(), NONE_SLOW),
           new Case(
               "slow-disks",
               NewMembers.of(List.of(29.0), List.of(), OptionalDouble.empty()),
@@ -64,8 +64,8 @@ public final class ScaleOutTable {
               NewMembers.of(List.of(), List.of(20.0), OptionalDouble.empty()),
               Map.of(7, Cause.Kind.DISTANT_MEMBERS),
               new SlowMembers(Set.of(), NEW)),
-          new Case("link", NewMembers.EQUAL, always(Cause.Kind.LEADER_LINK), NOBODY),
-          new Case("cpu", NewMembers.EQUAL, always(Cause.Kind.LEADER_CPU), NOBODY));
+          new Case("link", NewMembers.EQUAL, always(Cause.Kind.LEADER_LINK), NONE_SLOW),
+          new Case("cpu", NewMembers.EQUAL, always(Cause.Kind.LEADER_CPU), NONE_SLOW));
 
   private ScaleOutTable() {}
 

@@ -17,7 +17,7 @@ import org.etcdbench.core.result.store.ResultStore;
 
 /** Repeats an identical invocation, and gates each result against the earlier ones. */
 public final class StartsBenchmark {
-  private static final Duration LONGEST = Duration.ofMinutes(8);
+  private static final Duration MAX_TIME = Duration.ofMinutes(8);
 
   private StartsBenchmark() {}
 
@@ -42,7 +42,7 @@ public final class StartsBenchmark {
     command.addAll(List.of("--out", folder.toString(), "--json"));
     long began = System.nanoTime();
     int there = directories(folder).size();
-    while (there < wanted && System.nanoTime() - began < LONGEST.toNanos()) {
+    while (there < wanted && System.nanoTime() - began < MAX_TIME.toNanos()) {
       int code =
           new ProcessBuilder(command)
               .redirectErrorStream(true)

@@ -15,7 +15,7 @@ import javax.xml.stream.XMLStreamReader;
 
 /** Prints the slowest test classes at the end of {@code mvn verify}. */
 public final class SlowestTests {
-  private static final int MOST = 10;
+  private static final int MAX_CLASSES = 10;
 
   private SlowestTests() {}
 
@@ -67,7 +67,7 @@ public final class SlowestTests {
     StringBuilder text = new StringBuilder("The slowest test classes, in seconds:\n");
     classes.stream()
         .sorted(Comparator.comparingDouble(TestClass::seconds).reversed())
-        .limit(MOST)
+        .limit(MAX_CLASSES)
         .forEach(
             one ->
                 text.append(String.format(Locale.ROOT, "%7.1f  %s%n", one.seconds(), one.name())));

@@ -80,8 +80,8 @@ class OptionsTest {
 
   @Test
   void readsTheOrderThatItWrites() {
-    Order order =
-        new Order(
+    MeasureRequest request =
+        new MeasureRequest(
             List.of(
                 new Endpoint("m1", URI.create("http://127.0.0.1:2379")),
                 new Endpoint("m2", URI.create("http://127.0.0.1:2381"))),
@@ -89,15 +89,15 @@ class OptionsTest {
             new Lengths(Duration.ZERO, Duration.ofMillis(250)),
             80);
 
-    assertThat(Order.parse(order.toLine())).isEqualTo(order);
+    assertThat(MeasureRequest.parse(request.toLine())).isEqualTo(request);
   }
 
   @Test
   void readsTheAnswerThatItWrites() throws IOException {
-    Answer answer = new Answer(123, 1234.5, 987654.25, 6);
+    MeasureResponse answer = new MeasureResponse(123, 1234.5, 987654.25, 6);
 
-    assertThat(Answer.parse(answer.toLine())).isEqualTo(answer);
-    assertThatThrownBy(() -> Answer.parse("OutOfMemoryError"))
+    assertThat(MeasureResponse.parse(answer.toLine())).isEqualTo(answer);
+    assertThatThrownBy(() -> MeasureResponse.parse("OutOfMemoryError"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("OutOfMemoryError");
   }

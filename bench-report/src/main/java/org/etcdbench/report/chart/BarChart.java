@@ -18,8 +18,8 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
   private static final double STEP = 18;
   private static final double BETWEEN = 12;
   private static final double BELOW = 24;
-  private static final double MOST_GROUP = 200;
-  private static final double MOST_NAME = 110;
+  private static final double MAX_GROUP = 200;
+  private static final double MAX_NAME = 110;
   private static final double GAP = 12;
 
   /** If the groups' maxima differ by more than this factor, short bars become unreadable. */
@@ -120,8 +120,8 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
   @Override
   public String svg(String id) {
     List<String> series = bars().stream().map(Bar::series).distinct().toList();
-    double groupWidth = widest(groups.stream().map(Group::label).toList(), MOST_GROUP);
-    double nameWidth = widest(series, MOST_NAME);
+    double groupWidth = widest(groups.stream().map(Group::label).toList(), MAX_GROUP);
+    double nameWidth = widest(series, MAX_NAME);
     List<String> values = bars().stream().map(bar -> unit.text(bar.value())).toList();
     double valueWidth = TextWidth.widest(values, Svg.FONT) + GAP;
     double height = groups.stream().mapToDouble(Group::height).sum();
@@ -178,7 +178,7 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
   }
 
   private void draw(Svg svg, Bar bar, Ink ink, double y, Frame frame, Scale scale) {
-    double nameRoom = MOST_NAME;
+    double nameRoom = MAX_NAME;
     svg.labelBefore(frame.left() - 6, y + 4, TextWidth.cut(bar.series(), nameRoom, Svg.FONT));
     double right = frame.left();
     if (!Double.isNaN(bar.value())) {

@@ -11,8 +11,8 @@ import java.util.TreeMap;
  * not {@link #fit}.
  */
 final class EndLabels {
-  private static final double MOST_WIDTH = 150;
-  private static final int MOST = 8;
+  private static final double MAX_WIDTH = 150;
+  private static final int MAX_LABELS = 8;
   private static final double LINE = 15;
   private static final double LEADER = 22;
 
@@ -23,9 +23,9 @@ final class EndLabels {
 
   /** Whether the labels fit beside a plot of this height. */
   static boolean fit(List<String> labels, double height) {
-    return labels.size() <= MOST
+    return labels.size() <= MAX_LABELS
         && labels.size() * LINE <= height
-        && TextWidth.widest(labels, Svg.FONT) <= MOST_WIDTH;
+        && TextWidth.widest(labels, Svg.FONT) <= MAX_WIDTH;
   }
 
   /** Returns the right margin that the labels need. */

@@ -15,20 +15,20 @@ record EventMarks(List<TimeChart.Event> events, List<SideLabels.Place> places) {
   /** The minimum distance between markers, to avoid overlap. */
   private static final double SIGN = 9;
 
-  private static final Comparator<TimeChart.Event> IN_TIME =
+  private static final Comparator<TimeChart.Event> CHRONOLOGICAL =
       Comparator.comparingDouble(TimeChart.Event::atSec)
           .thenComparing(TimeChart.Event::kind)
           .thenComparing(TimeChart.Event::text);
 
   static EventMarks of(List<TimeChart.Event> events, Scale xs) {
-    List<TimeChart.Event> sorted = inTime(events);
+    List<TimeChart.Event> sorted = chronological(events);
     List<SideLabels.Mark> marks =
         sorted.stream().map(e -> new SideLabels.Mark(xs.at(e.atSec()), e.kind())).toList();
     return new EventMarks(sorted, SideLabels.place(marks, Svg.SMALL_FONT, LANES));
   }
 
-  static List<TimeChart.Event> inTime(List<TimeChart.Event> events) {
-    return events.stream().sorted(IN_TIME).toList();
+  static List<TimeChart.Event> chronological(List<TimeChart.Event> events) {
+    return events.stream().sorted(CHRONOLOGICAL).toList();
   }
 
   double height() {

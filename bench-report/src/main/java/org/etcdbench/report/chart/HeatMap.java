@@ -25,14 +25,14 @@ public record HeatMap(
 
   private static final double TOP = 38;
   private static final double CELL_HEIGHT = 30;
-  private static final double MOST_CELL_WIDTH = 96;
-  private static final double MOST_LABEL = 230;
+  private static final double MAX_CELL_WIDTH = 96;
+  private static final double MAX_LABEL = 230;
   private static final double GAP = 12;
   private static final double FAINTEST = 0.06;
   private static final double DEEPEST = 0.6;
 
   /** The color scale spans at least this factor, so that small changes stay faint. */
-  private static final double LEAST_SPAN = 1.5;
+  private static final double MIN_SPAN = 1.5;
 
   /** A row of cells. */
   public record Row(String label, List<Cell> cells) {
@@ -141,15 +141,15 @@ public record HeatMap(
   public String svg(String id) {
     double labels = TextWidth.widest(rows.stream().map(Row::label).toList(), Svg.FONT);
     double title = TextWidth.of(rowTitle, Svg.SMALL_FONT);
-    double left = Math.min(MOST_LABEL, Math.max(labels, title)) + GAP;
-    double cell = Math.min(MOST_CELL_WIDTH, (Svg.WIDTH - left) / Math.max(1, columns.size()));
+    double left = Math.min(MAX_LABEL, Math.max(labels, title)) + GAP;
+    double cell = Math.min(MAX_CELL_WIDTH, (Svg.WIDTH - left) / Math.max(1, columns.size()));
     double bottom = TOP + rows.size() * CELL_HEIGHT;
     Svg svg = Svg.of(this, id, Svg.WIDTH, bottom + 34);
     if (cells().anyMatch(one -> one.standing().hatched())) {
       hatch(svg, id);
     }
     heads(svg, left, cell);
-    double deepest = Math.log(Math.max(span(), LEAST_SPAN));
+    double deepest = Math.log(Math.max(span(), MIN_SPAN));
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);
       double y = TOP + i * CELL_HEIGHT;

@@ -18,15 +18,15 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
   private static final double ROW = 28;
   private static final double ROW_OF_TWO_LINES = 34;
   private static final double BELOW = 24;
-  private static final double MOST_LABEL = 220;
+  private static final double MAX_LABEL = 220;
   private static final double GAP = 14;
   private static final double SIGN = 18;
-  private static final double LEAST_SPAN = 1.1;
+  private static final double MIN_SPAN = 1.1;
 
   /** Intervals widen the axis only up to this factor; clipped ones end in an arrow. */
   private static final double SPAN_OF_INTERVALS = 16;
 
-  private static final double MOST_SPAN = 1e6;
+  private static final double MAX_SPAN = 1e6;
 
   /**
    * One comparison.
@@ -74,10 +74,10 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
   @Override
   public String svg(String id) {
     double labels = TextWidth.widest(rows.stream().map(Row::label).toList(), Svg.FONT);
-    double left = Math.min(labels, MOST_LABEL) + 16;
+    double left = Math.min(labels, MAX_LABEL) + 16;
     double words = Svg.WIDE - SIGN - widest(row -> row.call().word());
     double right = words - 2 * GAP - widest(Row::figures);
-    boolean twoLines = labels > MOST_LABEL;
+    boolean twoLines = labels > MAX_LABEL;
     double height = twoLines ? ROW_OF_TWO_LINES : ROW;
     double bottom = TOP + Math.max(1, rows.size()) * height;
     Frame frame = new Frame(left, TOP, right, bottom);
@@ -107,7 +107,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
                 .flatMapToDouble(i -> DoubleStream.of(i.low(), i.high())));
     double tolerated = Math.pow(1 / (1 - tolerancePct / 100), 1.5);
     double wanted = Math.max(estimates, Math.min(intervals * 1.05, SPAN_OF_INTERVALS));
-    double span = Math.min(Math.max(Math.max(wanted, tolerated), LEAST_SPAN), MOST_SPAN);
+    double span = Math.min(Math.max(Math.max(wanted, tolerated), MIN_SPAN), MAX_SPAN);
     int most = (int) Math.max(3, Math.min(9, frame.width() / 44));
     List<Double> ticks = Ticks.ratio(1 / span, span, most);
     return new Scale(true, 1 / span, span, frame.left(), frame.right(), ticks);
@@ -117,7 +117,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
   private static double span(DoubleStream ratios) {
     return ratios
         .filter(r -> Double.isFinite(r))
-        .map(r -> r <= 0 ? MOST_SPAN : Math.max(r, 1 / r))
+        .map(r -> r <= 0 ? MAX_SPAN : Math.max(r, 1 / r))
         .max()
         .orElse(1);
   }

@@ -35,7 +35,7 @@ public record RateChart(
   /**
    * Caps the y axis at this multiple of the target, so that overload does not dwarf other trials.
    */
-  private static final double MOST_TIMES_TARGET = 5;
+  private static final double MAX_TIMES_TARGET = 5;
 
   /** Whether a trial met the targets. */
   public enum Outcome {
@@ -184,7 +184,7 @@ public record RateChart(
   private DoubleStream shown() {
     double most =
         targets.stream()
-            .mapToDouble(target -> target.ms() * MOST_TIMES_TARGET)
+            .mapToDouble(target -> target.ms() * MAX_TIMES_TARGET)
             .max()
             .orElse(Double.POSITIVE_INFINITY);
     return DoubleStream.concat(

@@ -26,27 +26,27 @@ record Scale(
   }
 
   /** Returns a linear scale that covers 0 and all values. */
-  static Scale fromZero(DoubleStream values, double from, double to, int most) {
+  static Scale fromZero(DoubleStream values, double from, double to, int maxTicks) {
     double[] finite = finite(values);
     double low = Math.min(0, DoubleStream.of(finite).min().orElse(0));
     double high = Math.max(0, DoubleStream.of(finite).max().orElse(0));
-    return rounded(low, high > low ? high : low + 1, from, to, most);
+    return rounded(low, high > low ? high : low + 1, from, to, maxTicks);
   }
 
   /** Returns a linear scale around the values, from 0 if that at most doubles the range. */
-  static Scale around(DoubleStream values, double from, double to, int most) {
+  static Scale around(DoubleStream values, double from, double to, int maxTicks) {
     double[] finite = finite(values);
     double low = DoubleStream.of(finite).min().orElse(0);
     double high = DoubleStream.of(finite).max().orElse(0);
     if (low >= 0 && low <= high / 2) {
-      return fromZero(DoubleStream.of(finite), from, to, most);
+      return fromZero(DoubleStream.of(finite), from, to, maxTicks);
     }
     double margin = Math.max(high - low, Math.abs(high) * 0.1) * 0.15;
-    return rounded(low - margin, high + margin, from, to, most);
+    return rounded(low - margin, high + margin, from, to, maxTicks);
   }
 
   /** Returns a logarithmic scale that covers the positive values. */
-  static Scale log(DoubleStream values, double from, double to, int most) {
+  static Scale log(DoubleStream values, double from, double to, int maxTicks) {
     double[] positive = DoubleStream.of(finite(values)).filter(v -> v > 0).toArray();
     double low = Ticks.roundDown(DoubleStream.of(positive).min().orElse(1));
     double high = Ticks.roundUp(DoubleStream.of(positive).max().orElse(1));
@@ -54,29 +54,29 @@ record Scale(
       low = Ticks.roundDown(low / 2);
       high = Ticks.roundUp(high * 2);
     }
-    return new Scale(true, low, high, from, to, Ticks.log(low, high, most));
+    return new Scale(true, low, high, from, to, Ticks.log(low, high, maxTicks));
   }
 
   /** Returns a logarithmic scale for widely spread positive values, otherwise a linear one. */
-  static Scale fitting(DoubleStream values, double from, double to, int most) {
+  static Scale fitting(DoubleStream values, double from, double to, int maxTicks) {
     double[] finite = finite(values);
     double low = DoubleStream.of(finite).min().orElse(0);
     double high = DoubleStream.of(finite).max().orElse(0);
     return low > 0 && high / low > LOG_FROM
-        ? log(DoubleStream.of(finite), from, to, most)
-        : fromZero(DoubleStream.of(finite), from, to, most);
+        ? log(DoubleStream.of(finite), from, to, maxTicks)
+        : fromZero(DoubleStream.of(finite), from, to, maxTicks);
   }
 
   /** An axis of exactly these bounds. */
-  static Scale exact(double low, double high, double from, double to, int most) {
-    return new Scale(false, low, high, from, to, Ticks.linear(low, high, most));
+  static Scale exact(double low, double high, double from, double to, int maxTicks) {
+    return new Scale(false, low, high, from, to, Ticks.linear(low, high, maxTicks));
   }
 
-  private static Scale rounded(double low, double high, double from, double to, int most) {
-    double step = Ticks.step(low, high, most);
+  private static Scale rounded(double low, double high, double from, double to, int maxTicks) {
+    double step = Ticks.step(low, high, maxTicks);
     double down = Math.floor(low / step + 1e-9) * step;
     double up = Math.ceil(high / step - 1e-9) * step;
-    return new Scale(false, down, up, from, to, Ticks.linear(down, up, most + 2));
+    return new Scale(false, down, up, from, to, Ticks.linear(down, up, maxTicks + 2));
   }
 
   private static double[] finite(DoubleStream values) {

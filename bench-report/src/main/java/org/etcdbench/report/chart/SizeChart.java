@@ -16,7 +16,7 @@ public record SizeChart(String title, Unit unit, List<Line> lines) implements Ch
   private static final double PLOT_HEIGHT = 170;
   private static final double BELOW = 42;
   private static final double RIGHT_MARGIN = 30;
-  private static final int MOST_TICKS = 6;
+  private static final int MAX_TICKS = 6;
 
   public SizeChart {
     lines = List.copyOf(lines);
@@ -59,7 +59,7 @@ public record SizeChart(String title, Unit unit, List<Line> lines) implements Ch
             Svg.WIDTH);
     double bottom = TOP + PLOT_HEIGHT;
     Svg svg = Svg.of(this, id, Svg.WIDTH, bottom + BELOW + legend.height());
-    Scale ys = Scale.fromZero(values().mapToDouble(Value::max), bottom, TOP, MOST_TICKS);
+    Scale ys = Scale.fromZero(values().mapToDouble(Value::max), bottom, TOP, MAX_TICKS);
     Frame frame = new Frame(Axes.widthOf(ys, unit), TOP, Svg.WIDTH - RIGHT_MARGIN, bottom);
     Scale xs =
         new Scale(

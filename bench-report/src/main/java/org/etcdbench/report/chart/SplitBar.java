@@ -15,7 +15,7 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
     implements Chart {
   private static final double BAR = 24;
   private static final double STEP = 36;
-  private static final double MOST_LABEL = 240;
+  private static final double MAX_LABEL = 240;
   private static final double GAP = 12;
   private static final double BELOW = 24;
   private static final double DIVIDER = 20;
@@ -113,7 +113,7 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
     double labels = TextWidth.widest(rows.stream().map(Row::label).toList(), Svg.FONT);
     List<String> wholes = rows.stream().map(row -> text(row.whole())).toList();
     double right = Svg.WIDTH - TextWidth.widest(wholes, Svg.FONT) - GAP;
-    Frame frame = new Frame(Math.min(MOST_LABEL, labels) + GAP, top, right, bottom);
+    Frame frame = new Frame(Math.min(MAX_LABEL, labels) + GAP, top, right, bottom);
     Svg svg = Svg.of(this, id, Svg.WIDTH, bottom + BELOW);
     Scale scale =
         Scale.fromZero(

@@ -11,8 +11,8 @@ final class Ticks {
   private Ticks() {}
 
   /** Returns the smallest step of 1, 2 or 5 times a power of ten within the tick limit. */
-  static double step(double low, double high, int most) {
-    double rough = (high - low) / Math.max(1, most - 1);
+  static double step(double low, double high, int maxTicks) {
+    double rough = (high - low) / Math.max(1, maxTicks - 1);
     double power = Math.pow(10, Math.floor(Math.log10(rough)));
     for (double round : ROUND) {
       if (round * power >= rough * (1 - SLACK)) {
@@ -23,11 +23,11 @@ final class Ticks {
   }
 
   /** Returns evenly spaced ticks; empty unless {@code low < high}. */
-  static List<Double> linear(double low, double high, int most) {
+  static List<Double> linear(double low, double high, int maxTicks) {
     if (!(low < high)) {
       return List.of();
     }
-    double step = step(low, high, most);
+    double step = step(low, high, maxTicks);
     List<Double> ticks = new ArrayList<>();
     long last = (long) Math.floor(high / step + SLACK);
     for (long i = (long) Math.ceil(low / step - SLACK); i <= last; i++) {
@@ -37,28 +37,28 @@ final class Ticks {
   }
 
   /** Returns ticks at 1, 2 and 5 times each power of ten, thinned to fit the limit. */
-  static List<Double> log(double low, double high, int most) {
+  static List<Double> log(double low, double high, int maxTicks) {
     List<Double> fine = powers(low, high, 1, ROUND);
-    if (fine.size() <= most) {
+    if (fine.size() <= maxTicks) {
       return fine;
     }
     int every = 1;
     List<Double> ticks = powers(low, high, every, 1);
-    while (ticks.size() > most) {
+    while (ticks.size() > maxTicks) {
       ticks = powers(low, high, ++every, 1);
     }
     return ticks;
   }
 
   /** Returns ticks around 1: powers of two, or linear steps if the range is narrow. */
-  static List<Double> ratio(double low, double high, int most) {
+  static List<Double> ratio(double low, double high, int maxTicks) {
     double widest = Math.max(high, 1 / low);
     if (widest < 1.6) {
-      return linear(low, high, most);
+      return linear(low, high, maxTicks);
     }
     int every = 1;
     List<Double> ticks = powersOfTwo(widest, every);
-    while (ticks.size() > most) {
+    while (ticks.size() > maxTicks) {
       ticks = powersOfTwo(widest, ++every);
     }
     return ticks.stream().filter(t -> t >= low * (1 - SLACK) && t <= high * (1 + SLACK)).toList();

@@ -241,7 +241,7 @@ public record TimeChart(
   @Override
   public String description() {
     Stream<String> happened =
-        EventMarks.inTime(events).stream()
+        EventMarks.chronological(events).stream()
             .map(
                 e -> "At " + Unit.SECONDS.text(e.atSec()) + " " + e.kind() + ": " + e.text() + ".");
     return Stream.concat(panels.stream().map(Panel::sentence), happened)
@@ -274,7 +274,7 @@ public record TimeChart(
     axes.labels(xs, TimeTicks.labels(xs.ticks()));
     axes.title(timeTitle());
     marks.draw(svg, marksAt, bottom);
-    TimeTips.draw(svg, this, all, xs, COLUMNS);
+    TimeTooltips.draw(svg, this, all, xs, COLUMNS);
     legend.draw(svg, bottom + BELOW);
     return svg.finish();
   }

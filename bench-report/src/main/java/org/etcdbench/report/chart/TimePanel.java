@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
  * @param named whether to label the lines at their ends
  */
 record TimePanel(TimeChart.Panel panel, Frame frame, Scale xs, List<String> names, boolean named) {
-  private static final int MOST_TICKS = 6;
+  private static final int MAX_TICKS = 6;
 
   /** Lines with fewer points get markers, so that isolated points are visible. */
   private static final int FEW_POINTS = 25;
 
   static Scale scale(TimeChart.Panel panel, double bottom, double top) {
     return panel.logarithmic()
-        ? Scale.log(panel.values(), bottom, top, MOST_TICKS)
-        : Scale.fromZero(panel.values(), bottom, top, MOST_TICKS);
+        ? Scale.log(panel.values(), bottom, top, MAX_TICKS)
+        : Scale.fromZero(panel.values(), bottom, top, MAX_TICKS);
   }
 
   void draw(Svg svg, double titleY) {

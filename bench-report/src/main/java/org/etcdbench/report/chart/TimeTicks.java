@@ -14,16 +14,16 @@ final class TimeTicks {
 
   private TimeTicks() {}
 
-  static List<Double> between(double low, double high, int most) {
-    double step = Ticks.step(low, high, most);
+  static List<Double> between(double low, double high, int maxTicks) {
+    double step = Ticks.step(low, high, maxTicks);
     if (step > 10) {
       for (double round : STEPS) {
-        if ((high - low) / round <= most) {
+        if ((high - low) / round <= maxTicks) {
           return multiples(low, high, round);
         }
       }
     }
-    return Ticks.linear(low, high, most);
+    return Ticks.linear(low, high, maxTicks);
   }
 
   private static List<Double> multiples(double low, double high, double step) {

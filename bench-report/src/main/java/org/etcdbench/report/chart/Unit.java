@@ -24,7 +24,7 @@ public enum Unit {
 
   private static final MathContext TICK = new MathContext(8);
   private static final double SLACK = 1e-9;
-  private static final int MOST_DECIMALS = 300;
+  private static final int MAX_DECIMALS = 300;
 
   /** A unit prefix, used for values from {@code from} and for ticks from {@code tickFrom}. */
   private record Step(double from, double tickFrom, double divisor, String suffix) {
@@ -118,7 +118,7 @@ public enum Unit {
       return 2;
     }
     int exponent = (int) Math.floor(Math.log10(Math.abs(value)));
-    return Math.min(Math.max(0, 2 - exponent), MOST_DECIMALS);
+    return Math.min(Math.max(0, 2 - exponent), MAX_DECIMALS);
   }
 
   private static String plain(BigDecimal value) {

@@ -32,7 +32,7 @@ record BenchmarkCall(String subcommand, List<String> arguments, Map<String, Stri
   private static final Pattern NEXT_COMMAND = Pattern.compile("[|>&;#].*|[12]>.*");
 
   /** Flags that identify the tool even if its binary was renamed. */
-  private static final Set<String> ITS_OWN =
+  private static final Set<String> IDENTIFYING_FLAGS =
       Set.of(
           "conns", "clients", "total", "val-size", "key-size", "key-space-size", "target-leader");
 
@@ -72,7 +72,8 @@ record BenchmarkCall(String subcommand, List<String> arguments, Map<String, Stri
       Optional<BenchmarkCall> call = of(words.subList(i + 1, words.size()));
       boolean named = TOOL.matcher(words.get(i)).matches();
       boolean alike =
-          call.isPresent() && call.get().flags().keySet().stream().anyMatch(ITS_OWN::contains);
+          call.isPresent()
+              && call.get().flags().keySet().stream().anyMatch(IDENTIFYING_FLAGS::contains);
       // an unknown first flag belongs to a wrapper, as in docker run --rm
       String next = words.get(i + 1);
       boolean wrapper =

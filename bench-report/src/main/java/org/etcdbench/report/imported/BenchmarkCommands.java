@@ -45,7 +45,7 @@ final class BenchmarkCommands {
     List<Command> fitting =
         pending.stream().filter(one -> output.contradiction(one.call()).isEmpty()).toList();
     if (fitting.isEmpty()) {
-      output.tellWithoutCommand();
+      output.applyWithoutCommand();
       Command nearest = pending.peekFirst();
       if (nearest != null) {
         first.mismatch(
@@ -56,20 +56,20 @@ final class BenchmarkCommands {
             notes);
       }
     } else {
-      tell(output, fitting.get(0));
+      apply(output, fitting.get(0));
     }
     ambiguous = fitting.stream().map(Command::call).distinct().count() > 1;
     pending.clear();
   }
 
-  private void tell(BenchmarkOutput output, Command command) throws ImportException {
+  private void apply(BenchmarkOutput output, Command command) throws ImportException {
     String place = file + ", line " + command.line();
     Optional<String> refusal = BenchmarkFlags.refusal(command.call());
     if (refusal.isPresent()) {
       throw new ImportException(place, refusal.get());
     }
     try {
-      output.tell(command.call());
+      output.apply(command.call());
     } catch (IllegalArgumentException e) {
       throw new ImportException(place, String.valueOf(e.getMessage()));
     }

@@ -61,8 +61,8 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
   }
 
   private Optional<String> contradictingFigures(BenchmarkCall call) {
-    long least = parts.stream().mapToLong(part -> part.summary().leastRequests()).sum();
-    long most = parts.stream().mapToLong(part -> part.summary().mostRequests()).sum();
+    long least = parts.stream().mapToLong(part -> part.summary().minRequests()).sum();
+    long most = parts.stream().mapToLong(part -> part.summary().maxRequests()).sum();
     boolean whole = !parts.get(0).mixed() || parts.size() == 2;
     OptionalInt total = call.number("total", DEFAULT_TOTAL);
     if (total.isPresent() && (total.getAsInt() < least || (whole && total.getAsInt() > most))) {
@@ -89,15 +89,15 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
   }
 
   /** Applies a command's settings to the rows. */
-  void tell(BenchmarkCall call) {
+  void apply(BenchmarkCall call) {
     for (Part part : parts) {
-      BenchmarkSettings.tell(call, part.name().equals("Read"), part.row().scenario());
-      tellConsistency(part);
+      BenchmarkSettings.apply(call, part.name().equals("Read"), part.row().scenario());
+      applyConsistency(part);
     }
   }
 
   /** Applies the settings that can be inferred from the output alone. */
-  void tellWithoutCommand() {
+  void applyWithoutCommand() {
     for (Part part : parts) {
       ScenarioDraft scenario = part.row().scenario();
       if (part.mixed()) {
@@ -115,11 +115,11 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
       } else if (consistency != null) {
         scenario.presumeRange();
       }
-      tellConsistency(part);
+      applyConsistency(part);
     }
   }
 
-  private void tellConsistency(Part part) {
+  private void applyConsistency(Part part) {
     if (consistency != null) {
       part.row().scenario().fill(ScenarioKey.CONSISTENCY, consistency);
     }

@@ -24,7 +24,7 @@ final class BenchmarkSettings {
   }
 
   /** Sets the keys for one summary; {@code reads} selects the read half of {@code txn-mixed}. */
-  static void tell(BenchmarkCall call, boolean reads, ScenarioDraft scenario) {
+  static void apply(BenchmarkCall call, boolean reads, ScenarioDraft scenario) {
     BenchmarkSettings settings = new BenchmarkSettings(call, scenario);
     settings.number(ScenarioKey.CONNS, "conns", 1);
     if (call.isSet("target-leader")) {

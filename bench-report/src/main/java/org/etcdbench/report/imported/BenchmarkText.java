@@ -36,7 +36,7 @@ final class BenchmarkText {
       Pattern.compile("\\s*(?:Total (?<mixed>Read|Write) Ops: \\d+|(?<other>.*) summary:)\\s*");
 
   /** Matches the start of a summary line, to detect lines that were truncated or edited. */
-  private static final Pattern ALIKE =
+  private static final Pattern SUMMARY_LINE =
       Pattern.compile(
           "\\s*(Total|Slowest|Fastest|Average|Stddev|Requests/sec):.*|\\s*[\\d.]+% in.*"
               + "|\\s*(Response time|Latency distr).*");
@@ -117,7 +117,8 @@ final class BenchmarkText {
       }
       require(number).failures();
     } else if (!takeFigure(line, number)) {
-      if (!HEADING.matcher(line).matches() && (ALIKE.matcher(line).matches() || torn(line))) {
+      if (!HEADING.matcher(line).matches()
+          && (SUMMARY_LINE.matcher(line).matches() || isTruncatedHeading(line))) {
         throw new ImportException(
             place(number),
             "the line is truncated or is not in the format of etcd's benchmark tool: '"
@@ -129,7 +130,7 @@ final class BenchmarkText {
   }
 
   /** Whether the output ends within a heading. */
-  private boolean torn(String line) {
+  private boolean isTruncatedHeading(String line) {
     return open != null && !line.isBlank() && HISTOGRAM.startsWith(line.strip());
   }
 
@@ -235,7 +236,7 @@ final class BenchmarkText {
     }
     RowDraft row = new RowDraft(place(openedAt));
     try {
-      summary.tell(row.figures());
+      summary.apply(row.figures());
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new ImportException(place(openedAt), String.valueOf(e.getMessage()));
     }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Removes formatting from table cells and headings. */
 final class CellText {
   /** HTML tags and spaces, strikethrough text, footnote references and error margins. */
-  private static final Pattern NOTHING =
+  private static final Pattern IGNORED =
       Pattern.compile(
           "</?(?:b|i|em|strong|code|span|font|small|u)(?:"
               + " [^>]*)?>|<br\\s*/?>|&nbsp;|~~.+?~~|\\[\\^[^\\]]+\\]"
@@ -21,9 +21,9 @@ final class CellText {
       Pattern.compile(
           "(?<=\\S)\\s?[(\\[]\\s?(?:[+\\-\u2013\u2191\u2193\u25b2\u25bc]\\s?[\\d.,]{1,20}\\s?[%x\u00d7]?|[\\d.,]{1,20}\\s?[%x\u00d7])\\s?[)\\]]$");
 
-  private static final Pattern RAISED = Pattern.compile("<sup>\\s*([^<]*?)\\s*</sup>");
+  private static final Pattern SUPERSCRIPT = Pattern.compile("<sup>\\s*([^<]*?)\\s*</sup>");
   private static final Pattern LINK = Pattern.compile("!?\\[([^\\]]*)\\]\\([^)]*\\)");
-  private static final Pattern STRESSED = Pattern.compile("(\\*\\*|`|\\*)(?=\\S)(.+?)(?<=\\S)\\1");
+  private static final Pattern EMPHASIS = Pattern.compile("(\\*\\*|`|\\*)(?=\\S)(.+?)(?<=\\S)\\1");
   private static final Pattern LOOSE_STAR = Pattern.compile("^\\*(?!\\*)|(?<!\\*)\\*$");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
 
@@ -57,11 +57,11 @@ final class CellText {
   }
 
   private static String plain(String cell) {
-    String raised = RAISED.matcher(NOTHING.matcher(cell).replaceAll(" ")).replaceAll("^$1");
+    String raised = SUPERSCRIPT.matcher(IGNORED.matcher(cell).replaceAll(" ")).replaceAll("^$1");
     String linked = LINK.matcher(raised).replaceAll("$1").strip();
     String unquoted =
         QUOTED.matcher(linked).matches() ? linked.substring(1, linked.length() - 1) : linked;
-    String plain = LOOSE_STAR.matcher(STRESSED.matcher(unquoted).replaceAll("$2")).replaceAll("");
+    String plain = LOOSE_STAR.matcher(EMPHASIS.matcher(unquoted).replaceAll("$2")).replaceAll("");
     String powers = POWER_OF_TEN.matcher(plain).replaceAll("10**$1");
     Matcher other =
         OTHER_DIGITS.matcher(powers.replaceAll("10\\*\\*\\S+", "").replaceAll("10\\^-?\\d+", ""));

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.ByteSizes;
-import org.etcdbench.report.imported.NumberSigns.Kind;
+import org.etcdbench.report.imported.NumberSeparators.Kind;
 
 /**
  * Parses the numbers in one table, and throws {@link IllegalArgumentException} for invalid ones.
@@ -54,10 +54,10 @@ final class Cells {
 
   private static final Pattern BYTES = Pattern.compile("(?i)bytes?|字节|b");
 
-  private final NumberSigns signs;
+  private final NumberSeparators separators;
 
-  Cells(NumberSigns signs) {
-    this.signs = signs;
+  Cells(NumberSeparators separators) {
+    this.separators = separators;
   }
 
   /** Returns the length of a named time unit in nanoseconds. */
@@ -86,7 +86,7 @@ final class Cells {
       throw new IllegalArgumentException(
           "must be a latency in ns, us, ms or s, like '31.9 ms', got: '" + text + "'");
     }
-    return new Latency(signs.read(numeral, Kind.LATENCY), unit);
+    return new Latency(separators.read(numeral, Kind.LATENCY), unit);
   }
 
   /** Parses requests per second, scaled by the heading's power of ten, {@code zeros}. */
@@ -100,7 +100,7 @@ final class Cells {
           "must be a number of requests per second, like 2114, got: '" + text + "'");
     }
     int more = known ? 0 : ZEROS.getOrDefault(scale.group("scale"), 0);
-    return Quantity.of(signs.read(numeral, Kind.RATE).scaleByPowerOfTen(zeros + more), 1);
+    return Quantity.of(separators.read(numeral, Kind.RATE).scaleByPowerOfTen(zeros + more), 1);
   }
 
   /** Parses an integer count. */
@@ -113,7 +113,7 @@ final class Cells {
       throw new IllegalArgumentException("must be a whole number, got: '" + text + "'");
     }
     int zeros = known ? 0 : ZEROS.getOrDefault(scale.group("scale"), 0);
-    BigDecimal number = signs.read(numeral, kind).scaleByPowerOfTen(zeros);
+    BigDecimal number = separators.read(numeral, kind).scaleByPowerOfTen(zeros);
     if (number.stripTrailingZeros().scale() > 0) {
       throw new IllegalArgumentException("must be a whole number, got: '" + text + "'");
     }
@@ -124,7 +124,7 @@ final class Cells {
   String bytes(String text) {
     Numeral numeral = numeral(text);
     if (numeral.unit().isEmpty() || BYTES.matcher(numeral.unit()).matches()) {
-      BigDecimal number = signs.read(numeral, Kind.COUNT);
+      BigDecimal number = separators.read(numeral, Kind.COUNT);
       if (number.stripTrailingZeros().scale() <= 0) {
         return Long.toString(number.longValueExact());
       }
@@ -135,11 +135,11 @@ final class Cells {
   /** Normalizes a number to plain decimal notation. */
   String decimal(String text) {
     Numeral numeral = numeral(text);
-    return signs.read(numeral, Kind.RATE).stripTrailingZeros().toPlainString();
+    return separators.read(numeral, Kind.RATE).stripTrailingZeros().toPlainString();
   }
 
   /** Uses a cell as evidence of the table's decimal separator. */
   void learn(String text, Kind kind) {
-    Numeral.of(text).ifPresent(numeral -> signs.learn(numeral, kind));
+    Numeral.of(text).ifPresent(numeral -> separators.learn(numeral, kind));
   }
 }

@@ -86,7 +86,7 @@ final class CheckPerfText {
       rows.add(open);
     } else if (open != null && slowest.find()) {
       open.figures()
-          .latency(LatencyKind.GREATEST, Quantity.of(new BigDecimal(slowest.group(1)), NS_PER_S));
+          .latency(LatencyKind.MAX, Quantity.of(new BigDecimal(slowest.group(1)), NS_PER_S));
       open = null;
     } else if (failed.find()) {
       errors += Long.parseLong(failed.group(1));
@@ -120,14 +120,15 @@ final class CheckPerfText {
       notes.warn(
           place + ": without the command line, the rate and the clients of the check are unknown");
     } else {
-      tell(command, perSec, passed, row);
+      apply(command, perSec, passed, row);
     }
     command = null;
     errors = 0;
     return row;
   }
 
-  private void tell(String typed, int perSec, boolean passed, RowDraft row) throws ImportException {
+  private void apply(String typed, int perSec, boolean passed, RowDraft row)
+      throws ImportException {
     String name =
         LOAD.matcher(typed).results().map(found -> found.group(1)).findFirst().orElse("s");
     Load load =

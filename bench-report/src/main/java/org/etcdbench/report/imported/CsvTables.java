@@ -17,7 +17,7 @@ import org.etcdbench.report.text.SpreadsheetText;
 /** Parses delimited tables, which may be surrounded by titles, comments and notes. */
 final class CsvTables {
   /** The number of lines searched for a header row when detecting the delimiter. */
-  private static final int LINES_TO_TELL = 50;
+  private static final int DETECTION_LINES = 50;
 
   /** Represents a delimiter of two or more spaces, as in terminal output. */
   private static final char BLANKS = ' ';
@@ -53,7 +53,7 @@ final class CsvTables {
   private static Optional<Character> separator(String file, List<String> lines) {
     Matcher said = SEPARATOR_LINE.matcher(lines.get(0));
     List<Character> possible = said.matches() ? List.of(said.group(1).charAt(0)) : SEPARATORS;
-    List<String> first = lines.subList(0, Math.min(LINES_TO_TELL, lines.size()));
+    List<String> first = lines.subList(0, Math.min(DETECTION_LINES, lines.size()));
     return possible.stream().filter(separator -> hasHeadings(file, first, separator)).findFirst();
   }
 
@@ -105,7 +105,7 @@ final class CsvTables {
     for (char separator : SEPARATORS) {
       List<TextTable.Row> rows = List.of();
       try {
-        rows = rows(file, lines.subList(0, Math.min(LINES_TO_TELL, lines.size())), separator);
+        rows = rows(file, lines.subList(0, Math.min(DETECTION_LINES, lines.size())), separator);
       } catch (ImportException e) {
         // wrong delimiter; try the next
       }

@@ -125,10 +125,10 @@ final class DbtesterText {
       case "CLIENT-ERROR-COUNT" -> figures.errors(figure.get().longValueExact());
       case THROUGHPUT -> figures.okPerSec(Quantity.of(figure.get(), 1));
       case "FASTEST-LATENCY" ->
-          figures.latency(LatencyKind.LEAST, Quantity.of(figure.get(), NS_PER_MS));
+          figures.latency(LatencyKind.MIN, Quantity.of(figure.get(), NS_PER_MS));
       case "AVG-LATENCY" -> figures.latency(LatencyKind.MEAN, Quantity.of(figure.get(), NS_PER_MS));
       case "SLOWEST-LATENCY" ->
-          figures.latency(LatencyKind.GREATEST, Quantity.of(figure.get(), NS_PER_MS));
+          figures.latency(LatencyKind.MAX, Quantity.of(figure.get(), NS_PER_MS));
       default -> {
         if (percentile.matches()) {
           LatencyKind.ofDigits(percentile.group(1).replace(".", ""))

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FigureHeading {
   private enum Word {
-    MEMBERS(Words.NUMBER_OF_MEMBERS),
+    MEMBERS(Synonyms.NUMBER_OF_MEMBERS),
     BYTES_PER_SECOND(
         "(?:[kmgt]i?)?(?:b|bytes?|bits?)\\s*(?:/|per|p)\\s*s(?:ec(?:ond)?)?|[kmg]bps|字节/秒"),
     PER_SECOND(
@@ -31,8 +31,8 @@ final class FigureHeading {
         "t?p\\s?(?<digits>\\d{2}\\.\\d+|\\d{2,5})|(?<pct>\\d{2,3}(?:\\.\\d+)?)\\s?(?:%ile|%|th|st|nd|rd|percentile|pctl?|百?分位[数值]?)"),
     MEDIAN("median|中位数?|中值"),
     MEAN("averages?|avg\\.?|mean|平均值?|均值"),
-    LEAST("min(?:imum)?\\.?|least|fastest|lowest|最小值?|最低|最快"),
-    GREATEST("max(?:imum)?\\.?|slowest|greatest|highest|worst|最大值?|最高|最慢"),
+    MIN("min(?:imum)?\\.?|least|fastest|lowest|最小值?|最低|最快"),
+    MAX("max(?:imum)?\\.?|slowest|greatest|highest|worst|最大值?|最高|最慢"),
     LATENCY("latency|latencies|lat\\.?|response times?|round[- ]trip times?|rtt|延迟|时延|延时|响应时间"),
     TIME("times?|duration|耗时|用时|时间"),
     WRITE("writes?|writing|puts?|写入?"),
@@ -60,7 +60,7 @@ final class FigureHeading {
 
   private static final Pattern BETWEEN = Pattern.compile("[\\s_,;:()\\[\\]{}<>/|=-]+");
   private static final Set<Word> STATISTICS =
-      EnumSet.of(Word.PERCENTILE, Word.MEDIAN, Word.MEAN, Word.LEAST, Word.GREATEST);
+      EnumSet.of(Word.PERCENTILE, Word.MEDIAN, Word.MEAN, Word.MIN, Word.MAX);
   private static final int KILO = 3;
 
   private final Set<Word> words = EnumSet.noneOf(Word.class);
@@ -140,8 +140,8 @@ final class FigureHeading {
       }
       case MEDIAN -> kinds.add(LatencyKind.MEDIAN);
       case MEAN -> kinds.add(LatencyKind.MEAN);
-      case LEAST -> kinds.add(LatencyKind.LEAST);
-      case GREATEST -> kinds.add(LatencyKind.GREATEST);
+      case MIN -> kinds.add(LatencyKind.MIN);
+      case MAX -> kinds.add(LatencyKind.MAX);
       default -> {}
     }
     words.add(word);

@@ -40,10 +40,10 @@ final class FiguresDraft {
   }
 
   void latency(LatencyKind kind, Quantity ns) {
-    switch (kind.what()) {
+    switch (kind.statistic()) {
       case MEAN -> meanNs = ns;
-      case LEAST -> minNs = ns.value();
-      case GREATEST -> maxNs = ns.value();
+      case MIN -> minNs = ns.value();
+      case MAX -> maxNs = ns.value();
       case QUANTILE -> quantilesNs.put(kind.permille(), ns.value());
     }
   }

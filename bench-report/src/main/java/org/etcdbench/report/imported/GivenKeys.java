@@ -57,7 +57,7 @@ public record GivenKeys(Map<ScenarioKey, String> keys, String etcdVersion) {
   private static void take(ScenarioKey key, String value, Map<ScenarioKey, String> keys) {
     ScenarioDraft draft = new ScenarioDraft();
     try {
-      new RowCells(new Cells(new NumberSigns(',')), new Notes()).take(value, key, draft);
+      new RowCells(new Cells(new NumberSeparators(',')), new Notes()).take(value, key, draft);
     } catch (IllegalArgumentException e) {
       // fall back to the key's own syntax, whose error message names the key
       draft.put(key, ScenarioDraft.checked(key, value));

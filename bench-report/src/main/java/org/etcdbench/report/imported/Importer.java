@@ -24,7 +24,7 @@ public final class Importer {
           "(?<!\\d)\\d{1,12}+ / \\d{1,12}+ (?:\\[[-_>]{0,1000}+\\] )?[\\d.]{1,7}+% (?:\\?|\\d{1,12}+) p/s {0,1000}+");
 
   /** Twice the maximum number of tests in a profile. */
-  private static final int MOST_LINES = 20_000;
+  private static final int MAX_LINES = 20_000;
 
   /** Bounds parsing time, since some patterns are quadratic in the line length. */
   private static final int MAX_LINE_CHARS = 4000;
@@ -55,19 +55,19 @@ public final class Importer {
       throw new ImportException(name, "the file is empty");
     }
     List<String> all = List.of(text.split("\n", -1));
-    if (all.size() > MOST_LINES && !BenchmarkText.mayBeIn(text)) {
+    if (all.size() > MAX_LINES && !BenchmarkText.mayBeIn(text)) {
       throw new ImportException(
           name,
           "has "
               + all.size()
               + " lines, but the limit for tables is "
-              + MOST_LINES
+              + MAX_LINES
               + "; each row must describe one test, not one request");
     }
     Notes notes = new Notes();
     boolean json = text.stripLeading().startsWith("{");
     List<String> lines = LogPrefix.removed(withoutLongLines(name, all, json ? new Notes() : notes));
-    ImportFormat format = forced == null ? Recognition.of(name, text, lines) : forced;
+    ImportFormat format = forced == null ? FormatDetector.of(name, text, lines) : forced;
     List<ScenarioResult> rows = new ArrayList<>();
     for (RowDraft draft : drafts(format, name, text, lines, notes)) {
       rows.add(draft.row(given, notes));
@@ -154,9 +154,9 @@ public final class Importer {
     Titles titles = new Titles();
     boolean any = false;
     for (TextTable given : tables) {
-      TextTable table = TurnedTable.of(given).orElse(given);
+      TextTable table = TransposedTable.of(given).orElse(given);
       TableReader reader = new TableReader(name, table, notes);
-      Optional<Titles.Said> title = titles.of(table);
+      Optional<Titles.StatedSize> title = titles.of(table);
       if (reader.hasFigures()) {
         any = true;
         rows.addAll(reader.rows(title));
@@ -167,7 +167,7 @@ public final class Importer {
     if (!any && !tables.isEmpty()) {
       throw new ImportException(name + ", line " + tables.get(0).headingLine(), NO_FIGURES);
     }
-    LatencyUnits.settle(rows, given, notes);
+    LatencyUnits.infer(rows, given, notes);
     return rows;
   }
 }

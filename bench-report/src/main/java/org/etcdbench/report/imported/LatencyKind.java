@@ -7,25 +7,25 @@ import java.util.Optional;
  *
  * @param permille 1..999 for a quantile, otherwise 0
  */
-record LatencyKind(What what, int permille) {
+record LatencyKind(Statistic statistic, int permille) {
   private static final int PERMILLE_DIGITS = 3;
 
-  static final LatencyKind MEAN = new LatencyKind(What.MEAN, 0);
-  static final LatencyKind LEAST = new LatencyKind(What.LEAST, 0);
-  static final LatencyKind GREATEST = new LatencyKind(What.GREATEST, 0);
+  static final LatencyKind MEAN = new LatencyKind(Statistic.MEAN, 0);
+  static final LatencyKind MIN = new LatencyKind(Statistic.MIN, 0);
+  static final LatencyKind MAX = new LatencyKind(Statistic.MAX, 0);
   static final LatencyKind MEDIAN = quantile(500);
 
-  enum What {
+  enum Statistic {
     MEAN,
-    LEAST,
-    GREATEST,
+    MIN,
+    MAX,
     QUANTILE
   }
 
   /** Parses a percentile's digits: {@code 999} is p99.9, and {@code 100} is the maximum. */
   static Optional<LatencyKind> ofDigits(String digits) {
     if (digits.equals("100")) {
-      return Optional.of(GREATEST);
+      return Optional.of(MAX);
     }
     return digits.length() > PERMILLE_DIGITS
         ? Optional.empty()
@@ -33,6 +33,6 @@ record LatencyKind(What what, int permille) {
   }
 
   static LatencyKind quantile(int permille) {
-    return new LatencyKind(What.QUANTILE, permille);
+    return new LatencyKind(Statistic.QUANTILE, permille);
   }
 }

@@ -30,7 +30,7 @@ final class LatencyUnits {
    *
    * @throws ImportException if the rows imply no unit or different units
    */
-  static void settle(List<RowDraft> rows, GivenKeys given, Notes notes) throws ImportException {
+  static void infer(List<RowDraft> rows, GivenKeys given, Notes notes) throws ImportException {
     List<RowDraft> open = rows.stream().filter(row -> row.figures().lacksUnit()).toList();
     if (open.isEmpty()) {
       return;

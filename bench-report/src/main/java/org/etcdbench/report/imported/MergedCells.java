@@ -31,7 +31,7 @@ final class MergedCells {
 
   /** Returns the filled rows, and warns about the affected columns. */
   List<TextTable.Row> filled() {
-    if (!OF_EVERY_ROW.contains(firstThatIsRead())) {
+    if (!OF_EVERY_ROW.contains(firstRecognized())) {
       return table.rows();
     }
     Set<String> merged = new LinkedHashSet<>();
@@ -40,7 +40,9 @@ final class MergedCells {
     int first = 0;
     for (TextTable.Row row : table.rows()) {
       List<String> cells = new ArrayList<>(row.cells());
-      for (int i = 0; i < Math.min(above.size(), cells.size()) && goesOn(i, cells.get(i)); i++) {
+      for (int i = 0;
+          i < Math.min(above.size(), cells.size()) && extendsMerge(i, cells.get(i));
+          i++) {
         if (cells.get(i).isBlank() && !above.get(i).isBlank()) {
           cells.set(i, above.get(i));
           merged.add("'" + table.headings().get(i) + "'");
@@ -62,7 +64,7 @@ final class MergedCells {
     return rows;
   }
 
-  private Column firstThatIsRead() {
+  private Column firstRecognized() {
     return columns.stream()
         .filter(column -> column != Column.Plain.UNREAD)
         .findFirst()
@@ -70,7 +72,7 @@ final class MergedCells {
   }
 
   /** Whether the row's leading merged cells can extend through this cell. */
-  private boolean goesOn(int column, String cell) {
+  private boolean extendsMerge(int column, String cell) {
     return column < columns.size()
         && !(columns.get(column) instanceof Column.Figure)
         && (cell.isBlank() || columns.get(column) == Column.Plain.UNREAD);

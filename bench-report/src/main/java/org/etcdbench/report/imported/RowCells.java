@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.imported.NumberSigns.Kind;
+import org.etcdbench.report.imported.NumberSeparators.Kind;
 
 /** Parses the cells of one table according to their columns. Not thread-safe. */
 final class RowCells {
@@ -96,9 +96,9 @@ final class RowCells {
    */
   void take(String text, ScenarioKey key, ScenarioDraft scenario) {
     switch (key) {
-      case OPERATION -> Words.operation(text, scenario);
-      case TARGET -> Words.target(text, scenario);
-      case CONSISTENCY -> Words.consistency(text, scenario);
+      case OPERATION -> Synonyms.operation(text, scenario);
+      case TARGET -> Synonyms.target(text, scenario);
+      case CONSISTENCY -> Synonyms.consistency(text, scenario);
       case KEY_SIZE, VALUE_SIZE, DB_VALUE_SIZE -> scenario.put(key, cells.bytes(text));
       case RATE -> scenario.put(key, cells.decimal(text));
       case ARRIVAL, DRIVER, KEY_SET, MIX, WATCHER, DB_SIZE, VARIANT -> scenario.put(key, text);

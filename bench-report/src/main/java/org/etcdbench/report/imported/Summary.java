@@ -115,12 +115,12 @@ final class Summary {
   }
 
   /** A lower bound on the request count; exact with a histogram. */
-  long leastRequests() {
+  long minRequests() {
     return histogram ? counted + errors : errors + (long) Math.floor(estimatedRequests(-1));
   }
 
   /** An upper bound on the request count; exact with a histogram. */
-  long mostRequests() {
+  long maxRequests() {
     return histogram ? counted + errors : errors + (long) Math.ceil(estimatedRequests(1));
   }
 
@@ -137,12 +137,12 @@ final class Summary {
     return Math.max(0, Math.min(Integer.MAX_VALUE, requests));
   }
 
-  void tell(FiguresDraft figures) {
+  void apply(FiguresDraft figures) {
     if (perSec != null) {
       figures.okPerSec(Quantity.of(perSec, 1));
       figures.latency(LatencyKind.MEAN, ns("Average"));
-      figures.latency(LatencyKind.LEAST, ns("Fastest"));
-      figures.latency(LatencyKind.GREATEST, ns("Slowest"));
+      figures.latency(LatencyKind.MIN, ns("Fastest"));
+      figures.latency(LatencyKind.MAX, ns("Slowest"));
       percentiles.forEach(
           (percent, value) ->
               figures.latency(

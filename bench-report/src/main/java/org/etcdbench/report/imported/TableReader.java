@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts one table to result rows, using its headings. Not thread-safe. */
 final class TableReader {
-  private static final Pattern SIZE = Pattern.compile(Words.NUMBER_OF_MEMBERS);
+  private static final Pattern SIZE = Pattern.compile(Synonyms.NUMBER_OF_MEMBERS);
 
   private final String file;
   private final TextTable table;
@@ -26,7 +26,7 @@ final class TableReader {
     this.table = table;
     this.notes = notes;
     this.columns = columns(table);
-    this.cells = new RowCells(new Cells(new NumberSigns(table.separator())), notes);
+    this.cells = new RowCells(new Cells(new NumberSeparators(table.separator())), notes);
     columns.stream()
         .filter(Column.Figure.class::isInstance)
         .map(column -> ((Column.Figure) column).subject())
@@ -68,7 +68,7 @@ final class TableReader {
    * @param title the cluster size stated above the table, if any
    * @throws ImportException with the file, line and column of the error
    */
-  List<RowDraft> rows(Optional<Titles.Said> title) throws ImportException {
+  List<RowDraft> rows(Optional<Titles.StatedSize> title) throws ImportException {
     checkHeadings();
     List<TextTable.Row> whole = new MergedCells(file, table, columns, notes).filled();
     for (TextTable.Row row : whole) {
@@ -96,7 +96,7 @@ final class TableReader {
     return rows;
   }
 
-  private void takeTitle(Titles.Said said, List<RowDraft> rows) {
+  private void takeTitle(Titles.StatedSize said, List<RowDraft> rows) {
     String members = Integer.toString(said.members());
     long silent =
         rows.stream().filter(row -> row.scenario().get(ScenarioKey.MEMBERS).isEmpty()).count();
@@ -133,7 +133,7 @@ final class TableReader {
       String heading = table.headings().get(i);
       if (columns.get(i) == Column.Plain.UNREAD
           && !labels.contains(i)
-          && (!heading.isBlank() || says(i))) {
+          && (!heading.isBlank() || hasValues(i))) {
         unread.add(heading.isBlank() ? "column " + (i + 1) + " (no header)" : "'" + heading + "'");
       }
     }
@@ -142,7 +142,7 @@ final class TableReader {
     }
   }
 
-  private boolean says(int column) {
+  private boolean hasValues(int column) {
     return table.rows().stream()
         .anyMatch(row -> column < row.cells().size() && !row.cells().get(column).isBlank());
   }
@@ -201,7 +201,7 @@ final class TableReader {
         throw new ImportException(place(row.line(), i), String.valueOf(e.getMessage()));
       }
     }
-    tellSubject(one && !subjects.isEmpty() ? subjects.iterator().next() : subject, draft);
+    applySubject(one && !subjects.isEmpty() ? subjects.iterator().next() : subject, draft);
     return draft;
   }
 
@@ -216,7 +216,7 @@ final class TableReader {
   }
 
   /** Fills in the keys implied by a heading such as "read QPS". */
-  private void tellSubject(Subject subject, RowDraft draft) throws ImportException {
+  private void applySubject(Subject subject, RowDraft draft) throws ImportException {
     if (subject.operation() != null
         && !draft.scenario().fill(ScenarioKey.OPERATION, subject.operation().label())
         && !draft.scenario().hasOperationLike(subject.operation())

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 final class Titles {
   /** Longer lines are prose, which may mention an unrelated cluster size. */
-  private static final int LONGEST = 80;
+  private static final int MAX_TITLE_CHARS = 80;
 
   private static final int NO_HEADING = 7;
   private static final String NUMBERS = "[1-9]|one|three|five|seven|nine|一|三|五|七|九|单";
@@ -21,9 +21,9 @@ final class Titles {
           "(?<![\\w.])(?<before>"
               + NUMBERS
               + ")[\\s-]*(?:个|台)?\\s*(?:etcd[\\s-]*)?"
-              + Words.MEMBER
+              + Synonyms.MEMBER
               + "|(?:"
-              + Words.MEMBER
+              + Synonyms.MEMBER
               + "数?量?|cluster size|集群规模)\\s*[:=]?\\s*(?<behind>"
               + NUMBERS
               + ")(?![\\w.])");
@@ -35,19 +35,19 @@ final class Titles {
           List.of("seven", "七"),
           List.of("nine", "九"));
 
-  private Optional<Said> last = Optional.empty();
+  private Optional<StatedSize> last = Optional.empty();
   private int level = NO_HEADING;
 
   /** A cluster size and the line that states it. */
-  record Said(int members, TextTable.Line line) {}
+  record StatedSize(int members, TextTable.Line line) {}
 
   /** Returns the table's cluster size. A table without a title inherits the previous size. */
-  Optional<Said> of(TextTable table) {
+  Optional<StatedSize> of(TextTable table) {
     for (TextTable.Line line : table.above()) {
-      Optional<Said> said = said(line);
+      Optional<StatedSize> statedSize = statedSize(line);
       int itsLevel = level(line.text());
-      if (said.isPresent() || itsLevel <= level) {
-        last = said;
+      if (statedSize.isPresent() || itsLevel <= level) {
+        last = statedSize;
         level = itsLevel;
       }
     }
@@ -56,22 +56,22 @@ final class Titles {
 
   /** Returns the Markdown heading level. Plain lines rank below all headings. */
   private static int level(String text) {
-    int signs = 0;
-    while (signs < text.length() && text.charAt(signs) == '#') {
-      signs++;
+    int hashes = 0;
+    while (hashes < text.length() && text.charAt(hashes) == '#') {
+      hashes++;
     }
-    return signs == 0 ? NO_HEADING : signs;
+    return hashes == 0 ? NO_HEADING : hashes;
   }
 
-  private static Optional<Said> said(TextTable.Line line) {
+  private static Optional<StatedSize> statedSize(TextTable.Line line) {
     TreeSet<Integer> numbers = new TreeSet<>();
     Matcher matcher = COUNTED.matcher(CellText.heading(line.text()));
     while (matcher.find()) {
       String before = matcher.group("before");
       numbers.add(number(before == null ? matcher.group("behind") : before));
     }
-    return numbers.size() == 1 && line.text().length() <= LONGEST
-        ? Optional.of(new Said(numbers.first(), line))
+    return numbers.size() == 1 && line.text().length() <= MAX_TITLE_CHARS
+        ? Optional.of(new StatedSize(numbers.first(), line))
         : Optional.empty();
   }
 

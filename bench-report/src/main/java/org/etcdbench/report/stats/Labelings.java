@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  */
 final class Labelings {
   /** The limit for exhaustive enumeration; 10 runs per side give 184,756 assignments. */
-  static final int MOST = 200_000;
+  static final int MAX_ENUMERATED = 200_000;
 
   /** Makes 100,000 together with the observed assignment. */
   private static final int DRAWN = 99_999;
@@ -30,7 +30,7 @@ final class Labelings {
 
   /** Passes each assignment as the first {@code chosen} indexes of a reused array. */
   void forEach(Consumer<int[]> consumer) {
-    if (choices() <= MOST) {
+    if (choices() <= MAX_ENUMERATED) {
       each(consumer);
     } else {
       draw(consumer);

@@ -9,7 +9,7 @@ import java.util.OptionalDouble;
 
 /**
  * Tests the metrics of one new result jointly. Metrics whose spread comes from the same results
- * form a group ({@link SharedResults}), and {@link StepDown} adjusts across groups.
+ * form a group ({@link JointRotations}), and {@link StepDown} adjusts across groups.
  */
 public final class Predictions {
   private final List<Prediction> figures;
@@ -42,13 +42,13 @@ public final class Predictions {
   private StepDown.Group group(List<Integer> places, double alpha) {
     Prediction first = figures.get(places.get(0));
     if (places.size() > 1) {
-      SharedResults shared = new SharedResults(places.stream().map(figures::get).toList());
+      JointRotations shared = new JointRotations(places.stream().map(figures::get).toList());
       double limit = shared.errorsAbove(alpha);
       places.forEach(place -> limits[place] = OptionalDouble.of(limit));
       return new StepDown.Group(places, shared.steps());
     }
     limits[places.get(0)] = first.spread().errorsAbove(alpha / 2);
-    return new StepDown.Group(places, List.of(new SharedRuns.Step(0, first.p())));
+    return new StepDown.Group(places, List.of(new JointPermutations.Step(0, first.p())));
   }
 
   /** Returns a metric's p-value, adjusted for multiple comparisons. */

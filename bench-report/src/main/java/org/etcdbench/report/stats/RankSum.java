@@ -6,19 +6,19 @@ import java.util.stream.IntStream;
 /**
  * The null distribution of a group's rank sum. Without ties it is equivalent to that of
  * Mann-Whitney U (1947); with mid-ranks it is the permutation distribution, which needs no tie
- * correction. It is exact for up to {@link #MOST_EXACT} values, at O(n⁴) cost. Larger samples use
+ * correction. It is exact for up to {@link #MAX_EXACT} values, at O(n⁴) cost. Larger samples use
  * the tie-corrected normal approximation, which differs only in the third digit. Ranks are doubled;
  * see {@link MidRanks}.
  */
 final class RankSum {
   /** The limit for both groups together: 50 runs per side. */
-  static final int MOST_EXACT = 100;
+  static final int MAX_EXACT = 100;
 
   private RankSum() {}
 
   /** Returns the distribution of the sum of {@code group} of these ranks. */
   static SumDistribution of(int[] doubledRanks, int group) {
-    return doubledRanks.length <= MOST_EXACT
+    return doubledRanks.length <= MAX_EXACT
         ? exact(doubledRanks, group)
         : normal(doubledRanks, group);
   }

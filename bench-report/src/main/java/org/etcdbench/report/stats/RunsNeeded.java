@@ -14,7 +14,7 @@ public final class RunsNeeded {
    * With fewer runs, a rank test reaches 5% only if the groups do not overlap, so the formula would
    * be too optimistic.
    */
-  private static final int LEAST = 5;
+  private static final int MIN_RUNS = 5;
 
   private static final NormalDistribution NORMAL = new NormalDistribution(null, 0, 1);
 
@@ -37,7 +37,7 @@ public final class RunsNeeded {
             + NORMAL.inverseCumulativeProbability(POWER);
     double root = z * cv / Math.log1p(change);
     int runs = (int) Math.min(Integer.MAX_VALUE, Math.ceil(2 * root * root));
-    return Math.max(Math.max(runs, LEAST), leastFor(alpha));
+    return Math.max(Math.max(runs, MIN_RUNS), leastFor(alpha));
   }
 
   /**

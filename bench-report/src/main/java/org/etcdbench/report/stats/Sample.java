@@ -21,9 +21,9 @@ public final class Sample {
   public static final double CONFIDENCE = 0.95;
 
   /** JMH gives no error for fewer scores. */
-  private static final int LEAST_FOR_JMH_ERROR = 3;
+  private static final int MIN_FOR_JMH_ERROR = 3;
 
-  private static final int LEAST_FOR_INTERVAL = 2;
+  private static final int MIN_FOR_INTERVAL = 2;
 
   private final double[] scores;
 
@@ -72,7 +72,7 @@ public final class Sample {
    * for fewer than three scores.
    */
   public double jmhError() {
-    return scores.length < LEAST_FOR_JMH_ERROR ? Double.NaN : halfWidth(JMH_CONFIDENCE);
+    return scores.length < MIN_FOR_JMH_ERROR ? Double.NaN : halfWidth(JMH_CONFIDENCE);
   }
 
   /**
@@ -80,7 +80,7 @@ public final class Sample {
    * scores. The scores must be independent: runs are, iterations of one run are not.
    */
   public double halfWidth95() {
-    return scores.length < LEAST_FOR_INTERVAL ? Double.NaN : halfWidth(CONFIDENCE);
+    return scores.length < MIN_FOR_INTERVAL ? Double.NaN : halfWidth(CONFIDENCE);
   }
 
   private double halfWidth(double confidence) {

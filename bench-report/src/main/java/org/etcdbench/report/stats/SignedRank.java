@@ -5,19 +5,19 @@ import java.util.stream.IntStream;
 
 /**
  * The null distribution of the Wilcoxon signed-rank statistic (1945): exact for up to {@link
- * #MOST_EXACT} differences, then approximated as normal. Ranks are doubled (see {@link MidRanks}),
+ * #MAX_EXACT} differences, then approximated as normal. Ranks are doubled (see {@link MidRanks}),
  * and zero differences are dropped.
  */
 final class SignedRank {
   /** Above this size, the normal approximation differs only in the third digit. */
-  static final int MOST_EXACT = 100;
+  static final int MAX_EXACT = 100;
 
   private SignedRank() {}
 
   /** Returns the distribution for the doubled ranks of the absolute differences. */
   static SumDistribution of(int[] doubledRanks) {
     int most = IntStream.of(doubledRanks).sum();
-    if (doubledRanks.length > MOST_EXACT) {
+    if (doubledRanks.length > MAX_EXACT) {
       double squares = IntStream.of(doubledRanks).mapToDouble(rank -> (double) rank * rank).sum();
       return new SumDistribution.Normal(most / 2.0, Math.sqrt(squares) / 2);
     }

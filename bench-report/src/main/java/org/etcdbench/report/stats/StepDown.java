@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * Holm's step-down adjustment (1979) across groups of metrics that share their runs, with {@link
- * SharedRuns} testing each group. It equals Holm's method if no metrics share runs, and
+ * JointPermutations} testing each group. It equals Holm's method if no metrics share runs, and
  * Westfall-Young if all do.
  *
  * <p>It strongly controls the family-wise error rate: each step divides alpha among the remaining
@@ -20,7 +20,7 @@ public final class StepDown {
   public static double[] adjusted(List<RunScores> figures) {
     List<Group> groups = new ArrayList<>();
     for (List<Integer> places : sharing(figures).values()) {
-      SharedRuns shared = new SharedRuns(places.stream().map(figures::get).toList());
+      JointPermutations shared = new JointPermutations(places.stream().map(figures::get).toList());
       groups.add(new Group(places, shared.steps()));
     }
     return adjusted(groups, figures.size());
@@ -32,7 +32,7 @@ public final class StepDown {
    * @param places their indexes among all metrics
    * @param steps most extreme first, with indexes relative to the group
    */
-  record Group(List<Integer> places, List<SharedRuns.Step> steps) {}
+  record Group(List<Integer> places, List<JointPermutations.Step> steps) {}
 
   /** Returns the adjusted p-values. Each metric must belong to exactly one group. */
   static double[] adjusted(List<Group> groups, int figures) {
@@ -69,7 +69,7 @@ public final class StepDown {
   /** The figures of a group that are not yet adjusted. */
   private static final class Remaining {
     private final List<Integer> places;
-    private final List<SharedRuns.Step> steps;
+    private final List<JointPermutations.Step> steps;
     private int taken;
 
     Remaining(Group group) {

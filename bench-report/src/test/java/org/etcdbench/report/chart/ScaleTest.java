@@ -24,9 +24,9 @@ class ScaleTest {
     "0, 1e12, 3, 5e11",
     "0, 1e-9, 3, 5e-10"
   })
-  void stepsAreOneTwoOrFive(double low, double high, int most, double step) {
-    assertThat(Ticks.step(low, high, most)).isCloseTo(step, within(step * 1e-9));
-    assertThat(Ticks.linear(low, high, most)).hasSizeBetween(2, most);
+  void stepsAreOneTwoOrFive(double low, double high, int maxTicks, double step) {
+    assertThat(Ticks.step(low, high, maxTicks)).isCloseTo(step, within(step * 1e-9));
+    assertThat(Ticks.linear(low, high, maxTicks)).hasSizeBetween(2, maxTicks);
   }
 
   static Stream<Arguments> logTicks() {
@@ -39,10 +39,10 @@ class ScaleTest {
   @ParameterizedTest
   @MethodSource("logTicks")
   void logarithmicTicksBecomeFewerWhereTheRangeGrows(
-      double low, double high, int most, List<Double> ticks) {
-    assertThat(Ticks.log(low, high, most)).hasSameSizeAs(ticks);
+      double low, double high, int maxTicks, List<Double> ticks) {
+    assertThat(Ticks.log(low, high, maxTicks)).hasSameSizeAs(ticks);
     for (int i = 0; i < ticks.size(); i++) {
-      assertThat(Ticks.log(low, high, most).get(i))
+      assertThat(Ticks.log(low, high, maxTicks).get(i))
           .isCloseTo(ticks.get(i), within(ticks.get(i) * 1e-9));
     }
   }

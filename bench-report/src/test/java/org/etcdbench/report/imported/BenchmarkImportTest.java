@@ -63,7 +63,7 @@ class BenchmarkImportTest {
   }
 
   @Test
-  void leavesUnknownWhatNobodySays() throws Exception {
+  void leavesUnspecifiedKeysUnknown() throws Exception {
     ScenarioResult row = Fixtures.fixture("range-linearizable.txt", "members=3").rows().get(0);
 
     assertThat(row.key(ScenarioKey.CONSISTENCY)).contains("linearizable");
@@ -141,7 +141,7 @@ class BenchmarkImportTest {
   }
 
   @Test
-  void refusesOutputsThatNothingTellsApart() {
+  void rejectsDuplicateOutputs() {
     String text = Fixtures.text("put-1-1.txt");
     int line = text.split("\n", -1).length - 1;
 
@@ -162,7 +162,7 @@ class BenchmarkImportTest {
         "The benchmark put 100 keys - and more",
         "we ran benchmark range over all members",
       })
-  void takesNoSentenceForACall(String line) {
+  void doesNotMistakeProseForACommand(String line) {
     assertThat(BenchmarkCall.on(line)).isEmpty();
   }
 
@@ -174,7 +174,7 @@ class BenchmarkImportTest {
         "benchmark --conns=1 put",
         "benchmark range foo --total=100",
       })
-  void takesACallForOne(String line) {
+  void recognizesACommand(String line) {
     assertThat(BenchmarkCall.on(line)).isPresent();
   }
 
@@ -259,7 +259,7 @@ class BenchmarkImportTest {
   }
 
   @Test
-  void refusesCommandsThatWeHaveNoWordFor() {
+  void rejectsUnsupportedSubcommands() {
     assertThatThrownBy(() -> Fixtures.fixture("stm.txt", "members=1"))
         .hasMessageEndingWith(
             "benchmark stm cannot be imported; the supported subcommands are put, range, txn-put and txn-mixed");

@@ -264,7 +264,7 @@ class TableImportTest {
   }
 
   @Test
-  void asksForAUnitThatNobodyNames() {
+  void asksForAMissingUnit() {
     assertThatThrownBy(() -> Fixtures.read("t.csv", "members,op,latency,qps\n3,put,5,7\n"))
         .hasMessageStartingWith(
             "t.csv, line 2, column 'latency': the latency has no unit; add it to");
@@ -277,7 +277,7 @@ class TableImportTest {
   }
 
   @Test
-  void refusesRowsThatNothingTellsApart() {
+  void rejectsDuplicateRows() {
     String table = "members,op,clients,qps\n3,put,1,5\n7,put,1,5\n3,put,1,6\n";
 
     assertThatThrownBy(() -> Fixtures.read("t.csv", table))

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class TablePropertiesTest {
   private static final int TABLES = 400;
-  private static final int ENOUGH = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final List<Column> COLUMNS =
       List.of(
           new Column("members", false, "Members", "Number of nodes", "Cluster size", "节点数"),
@@ -77,7 +77,7 @@ class TablePropertiesTest {
 
     List<String> results;
     try {
-      results = results(Fixtures.read("t", TextFile.read(file, ENOUGH)), columns);
+      results = results(Fixtures.read("t", TextFile.read(file, MAX_BYTES)), columns);
     } catch (ImportException e) {
       assertThat(e)
           .as(written)

@@ -125,7 +125,7 @@ class ExactTablesTest {
   }
 
   @Test
-  void theApproximationGoesOnWhereTheExactDistributionEnds() {
+  void theApproximationMatchesTheExactDistributionAtTheLimit() {
     double[] base = scores(50, 1);
     double[] other = scores(50, 1.02);
     double[] more = Arrays.copyOf(other, 51);

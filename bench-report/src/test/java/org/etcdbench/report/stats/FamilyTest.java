@@ -23,7 +23,7 @@ class FamilyTest {
   }
 
   @Test
-  void aTestWithoutAnswerIsNoPassedOne() {
+  void rejectsAMissingPValue() {
     assertThatThrownBy(() -> Holm.adjusted(0.1, Double.NaN))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("p must be 0..1, got: NaN");

@@ -21,7 +21,7 @@ class PredictionsTest {
 
   /** The t prediction statistic: (x − mean) ÷ (s √(1 + 1/n)), with n − 1 degrees of freedom. */
   @Test
-  void theNextResultIsHeldAgainstHowResultsDiffer() {
+  void testsTheNextResultAgainstTheSpreadOfEarlierOnes() {
     List<List<Double>> nights = singles(100, 104, 96, 102, 98, 101);
     Prediction prediction = Prediction.of(nights, List.of(115.0), measured(nights));
 
@@ -57,7 +57,7 @@ class PredictionsTest {
   }
 
   @Test
-  void aSpreadThatSomebodyKnowsIsEnoughForTwoResults() {
+  void aGivenSpreadIsEnoughForTwoResults() {
     StartSpread given = new StartSpread.Given(0.06);
     Prediction prediction = Prediction.of(singles(100), List.of(100 * Math.exp(0.12)), given);
 
@@ -95,7 +95,7 @@ class PredictionsTest {
   /** The family-wise false alarm rate must be close to 5%, and not above it. */
   @Test
   @SystemTest
-  void findsAnythingThatIsNoneAsOftenAsItMay() {
+  void keepsTheNominalFalseAlarmRate() {
     int nights = 400;
     long found = IntStream.range(0, nights).filter(night -> findsAny(6)).count();
 

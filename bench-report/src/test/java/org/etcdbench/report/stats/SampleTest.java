@@ -102,7 +102,7 @@ class SampleTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {-0.1, 100.1, Double.NaN})
-  void refusesARankThatIsNone(double rank) {
+  void rejectsAnInvalidRank(double rank) {
     assertThatThrownBy(() -> Sample.of(1).percentile(rank))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("rank must be 0..100, got: " + rank);

@@ -64,7 +64,7 @@ class StepDownTest {
   }
 
   @Test
-  void ofSoManyRunsThatNotAllExchangesCanBeTriedSomeAreDrawn() {
+  void samplesPermutationsWhenThereAreTooMany() {
     RunScores apart = figure("all", scores(15, 1), scores(15, 3));
     RunScores same = figure("all", scores(15, 1), scores(15, 1));
     double[] adjusted = StepDown.adjusted(List.of(apart, same));

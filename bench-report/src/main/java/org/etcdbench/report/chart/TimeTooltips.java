@@ -6,13 +6,13 @@ import java.util.function.DoubleFunction;
 import java.util.stream.DoubleStream;
 
 /** Draws invisible tooltip columns over a {@link TimeChart}. No column spans two sections. */
-final class TimeTips {
+final class TimeTooltips {
   private final Svg svg;
   private final TimeChart chart;
   private final Frame frame;
   private final Scale xs;
 
-  private TimeTips(Svg svg, TimeChart chart, Frame frame, Scale xs) {
+  private TimeTooltips(Svg svg, TimeChart chart, Frame frame, Scale xs) {
     this.svg = svg;
     this.chart = chart;
     this.frame = frame;
@@ -25,7 +25,7 @@ final class TimeTips {
   /** Draws about {@code columns} columns, and at least one per section. */
   static void draw(Svg svg, TimeChart chart, Frame frame, Scale xs, int columns) {
     svg.group().attr("fill-opacity", 0);
-    new TimeTips(svg, chart, frame, xs).draw(columns);
+    new TimeTooltips(svg, chart, frame, xs).draw(columns);
     svg.end();
   }
 

@@ -1,8 +1,8 @@
 package org.etcdbench.jmh.paired;
 
 /** Describes the benchmark's environment and settings in one line. */
-final class Circumstances {
-  private Circumstances() {}
+final class SetupDescription {
+  private SetupDescription() {}
 
   static String of(Options options, String etcdOrigin) {
     return String.join(

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * <p>The statistic is the rank test's p-value. Ties, which are common with few runs, are broken by
  * the standardized difference of mean logarithms, so that large changes rank first.
  */
-final class SharedRuns {
+final class JointPermutations {
   /** The tolerance factor for floating-point equality. */
   private static final double EQUAL = 1 + 1e-9;
 
@@ -34,12 +34,12 @@ final class SharedRuns {
   record Step(int figure, double jointP) {}
 
   /** A metric's rank p-value, with the standardized distance as a tiebreaker. */
-  private record Shown(double p, double distance) {
-    static final Comparator<Shown> MOST_FIRST =
-        Comparator.comparingDouble(Shown::p).thenComparing(shown -> -shown.distance);
-    static final Shown NOTHING = new Shown(1, 0);
+  private record Statistic(double p, double distance) {
+    static final Comparator<Statistic> MOST_EXTREME_FIRST =
+        Comparator.comparingDouble(Statistic::p).thenComparing(statistic -> -statistic.distance);
+    static final Statistic NOTHING = new Statistic(1, 0);
 
-    boolean asMuchAs(Shown other) {
+    boolean atLeastAsExtremeAs(Statistic other) {
       if (p * EQUAL < other.p) {
         return true;
       }
@@ -48,7 +48,7 @@ final class SharedRuns {
   }
 
   /** Requires at least one metric, and the same run counts for all metrics. */
-  SharedRuns(List<RunScores> figures) {
+  JointPermutations(List<RunScores> figures) {
     RunScores first = figures.get(0);
     this.group = first.other().size();
     this.all = group + first.base().size();
@@ -65,46 +65,46 @@ final class SharedRuns {
   /** Returns the step-down sequence, most extreme metric first. */
   List<Step> steps() {
     int[] found = IntStream.range(0, group).toArray();
-    List<Shown> shown =
-        IntStream.range(0, ranks.length).mapToObj(figure -> shown(figure, found)).toList();
+    List<Statistic> statistic =
+        IntStream.range(0, ranks.length).mapToObj(figure -> statistic(figure, found)).toList();
     List<Integer> order =
         IntStream.range(0, ranks.length)
             .boxed()
-            .sorted(Comparator.comparing(shown::get, Shown.MOST_FIRST))
+            .sorted(Comparator.comparing(statistic::get, Statistic.MOST_EXTREME_FIRST))
             .toList();
-    long[] asMuch = new long[order.size() + 1];
-    new Labelings(all, group).forEach(places -> count(places, order, shown, asMuch));
+    long[] exceedances = new long[order.size() + 1];
+    new Labelings(all, group).forEach(places -> count(places, order, statistic, exceedances));
     List<Step> steps = new ArrayList<>();
     for (int place = 0; place < order.size(); place++) {
       int figure = order.get(place);
-      double jointP = (double) asMuch[place] / asMuch[order.size()];
-      steps.add(new Step(figure, Math.max(shown.get(figure).p(), jointP)));
+      double jointP = (double) exceedances[place] / exceedances[order.size()];
+      steps.add(new Step(figure, Math.max(statistic.get(figure).p(), jointP)));
     }
     return steps;
   }
 
   /** Updates each step's counter for one permutation. The last counter is the total. */
-  private void count(int[] places, List<Integer> order, List<Shown> found, long[] asMuch) {
-    Shown most = Shown.NOTHING;
+  private void count(int[] places, List<Integer> order, List<Statistic> found, long[] exceedances) {
+    Statistic most = Statistic.NOTHING;
     for (int place = order.size() - 1; place >= 0; place--) {
       int figure = order.get(place);
-      Shown now = shown(figure, places);
-      most = now.asMuchAs(most) ? now : most;
-      if (most.asMuchAs(found.get(figure))) {
-        asMuch[place]++;
+      Statistic now = statistic(figure, places);
+      most = now.atLeastAsExtremeAs(most) ? now : most;
+      if (most.atLeastAsExtremeAs(found.get(figure))) {
+        exceedances[place]++;
       }
     }
-    asMuch[order.size()]++;
+    exceedances[order.size()]++;
   }
 
   /** Computes the statistic as if the runs at these indexes were the new ones. */
-  private Shown shown(int figure, int[] places) {
+  private Statistic statistic(int figure, int[] places) {
     int rankSum = 0;
     double distance = 0;
     for (int i = 0; i < group; i++) {
       rankSum += ranks[figure][places[i]];
       distance += standardized[figure][places[i]];
     }
-    return new Shown(distributions[figure].twoSided(rankSum), Math.abs(distance));
+    return new Statistic(distributions[figure].twoSided(rankSum), Math.abs(distance));
   }
 }

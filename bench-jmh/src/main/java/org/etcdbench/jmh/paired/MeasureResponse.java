@@ -8,7 +8,7 @@ import java.io.IOException;
  * @param requests the requests completed in the measurement window
  * @param meanNs the mean response time of successful requests
  */
-record Answer(long requests, double okPerSec, double meanNs, long failed) {
+record MeasureResponse(long requests, double okPerSec, double meanNs, long failed) {
   private static final String MARK = "answer";
 
   String toLine() {
@@ -21,12 +21,12 @@ record Answer(long requests, double okPerSec, double meanNs, long failed) {
         Long.toString(failed));
   }
 
-  static Answer parse(String line) throws IOException {
+  static MeasureResponse parse(String line) throws IOException {
     String[] words = line.split(" ", -1);
     if (words.length != 5 || !words[0].equals(MARK)) {
       throw new IOException("the generator's process said: " + line);
     }
-    return new Answer(
+    return new MeasureResponse(
         Long.parseLong(words[1]),
         Double.parseDouble(words[2]),
         Double.parseDouble(words[3]),

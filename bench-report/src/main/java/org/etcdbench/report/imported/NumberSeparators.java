@@ -7,7 +7,7 @@ import org.etcdbench.report.imported.Numeral.Form;
  * Infers a table's decimal and thousands separators from its unambiguous numbers, and rejects
  * numbers that remain ambiguous. Not thread-safe.
  */
-final class NumberSigns {
+final class NumberSeparators {
   /** Semicolon-separated files usually have decimal commas. */
   private final boolean semicolons;
 
@@ -20,7 +20,7 @@ final class NumberSigns {
   private boolean thousandsByComma;
   private boolean threeDecimals;
 
-  NumberSigns(char separator) {
+  NumberSeparators(char separator) {
     semicolons = separator == ';';
     tabs = separator == '\t';
   }
@@ -71,7 +71,7 @@ final class NumberSigns {
         yield false;
       }
       case POINT_OR_THOUSANDS -> pointIsDecimalOfTwo(number, kind);
-      case COMMA_OR_THOUSANDS -> commaPartsThousands(number, kind);
+      case COMMA_OR_THOUSANDS -> commaSeparatesThousands(number, kind);
     };
   }
 
@@ -84,12 +84,12 @@ final class NumberSigns {
       return false;
     }
     if (points || thousandsByPoint || semicolons) {
-      throw twoMeanings("a point", number);
+      throw ambiguous("a point", number);
     }
     return true;
   }
 
-  private boolean commaPartsThousands(Numeral number, Kind kind) {
+  private boolean commaSeparatesThousands(Numeral number, Kind kind) {
     if (points || (thousandsByComma && !commas)) {
       return true;
     }
@@ -97,12 +97,12 @@ final class NumberSigns {
       return false;
     }
     if (commas || semicolons || tabs || kind == Kind.LATENCY) {
-      throw twoMeanings("a comma", number);
+      throw ambiguous("a comma", number);
     }
     return true;
   }
 
-  private static IllegalArgumentException twoMeanings(String sign, Numeral number) {
+  private static IllegalArgumentException ambiguous(String sign, Numeral number) {
     String digits = number.digits();
     return new IllegalArgumentException(
         sign

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Detects a file's format from its content. */
-final class Recognition {
+final class FormatDetector {
   /** The start of JSON, after any comments in a hand-edited file. */
   private static final Pattern JSON = Pattern.compile("\\s*(?://.*\\s+)*+[\\[{]");
 
   private static final Pattern MARKUP = Pattern.compile("\\s*<[?!a-zA-Z]");
 
-  private Recognition() {}
+  private FormatDetector() {}
 
   /**
    * Detects the format.

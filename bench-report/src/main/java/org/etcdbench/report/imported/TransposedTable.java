@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
  * Transposes a table whose headings are in its first column, as in {@code | | 3 members | 7 members
  * |} above {@code | QPS | 2114 | 529 |}.
  */
-final class TurnedTable {
-  private static final Pattern SIZE = Pattern.compile(Words.NUMBER_OF_MEMBERS);
+final class TransposedTable {
+  private static final Pattern SIZE = Pattern.compile(Synonyms.NUMBER_OF_MEMBERS);
 
-  private TurnedTable() {}
+  private TransposedTable() {}
 
   /** Returns the transposed table; empty if the table needs no transposing. */
   static Optional<TextTable> of(TextTable table) {

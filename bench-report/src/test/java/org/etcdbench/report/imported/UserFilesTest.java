@@ -20,16 +20,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests tables and tool output in the forms that users save, paste and type. */
-class BroughtFilesTest {
-  private static final int ENOUGH = 1 << 20;
+class UserFilesTest {
+  private static final int MAX_BYTES = 1 << 20;
 
   private static ImportedFile read(String name, String... settings) throws ImportException {
     try {
       Path file =
           Path.of(
-              Objects.requireNonNull(BroughtFilesTest.class.getResource("brought/" + name), name)
+              Objects.requireNonNull(UserFilesTest.class.getResource("brought/" + name), name)
                   .toURI());
-      return Fixtures.read(name, TextFile.read(file, ENOUGH), settings);
+      return Fixtures.read(name, TextFile.read(file, MAX_BYTES), settings);
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException(e);
     }
@@ -83,7 +83,7 @@ class BroughtFilesTest {
   void readsWhatIsMeant(String file, @Nullable String setting, String row) throws Exception {
     String[] settings = setting == null ? new String[0] : new String[] {setting};
 
-    assertThat(read(file, settings).rows()).extracting(BroughtFilesTest::said).containsExactly(row);
+    assertThat(read(file, settings).rows()).extracting(UserFilesTest::said).containsExactly(row);
   }
 
   @Test
@@ -119,7 +119,7 @@ class BroughtFilesTest {
   @Test
   void readsRowsBehindAnEmptyLine() throws Exception {
     assertThat(read("rows-after-blank-line.md").rows())
-        .extracting(BroughtFilesTest::said)
+        .extracting(UserFilesTest::said)
         .containsExactly("3 put qps=2114.0", "7 put qps=529.0");
   }
 
@@ -146,7 +146,7 @@ class BroughtFilesTest {
   @Test
   void makesARowOfEachOperationThatARowHas() throws Exception {
     assertThat(read("write-and-read-qps.md").rows())
-        .extracting(BroughtFilesTest::said)
+        .extracting(UserFilesTest::said)
         .containsExactly(
             "3 put qps=10000.0", "3 range qps=40000.0", "5 put qps=8000.0", "5 range qps=60000.0");
   }
@@ -154,14 +154,14 @@ class BroughtFilesTest {
   @Test
   void readsTablesOfThroughputAlone() throws Exception {
     assertThat(read("only-throughput.md").rows())
-        .extracting(BroughtFilesTest::said)
+        .extracting(UserFilesTest::said)
         .containsExactly("3 put qps=10000.0", "5 put qps=8000.0");
   }
 
   @Test
   void readsPercentilesByTheirNumber() throws Exception {
     assertThat(read("etcd-3-demo-docs.md", "members=1").rows())
-        .extracting(BroughtFilesTest::said)
+        .extracting(UserFilesTest::said)
         .containsExactly(
             "1 range 256 1 p900=0.6 qps=1930.0", "1 range 256 64 p900=7.3 qps=12480.0");
   }
@@ -190,7 +190,7 @@ class BroughtFilesTest {
           """)
   void readsTablesOfOtherForms(String table, String rows) throws Exception {
     assertThat(Fixtures.read("t", table.replace("/", "\n").replace("req\ns", "req/s")).rows())
-        .extracting(BroughtFilesTest::said)
+        .extracting(UserFilesTest::said)
         .containsExactly(rows.split("; ", -1));
   }
 
@@ -233,7 +233,7 @@ class BroughtFilesTest {
     ImportedFile file = read("latency-without-unit.md");
 
     assertThat(file.rows())
-        .extracting(BroughtFilesTest::said)
+        .extracting(UserFilesTest::said)
         .containsExactly(
             "5 put leader 8 128 1 1 mean=5.2 qps=191.0",
             "5 put all 8 128 50 50 mean=33.1 qps=1507.0",

@@ -16,32 +16,32 @@ import java.util.stream.IntStream;
  * <p>This accounts for correlated metrics and works with few results, whereas a permutation test
  * has no p-value below 1 ÷ results. It assumes log-normal scores.
  */
-final class SharedResults {
+final class JointRotations {
   /** Estimates a p-value of 5% to about 0.2 percentage points. */
   private static final int DRAWS = 20_000;
 
   private static final long SEED = 20260131;
 
   private final int axes;
-  private final double[] shown;
+  private final double[] statistic;
   private final double[][] directions;
   private final double[] ownP;
   private final List<Integer> order;
-  private final long[] asMuch;
+  private final long[] exceedances;
   private final double[] most;
 
   /** Requires at least one metric, and spreads measured from the same results. */
-  SharedResults(List<Prediction> figures) {
+  JointRotations(List<Prediction> figures) {
     this.axes = spread(figures.get(0)).levels().size();
-    this.directions = figures.stream().map(SharedResults::direction).toArray(double[][]::new);
-    this.shown = Arrays.stream(directions).mapToDouble(d -> Math.abs(d[0])).toArray();
+    this.directions = figures.stream().map(JointRotations::direction).toArray(double[][]::new);
+    this.statistic = Arrays.stream(directions).mapToDouble(d -> Math.abs(d[0])).toArray();
     this.ownP = figures.stream().mapToDouble(Prediction::p).toArray();
     this.order =
-        IntStream.range(0, shown.length)
+        IntStream.range(0, statistic.length)
             .boxed()
-            .sorted(Comparator.comparingDouble(figure -> -shown[figure]))
+            .sorted(Comparator.comparingDouble(figure -> -statistic[figure]))
             .toList();
-    this.asMuch = new long[shown.length];
+    this.exceedances = new long[statistic.length];
     this.most = new double[DRAWS];
     draw();
   }
@@ -78,14 +78,16 @@ final class SharedResults {
   }
 
   /** Returns the step-down sequence, most extreme metric first. */
-  List<SharedRuns.Step> steps() {
-    List<SharedRuns.Step> steps = new ArrayList<>();
+  List<JointPermutations.Step> steps() {
+    List<JointPermutations.Step> steps = new ArrayList<>();
     for (int place = 0; place < order.size(); place++) {
       int figure = order.get(place);
-      double jointP = (asMuch[place] + 1.0) / (DRAWS + 1.0);
+      double jointP = (exceedances[place] + 1.0) / (DRAWS + 1.0);
       // the last step tests one metric, so its own p-value is exact
       boolean alone = place == order.size() - 1;
-      steps.add(new SharedRuns.Step(figure, alone ? ownP[figure] : Math.max(ownP[figure], jointP)));
+      steps.add(
+          new JointPermutations.Step(
+              figure, alone ? ownP[figure] : Math.max(ownP[figure], jointP)));
     }
     return steps;
   }
@@ -100,35 +102,35 @@ final class SharedResults {
   private void draw() {
     Random random = new Random(SEED);
     for (int draw = 0; draw < DRAWS; draw++) {
-      double[] turned = turned(random);
+      double[] randomDirection = randomDirection(random);
       for (int place = order.size() - 1; place >= 0; place--) {
         int figure = order.get(place);
-        most[draw] = Math.max(most[draw], along(turned, figure));
-        asMuch[place] += most[draw] >= shown[figure] ? 1 : 0;
+        most[draw] = Math.max(most[draw], along(randomDirection, figure));
+        exceedances[place] += most[draw] >= statistic[figure] ? 1 : 0;
       }
     }
     Arrays.sort(most);
   }
 
   /** Returns a uniformly random unit vector. */
-  private double[] turned(Random random) {
-    double[] turned = new double[axes];
+  private double[] randomDirection(Random random) {
+    double[] randomDirection = new double[axes];
     double squares = 0;
     for (int i = 0; i < axes; i++) {
-      turned[i] = random.nextGaussian();
-      squares += turned[i] * turned[i];
+      randomDirection[i] = random.nextGaussian();
+      squares += randomDirection[i] * randomDirection[i];
     }
     double length = Math.sqrt(squares);
     for (int i = 0; i < axes; i++) {
-      turned[i] /= length;
+      randomDirection[i] /= length;
     }
-    return turned;
+    return randomDirection;
   }
 
-  private double along(double[] turned, int figure) {
+  private double along(double[] randomDirection, int figure) {
     double product = 0;
     for (int i = 0; i < axes; i++) {
-      product += turned[i] * directions[figure][i];
+      product += randomDirection[i] * directions[figure][i];
     }
     return Math.abs(product);
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.etcdbench.core.driver.Endpoint;
 
 /** A measurement request, sent to a generator process as one line. */
-record Order(List<Endpoint> endpoints, Cell cell, Lengths lengths, int iterations) {
+record MeasureRequest(List<Endpoint> endpoints, Cell cell, Lengths lengths, int iterations) {
 
   String toLine() {
     StringBuilder line = new StringBuilder(cell.name());
@@ -17,12 +17,16 @@ record Order(List<Endpoint> endpoints, Cell cell, Lengths lengths, int iteration
     return line.toString();
   }
 
-  static Order parse(String line) {
+  static MeasureRequest parse(String line) {
     String[] words = line.split(" ", -1);
     List<Endpoint> endpoints =
-        Arrays.stream(words).skip(4).map(word -> word.split("=", 2)).map(Order::endpoint).toList();
+        Arrays.stream(words)
+            .skip(4)
+            .map(word -> word.split("=", 2))
+            .map(MeasureRequest::endpoint)
+            .toList();
     Lengths lengths = new Lengths(Duration.parse(words[1]), Duration.parse(words[2]));
-    return new Order(endpoints, Cell.parse(words[0]), lengths, Integer.parseInt(words[3]));
+    return new MeasureRequest(endpoints, Cell.parse(words[0]), lengths, Integer.parseInt(words[3]));
   }
 
   private static Endpoint endpoint(String[] parts) {

@@ -15,7 +15,7 @@ import org.etcdbench.jmh.Members;
 import org.etcdbench.jmh.Scenarios;
 
 /** The prefilled cluster against which all clients are measured. Not thread-safe. */
-final class Bed implements AutoCloseable {
+final class TestBed implements AutoCloseable {
   /** All clients use one key, because h2load can send only one request body. */
   static final int KEY_SPACE = 1;
 
@@ -30,7 +30,7 @@ final class Bed implements AutoCloseable {
   private final HandledCalls handled = new HandledCalls();
 
   /** Wraps a running cluster whose members are descendants of this process. */
-  Bed(Cluster cluster, Time time) throws ClusterException {
+  TestBed(Cluster cluster, Time time) throws ClusterException {
     this.cluster = cluster;
     this.time = time;
     this.members =
@@ -82,7 +82,7 @@ final class Bed implements AutoCloseable {
    * Returns the leader's failure count once it is stable, so that requests that one client left in
    * flight do not count against the next.
    */
-  long badCalls() throws IOException, InterruptedException {
+  long failedCalls() throws IOException, InterruptedException {
     URI leader = leader().uri();
     long before;
     long now = handled.bad(leader);

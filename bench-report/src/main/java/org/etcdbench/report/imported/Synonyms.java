@@ -12,7 +12,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 
 /** English and Chinese synonyms for operations, targets and consistency levels. */
-final class Words {
+final class Synonyms {
   /** Synonyms for "member". */
   static final String MEMBER =
       "(?:members?|nodes?|servers?|replicas?|peers?|instances?|节点|成员|副本|实例|服务器)";
@@ -65,7 +65,7 @@ final class Words {
                   + ")?|(?:仅|只)?(?:从|跟随者?|follower)"
                   + NODES));
 
-  private Words() {}
+  private Synonyms() {}
 
   private record Word<T>(T meaning, Pattern form) {
     Word(T meaning, String form) {
