@@ -15,8 +15,8 @@ import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.time.Time;
 
 /**
- * Looks at a running cluster, and writes a profile with a load like that of its clients. Writes
- * nothing to the cluster.
+ * Observes a running cluster and builds a profile that imitates its workload. Writes nothing to the
+ * cluster.
  */
 public final class Capture {
   private static final long REPORT_KEYS = 1_000_000;
@@ -27,11 +27,10 @@ public final class Capture {
   private final Consumer<String> progress;
 
   /**
-   * Of the cluster that these members belong to.
+   * Creates a capture of one cluster.
    *
-   * @param members where they are, at least one
-   * @param access how they let us in
-   * @param progress is told what begins, in words
+   * @param members at least one member of the cluster
+   * @param progress receives progress messages
    */
   public Capture(List<MemberAddress> members, Access access, Time time, Consumer<String> progress) {
     this.members = List.copyOf(members);
@@ -41,9 +40,9 @@ public final class Capture {
   }
 
   /**
-   * Looks at it. Who interrupts the thread while clients are watched gets what was seen until then.
+   * Runs the capture. An interrupt while watching clients returns a partial result.
    *
-   * @throws ClusterException if no member answers, or lets the user read anything
+   * @throws ClusterException if no member responds or the user has no read permission
    */
   public Captured run(CaptureSettings settings) throws ClusterException, InterruptedException {
     Seen seen = look(settings);
@@ -55,7 +54,6 @@ public final class Capture {
         seen.interrupted());
   }
 
-  /** The same without a word on what it means. */
   Seen look(CaptureSettings settings) throws ClusterException, InterruptedException {
     MembersAsked asked;
     try (Operator operator = Operator.openAt(members, access, time)) {

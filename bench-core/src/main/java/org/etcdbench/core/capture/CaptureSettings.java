@@ -8,21 +8,20 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 
 /**
- * How a cluster is looked at.
+ * The settings of a capture.
  *
- * @param length for how long its clients are watched
- * @param maxBytes how much a member may send meanwhile, and again of values afterwards
- * @param metrics where members' metrics are
+ * @param length how long to watch clients
+ * @param maxBytes limit on bytes received, applied separately to the watch and to value sampling
  */
 public record CaptureSettings(Duration length, long maxBytes, MetricsPlaces metrics) {
 
   /** Finds members' metrics. */
   public interface MetricsPlaces {
     /**
-     * Where they are.
+     * Returns the metrics endpoints.
      *
-     * @param usual where they are as a rule, by member
-     * @throws ClusterException if what somebody said of it does not fit these members
+     * @param usual the default URLs, by member name
+     * @throws ClusterException if the configured URLs do not match the members
      */
     List<MetricsTarget> of(Map<String, URI> usual) throws ClusterException;
   }

@@ -5,12 +5,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of looking at a cluster.
+ * The result of a capture.
  *
- * @param profileOrNull a profile with a load like that of its clients; null if there was none
- * @param summary what was seen, in sentences
- * @param keys what the cluster holds, a table with the largest first; empty if there are no keys
- * @param interrupted whether somebody ended it early
+ * @param profileOrNull the generated profile; null if no load was observed
+ * @param summary sentences that describe the observed activity
+ * @param keys lines of a table of key prefixes, largest first; empty if there are no keys
  */
 public record Captured(
     @Nullable String profileOrNull, List<String> summary, List<String> keys, boolean interrupted) {
@@ -20,7 +19,7 @@ public record Captured(
     keys = List.copyOf(keys);
   }
 
-  /** A profile with a load like that of the cluster's clients; empty if there was none. */
+  /** The generated profile; empty if no load was observed. */
   public Optional<String> profile() {
     return Optional.ofNullable(profileOrNull);
   }

@@ -4,7 +4,7 @@ import java.util.function.BiConsumer;
 import org.etcdbench.core.cluster.reading.KeyChange;
 import org.etcdbench.core.time.Time;
 
-/** Counts changes by the keys that they are of, and by the second. Used by one thread at a time. */
+/** Counts changes per key set and per second. Not thread-safe. */
 final class ChangeTally implements BiConsumer<byte[], KeyChange> {
   private static final long NS_PER_S = 1_000_000_000;
 
@@ -15,7 +15,6 @@ final class ChangeTally implements BiConsumer<byte[], KeyChange> {
   private long inSecond;
   private long busiestSecond;
 
-  /** Begins to count. */
   ChangeTally(KeySets sets, Time time) {
     this.sets = sets;
     this.time = time;
@@ -31,7 +30,7 @@ final class ChangeTally implements BiConsumer<byte[], KeyChange> {
     busiestSecond = Math.max(busiestSecond, inSecond);
   }
 
-  /** The most changes within a second. */
+  /** The peak number of changes in one second. */
   long busiestSecond() {
     return busiestSecond;
   }

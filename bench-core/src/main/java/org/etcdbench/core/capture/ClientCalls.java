@@ -7,16 +7,12 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 
 /**
- * What clients asked of members, by the members' own counters. All are sums over those members that
- * told them.
+ * Client request rates, summed over the members that reported metrics.
  *
- * @param rangesPerSec reads of one key or of many
- * @param putsPerSec writes of one key without a condition
- * @param txnsPerSec transactions, whatever became of them
- * @param leasesPerSec leases that were granted
- * @param watches how many others watched keys when it began
- * @param sent what members sent to clients
- * @param complete whether all members of the cluster told it
+ * @param txnsPerSec transactions, whether or not their condition held
+ * @param leasesPerSec lease grants
+ * @param watches other clients' watches at the start of the capture
+ * @param complete whether every member reported metrics
  */
 record ClientCalls(
     double rangesPerSec,
@@ -35,28 +31,24 @@ record ClientCalls(
   private static final String WATCH_ANSWERS = "grpc_server_msg_sent_total{grpc_method=Watch}";
   private static final String SENT_BYTES = "etcd_network_client_grpc_sent_bytes_total";
 
-  /** A header and little else: what a write is answered with. */
+  /** The size of a write response, which is little more than a header. */
   private static final int SMALL_ANSWER_BYTES = 35;
 
-  /** A member sends some more answers to a watch until it knows that it is over. */
+  /** Allows for watch responses that a member sends before it sees the cancellation. */
   private static final int FEW = 5;
 
   private static final double MORE = 1.01;
 
   /**
-   * What members sent while they were watched.
-   *
-   * @param bytes of all answers to clients, ours among them
-   * @param watchAnswers how many of these told somebody, or us, of changes
-   * @param ranges how many were answers to reads
-   * @param writes how many were answers to writes
+   * The responses that members sent during the capture, including those to the capture itself. All
+   * components except {@code bytes} are response counts.
    */
   record Sent(double bytes, double watchAnswers, double ranges, double writes) {}
 
   /**
-   * Of members whose metrics were read twice; empty if no member told any.
+   * Computes rates from two scrapes; empty if no member reported metrics.
    *
-   * @param all how many members the cluster has
+   * @param all the cluster size
    */
   static Optional<ClientCalls> of(List<MemberMetrics> members, int all) {
     List<MemberMetrics> told = members.stream().filter(ClientCalls::told).toList();
@@ -83,17 +75,17 @@ record ClientCalls(
             told.size() == all));
   }
 
-  /** Whether a member told them from beginning to end. */
+  /** Whether the member's counters cover the whole capture. */
   static boolean told(MemberMetrics member) {
     return member.perSec(SENT_BYTES).isPresent();
   }
 
-  /** Why one did not. */
+  /** The reason why a member's metrics are missing. */
   static String whySilent(MemberMetrics member) {
     return member.failure() == null ? "the member restarted" : member.failure();
   }
 
-  /** A member has no counter of what never happened. */
+  /** A missing counter counts as 0, because etcd creates it on first use. */
   private static double perSec(List<MemberMetrics> members, String key) {
     return members.stream().mapToDouble(member -> member.perSec(key).orElse(0)).sum();
   }
@@ -106,10 +98,10 @@ record ClientCalls(
   }
 
   /**
-   * How large an answer to a read is, in bytes; a mean. Empty if there was none, or if others watch
-   * changes too: what they are sent is not known.
+   * The mean size of a read response in bytes. Empty if there were no reads, or if other clients
+   * received watch events, whose size is unknown.
    *
-   * @param ours what was sent to us meanwhile
+   * @param ours the traffic of the capture's own watch
    */
   OptionalDouble answerBytes(Writes ours) {
     double bytes = sent.bytes() - ours.sentBytes() - SMALL_ANSWER_BYTES * sent.writes();

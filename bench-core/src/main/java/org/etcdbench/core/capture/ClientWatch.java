@@ -15,9 +15,8 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches for a while what clients do: what they write, as one member tells it, and what they ask
- * for, as all members count it. Asks members for nothing else meanwhile, since they would count it.
- * Used once.
+ * Observes writes through a watch on one member, and request rates through all members' metrics.
+ * Sends no other requests meanwhile, because the metrics would count them. Single use.
  */
 final class ClientWatch {
   private static final Duration LOOK = Duration.ofMillis(100);
@@ -32,13 +31,6 @@ final class ClientWatch {
   private boolean interrupted;
   private Duration reported = Duration.ZERO;
 
-  /**
-   * A watch that is yet to begin.
-   *
-   * @param scraper reads what all members count
-   * @param progress is told how far it is, in words
-   * @param settings when it ends
-   */
   ClientWatch(Scraper scraper, Time time, Consumer<String> progress, CaptureSettings settings) {
     this.scraper = scraper;
     this.time = time;
@@ -48,14 +40,11 @@ final class ClientWatch {
   }
 
   /**
-   * What was seen.
+   * The observed client activity.
    *
-   * @param from when it began
-   * @param length how long it took
-   * @param writesOrNull all changes together; null if the member did not tell of them
-   * @param callsOrNull what clients asked for; null if no member told it
-   * @param remarks what is missing, a sentence for each
-   * @param interrupted whether somebody ended it early
+   * @param writesOrNull null if the watch could not be opened
+   * @param callsOrNull null if no member reported metrics
+   * @param remarks one sentence for each gap in the data
    */
   record Watched(
       Instant from,
@@ -65,13 +54,7 @@ final class ClientWatch {
       List<String> remarks,
       boolean interrupted) {}
 
-  /**
-   * Watches.
-   *
-   * @param member tells what is written
-   * @param sets get the changes
-   * @param clusterSize how many members the cluster has
-   */
+  /** Watches {@code member} and adds the observed changes to {@code sets}. */
   Watched run(MemberData member, KeySets sets, int clusterSize) throws InterruptedException {
     scraper.scrape();
     ChangeTally tally = new ChangeTally(sets, time);
@@ -153,7 +136,7 @@ final class ClientWatch {
     try {
       time.sleep(left.compareTo(LOOK) < 0 ? left : LOOK);
     } catch (InterruptedException e) {
-      // what was seen until now is a profile too
+      // A partial capture still yields a profile.
       interrupted = true;
     }
   }

@@ -3,14 +3,14 @@ package org.etcdbench.core.capture;
 import java.util.Optional;
 
 /**
- * The keys of a set as a load can have them: all of one size, with values of one size.
+ * Approximates a key set with one key size and one value size, as a workload requires.
  *
- * @param keySizeBytes large enough for so many keys
- * @param keySpace how many keys, at least 1
- * @param valueSizeBytes the mean, so that as many bytes are written
+ * @param keySizeBytes large enough for {@code keySpace} distinct keys
+ * @param keySpace the number of keys, at least 1
+ * @param valueSizeBytes the mean, which preserves the total bytes written
  */
 record KeyData(long keySizeBytes, long keySpace, long valueSizeBytes) {
-  /** Fewer writes say less of sizes than the values that were read. */
+  /** With fewer writes than this, sampled values give a better size estimate. */
   private static final int ENOUGH_WRITES = 30;
 
   /** A byte of a key is one of 62 letters and digits. */
@@ -19,13 +19,12 @@ record KeyData(long keySizeBytes, long keySpace, long valueSizeBytes) {
   private static final long LARGEST_KEY = 32_768;
   private static final long LARGEST_VALUE = 1_500_000;
 
-  /** Where no value was seen, as of keys that went before any was read. */
+  /** The default size if no value was seen, for example because the keys were deleted. */
   private static final long USUAL_VALUE = 256;
 
-  /** The keys of this set. */
   static KeyData of(KeySet set) {
     long keySpace = Math.max(1, Math.max(set.keys(), set.created()));
-    // keys that come and go have numbers of their own for those to come
+    // Doubled, because a create/delete workload needs separate numbers for new keys.
     long needed = (long) Math.ceil(Math.log(2.0 * keySpace) / Math.log(LETTERS));
     Optional<ValueSizes> sampled = set.sampled();
     boolean byWrites = set.written() >= ENOUGH_WRITES || (set.written() > 0 && sampled.isEmpty());

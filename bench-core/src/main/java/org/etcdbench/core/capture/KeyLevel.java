@@ -7,25 +7,25 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * What stands between two slashes of a key.
+ * One slash-separated segment of a key.
  *
- * @param shown it, or a short hash of it if it may be the name of a single object
- * @param kind whether it is the name of a kind, such as {@code pods}
+ * @param shown the segment, or a short hash if it may identify a single object
+ * @param kind whether the segment names a resource kind, such as {@code pods}
  */
 record KeyLevel(String shown, boolean kind) {
   private static final int LONGEST = 40;
   private static final int HASH_BYTES = 3;
 
-  /** Words of letters; the only digits in them are those of versions and the like. */
+  /** Matches alphabetic words, allowing digits only in terms such as v1beta1 or k8s. */
   private static final Pattern WORDS =
       Pattern.compile(
           "%1$s(?:[._-]%1$s)*"
               .formatted("(?:[A-Za-z]+|v\\d{1,2}(?:(?:alpha|beta)\\d{1,2})?|k8s|ipv[46])"));
 
-  /** What numbers look like if no digit happens to be in them. */
+  /** Matches hexadecimal IDs that happen to contain no digits. */
   private static final Pattern HEXADECIMAL = Pattern.compile("[a-f]{8,}|[A-F]{8,}");
 
-  /** A level with others below it. */
+  /** Classifies a segment other than the last one. */
   static KeyLevel inner(String text, byte[] salt) {
     boolean kind =
         text.length() <= LONGEST
@@ -34,7 +34,7 @@ record KeyLevel(String shown, boolean kind) {
     return kind ? new KeyLevel(text, true) : last(text, salt);
   }
 
-  /** The last level of a key, which is the name of one object. */
+  /** Hashes the last segment of a key, which names a single object. */
   static KeyLevel last(String text, byte[] salt) {
     return new KeyLevel("#" + hash(text, salt), false);
   }

@@ -5,11 +5,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Some of many keys, each as likely as any other: those with the smallest hashes. So they come from
- * everywhere, however many keys there will be, and samples can be put together.
+ * A uniform sample of keys. Keeping the smallest hashes works for any number of keys and allows
+ * samples to be merged.
  */
 final class KeySample {
-  /** How many keys are kept of all that it is told of. */
+  /** The maximum number of keys in a sample. */
   static final int SIZE = 200;
 
   private static final long FNV_OFFSET = 0xcbf29ce484222325L;
@@ -18,7 +18,6 @@ final class KeySample {
 
   private final SortedMap<Long, byte[]> keyByHash = new TreeMap<>();
 
-  /** Takes a key, or leaves it out. */
   void offer(byte[] key) {
     offer(hash(key), key);
   }
@@ -32,12 +31,12 @@ final class KeySample {
     }
   }
 
-  /** Takes what another one has, as if it had been told of all its keys. */
+  /** Merges another sample into this one. */
   void add(KeySample other) {
     other.keyByHash.forEach(this::offer);
   }
 
-  /** The keys, in no order that means anything. */
+  /** The sampled keys, in arbitrary order. */
   List<byte[]> keys() {
     return List.copyOf(keyByHash.values());
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.cluster.reading.KeyChange;
 
-/** What is known of keys that belong together. Used by one thread at a time. */
+/** Statistics for keys with a common prefix. Not thread-safe. */
 final class KeySet {
   private final String path;
   private final KeySample sample = new KeySample();
@@ -19,24 +19,23 @@ final class KeySet {
   private long changedKeyBytes;
   private long writtenBytes;
 
-  /** Nothing is known yet. */
   KeySet(String path) {
     this.path = path;
   }
 
-  /** What the keys begin with, as it may be shown. */
+  /** The common prefix, anonymized for display. */
   String path() {
     return path;
   }
 
-  /** There is this key. */
+  /** Records an existing key. */
   void has(byte[] key) {
     listed++;
     keyBytes += sizeOf(key);
     sample.offer(key);
   }
 
-  /** One of its keys changed. */
+  /** Records a change to a key. */
   void changed(byte[] key, KeyChange change) {
     changedKeyBytes += sizeOf(key);
     switch (change.kind()) {
@@ -48,7 +47,7 @@ final class KeySet {
     leased += change.leased() ? 1 : 0;
   }
 
-  /** What a run of ours puts before its keys, it will put before them again. */
+  /** Excludes the prefix of an etcd-bench run, because a replay adds its own. */
   private int sizeOf(byte[] key) {
     int from = key.length;
     while (path.startsWith(KeySets.OURS) && from > 0 && key[from - 1] != '/') {
@@ -57,12 +56,12 @@ final class KeySet {
     return from == 0 || from == key.length ? key.length : key.length - from;
   }
 
-  /** Some values have these sizes, in bytes. */
+  /** Records the sizes of sampled values. */
   void hasValues(List<Integer> sizesBytes) {
     valueBytes.addAll(sizesBytes);
   }
 
-  /** Takes the keys of another set, and what is known of them. */
+  /** Merges another set into this one. */
   void add(KeySet other) {
     sample.add(other.sample);
     valueBytes.addAll(other.valueBytes);
@@ -76,59 +75,56 @@ final class KeySet {
     writtenBytes += other.writtenBytes;
   }
 
-  /** Some of its keys, whose values may tell how large all are. */
+  /** Sample keys for estimating value sizes. */
   List<byte[]> sample() {
     return sample.keys();
   }
 
-  /** How many keys there are: those that were listed, and what became of them. */
+  /** The current number of keys. */
   long keys() {
     return Math.max(0, listed + created - deleted);
   }
 
-  /** Keys that were not there when they were written. */
+  /** The number of writes that created a key. */
   long created() {
     return created;
   }
 
-  /** Writes to keys that were there. */
+  /** The number of writes to existing keys. */
   long updated() {
     return updated;
   }
 
-  /** Keys that went. */
   long deleted() {
     return deleted;
   }
 
-  /** Writes and deletions. */
   long changes() {
     return written() + deleted;
   }
 
-  /** Writes of any kind but deletions. */
   long written() {
     return created + updated;
   }
 
-  /** Those writes after which a key depends on a lease. */
+  /** The number of writes with a lease. */
   long leased() {
     return leased;
   }
 
-  /** Bytes of all values that were written. */
+  /** The total size of the written values. */
   long writtenBytes() {
     return writtenBytes;
   }
 
-  /** Size of a key, in bytes; a mean. */
+  /** The mean key size. */
   double keySizeBytes() {
     return listed > 0
         ? (double) keyBytes / listed
         : (double) changedKeyBytes / Math.max(1, changes());
   }
 
-  /** Sizes of values that were read; empty if none was. */
+  /** The sizes of sampled values; empty if none was read. */
   Optional<ValueSizes> sampled() {
     return valueBytes.isEmpty() ? Optional.empty() : Optional.of(ValueSizes.of(valueBytes));
   }

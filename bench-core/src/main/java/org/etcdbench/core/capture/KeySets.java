@@ -11,24 +11,24 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Keys by their first two levels, {@code /registry/pods}. Where a level may name a single object, a
- * hash stands for it; where there are many of those, they are one set, {@code /users/*}, so that
- * there are never many sets. Used by one thread at a time.
+ * Groups keys by their first two segments, such as {@code /registry/pods}. Segments that may
+ * identify an object are hashed. To bound the number of sets, numerous siblings are merged into
+ * one, such as {@code /users/*}. Not thread-safe.
  */
 final class KeySets {
-  /** Few single keys tell something each: a lock, a counter. */
+  /** A few individual keys, such as locks or counters, are worth listing separately. */
   private static final int MOST_OBJECTS = 20;
 
-  /** A Kubernetes cluster has some hundred kinds; names of more than this are of customers, say. */
+  /** Kubernetes has up to a few hundred kinds. More names suggest data such as customer IDs. */
   private static final int MOST_KINDS = 300;
 
   private static final int SALT_BYTES = 16;
   private static final String ALL = "*";
 
-  /** What keys of our own runs begin with; the run's name follows, then what it calls its keys. */
+  /** The prefix of etcd-bench's own keys, followed by the run name and the key set name. */
   private static final String RUNS = "/etcd-bench/";
 
-  /** Stands for any run. */
+  /** The path under which the keys of all etcd-bench runs are grouped. */
   static final String OURS = RUNS + ALL + "/";
 
   private final Map<String, KeySet> byPath = new TreeMap<>();
@@ -76,7 +76,7 @@ final class KeySets {
     return byPath.computeIfAbsent(path, KeySet::new);
   }
 
-  /** The path of what stands below another path, or of all that does if there is too much. */
+  /** Returns the child's path, or a wildcard path if the parent has too many children. */
   private String child(String parent, String name, boolean last) {
     KeyLevel level = last ? KeyLevel.last(name, salt) : KeyLevel.inner(name, salt);
     Map<String, Set<String>> known = level.kind() ? kinds : objects;

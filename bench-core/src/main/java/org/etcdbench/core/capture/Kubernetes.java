@@ -10,14 +10,12 @@ final class Kubernetes {
   /** Each API server keeps one key here. */
   private static final String ENDPOINTS = "/registry/masterleases";
 
-  /** The API servers agree through this key on who compacts. */
+  /** The key that API servers use to coordinate compaction. */
   private static final byte[] COMPACTION = "compact_rev_key".getBytes(StandardCharsets.UTF_8);
 
   private Kubernetes() {}
 
-  /**
-   * How many API servers use the cluster; empty if none does, or none was seen to update an object.
-   */
+  /** The number of API servers; empty if there are none or no object update was observed. */
   static Optional<Integer> apiServers(Seen seen) {
     return seen.sets().stream()
         .filter(set -> set.path().equals(ENDPOINTS) && set.keys() > 0 && seen.writes().isPresent())
@@ -37,7 +35,7 @@ final class Kubernetes {
             && set.sample().stream().anyMatch(key -> Arrays.equals(key, COMPACTION)));
   }
 
-  /** Whether its keys are created on leases and left to expire, as events are. */
+  /** Whether most keys are created with leases and left to expire, like Kubernetes events. */
   static boolean expires(KeySet set) {
     return 2 * set.leased() > set.written() && 2 * set.created() > set.written();
   }

@@ -10,15 +10,15 @@ import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Operation;
 
-/** Makes loads of what was seen, and shares out what members count for all keys together. */
+/** Derives a load for each key set, apportioning the cluster-wide request counts. */
 final class LoadShares {
-  /** More would be no use to a reader, nor in a load; the smallest are put together. */
+  /** Smaller sets beyond this number are merged to keep the profile readable. */
   static final int MOST_SETS = 15;
 
-  /** What Kubernetes writes, it writes in transactions. */
+  /** Kubernetes writes all keys under this prefix in transactions. */
   private static final String KUBERNETES = "/registry/";
 
-  /** A smaller share of all reads is no load of its own. */
+  /** A set with a smaller share of the reads gets no read load. */
   private static final double LEAST_SHARE = 0.01;
 
   private final Seen seen;
@@ -38,7 +38,7 @@ final class LoadShares {
                 .toList());
   }
 
-  /** The loads of all sets that have any, the one with the most changes first. */
+  /** Returns the non-empty loads, in descending order of changes. */
   static List<SetLoad> of(Seen seen) {
     return new LoadShares(seen).loads();
   }
@@ -85,7 +85,7 @@ final class LoadShares {
     return loads.stream().filter(SetLoad::any).toList();
   }
 
-  /** Of keys of which no changes are known, but how often members were asked for any. */
+  /** Estimates a load from request counters alone, when writes could not be watched. */
   private SetLoad unwatched(KeySet set, double share, double reads) {
     double puts = seen.calls().map(ClientCalls::putsPerSec).orElse(0.0);
     double txns = seen.calls().map(ClientCalls::txnsPerSec).orElse(0.0);
@@ -94,7 +94,10 @@ final class LoadShares {
         Map.of(Operation.RANGE, reads, Operation.PUT, share * puts, Operation.TXN, share * txns));
   }
 
-  /** By changes, or by keys if nothing changed; those of at least so much, which add up to 1. */
+  /**
+   * Weights sets by changes, or by keys if nothing changed. Drops shares below {@code least} and
+   * normalizes the rest to sum to 1.
+   */
   private Map<KeySet, Double> shares(double least) {
     double all = sets.stream().mapToLong(weight).sum();
     List<KeySet> relevant =
@@ -116,7 +119,7 @@ final class LoadShares {
     double written = sets.stream().mapToLong(KeySet::written).sum();
     double counted = calls.putsPerSec() * seen.seconds();
     double all = calls.putsPerSec() + calls.txnsPerSec();
-    // of members that do not tell, it is assumed that they are asked for the same
+    // Assume that members without metrics receive the same request mix.
     return WriteWays.of(
         sets, calls.complete() || all == 0 ? counted : written * calls.putsPerSec() / all);
   }

@@ -16,11 +16,11 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.MemberEntry;
 
 /**
- * The members that were named, and what they say of themselves.
+ * The status of the members that the user specified.
  *
- * @param endpoints where they are, by the names that the cluster has for them
- * @param statuses what they say, in the same order
- * @param unnamed members of the cluster that nobody named
+ * @param endpoints the endpoints, named as in the member list
+ * @param statuses in the order of {@code endpoints}
+ * @param unnamed cluster members that the user did not specify
  */
 record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<String> unnamed) {
 
@@ -31,9 +31,9 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
   }
 
   /**
-   * Asks them.
+   * Queries each member's status.
    *
-   * @throws ClusterException if none answers
+   * @throws ClusterException if no member responds
    */
   static MembersAsked ask(Operator operator) throws ClusterException, InterruptedException {
     List<MemberStatus> statuses = operator.statuses();
@@ -62,7 +62,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
         listed.stream().map(MemberEntry::name).filter(name -> !named.contains(name)).toList());
   }
 
-  /** One that does not tell who it is may be known by where the list says that it is. */
+  /** Finds a member by ID, or by client URL if it did not respond. */
   private static Optional<MemberEntry> entry(
       List<MemberEntry> listed, MemberStatus status, String url) {
     return listed.stream()
@@ -80,7 +80,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
         .collect(Collectors.joining("; "));
   }
 
-  /** A learner does not tell it. */
+  /** Returns an empty list on failure, because learners do not serve the member list. */
   private static List<MemberEntry> listed(Operator operator) throws InterruptedException {
     try {
       return operator.members();
@@ -89,7 +89,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
     }
   }
 
-  /** The one that is least missed while it is busy: a follower if there is one. */
+  /** Chooses the member to read from, preferring a follower to minimize the impact. */
   Endpoint reader() {
     MemberStatus least =
         statuses.stream()
@@ -99,7 +99,6 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
     return endpoints.get(statuses.indexOf(least));
   }
 
-  /** What a member is, for people. */
   String role(Endpoint member) {
     MemberStatus status = statuses.get(endpoints.indexOf(member));
     return status.leader() ? "the leader" : status.learner() ? "a learner" : "a follower";
@@ -111,7 +110,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
     return (int) named + unnamed.size();
   }
 
-  /** How many there are, and of which version. */
+  /** Describes the cluster size and etcd versions. */
   String text() {
     int members = size();
     String versions =
@@ -124,7 +123,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
     return members + (members == 1 ? " member" : " members") + " running etcd " + versions;
   }
 
-  /** What members complain of, and who cannot be asked. */
+  /** Describes member errors, unresponsive members and members that were not specified. */
   List<String> remarks() {
     List<String> remarks = new ArrayList<>();
     for (int i = 0; i < statuses.size(); i++) {
@@ -143,14 +142,14 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
     return remarks;
   }
 
-  /** Where the members' metrics are as a rule. */
+  /** The default metrics URLs, by member name. */
   Map<String, URI> usualMetrics() {
     Map<String, URI> usual = new LinkedHashMap<>();
     endpoints.forEach(member -> usual.put(member.member(), member.uri().resolve("/metrics")));
     return usual;
   }
 
-  /** The hosts that were named first, for people. */
+  /** The host of the first endpoint, for display. */
   String place() {
     return Optional.ofNullable(endpoints.get(0).uri().getHost()).orElse("");
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Watching;
 
-/** Writes a profile with a load like what was seen, and with a comment on each figure. */
+/** Generates the YAML profile for a capture, with a comment on each figure. */
 final class ProfileText {
   private static final YAMLMapper YAML =
       YAMLMapper.builder()
@@ -22,7 +22,7 @@ final class ProfileText {
           .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
           .build();
 
-  /** The order of a set's lines. */
+  /** Write operations in output order. */
   private static final List<Operation> WRITES =
       List.of(
           Operation.TXN,
@@ -50,7 +50,7 @@ final class ProfileText {
 
   private ProfileText() {}
 
-  /** The profile; these loads are those of what was seen, and at least one. */
+  /** Returns the profile's YAML; {@code loads} must not be empty. */
   static String of(Seen seen, List<SetLoad> loads) {
     return new ProfileText().write(seen, loads);
   }
@@ -114,7 +114,7 @@ final class ProfileText {
     call(load, Operation.RANGE, load.writes() ? "" : data(load, seen));
   }
 
-  /** What the first call of a set says of its keys. */
+  /** Writes the comments for a set and returns the size settings for its first operation. */
   private String data(SetLoad load, Seen seen) {
     KeyData data = KeyData.of(load.set());
     // the API servers watch every key, and a watched value carries its send time
@@ -145,7 +145,7 @@ final class ProfileText {
     text.append(indent).append("# ").append(line.replaceAll("\\p{Cntrl}", "?")).append('\n');
   }
 
-  /** In quotes if YAML would take it for something else than a text. */
+  /** Quotes the text if YAML would not otherwise parse it as a string. */
   private static String quoted(String words) {
     try {
       return YAML.writeValueAsString(words).strip();

@@ -9,17 +9,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was seen of a cluster.
+ * The activity observed during a capture.
  *
- * @param cluster what it is, for people: {@code 3 members of etcd 3.5.16}
- * @param place where it is, for people
- * @param from since when clients were watched, by the wall clock
- * @param length for how long
- * @param sets its keys, and what became of them
- * @param writesOrNull all changes together; null if no member told of them
- * @param callsOrNull what clients asked for; null if no member told it
- * @param remarks what is missing, or other than was asked for, a sentence for each
- * @param interrupted whether somebody ended it early
+ * @param cluster a description, such as {@code 3 members running etcd 3.5.16}
+ * @param place the cluster's host, for display
+ * @param from the wall-clock start time
+ * @param writesOrNull null if writes could not be watched
+ * @param callsOrNull null if no member reported metrics
+ * @param remarks one sentence for each gap or deviation from the settings
  */
 record Seen(
     String cluster,
@@ -37,22 +34,21 @@ record Seen(
     remarks = List.copyOf(remarks);
   }
 
-  /** All changes together; empty if no member told of them. */
+  /** Totals of all changes; empty if writes could not be watched. */
   Optional<Writes> writes() {
     return Optional.ofNullable(writesOrNull);
   }
 
-  /** What clients asked for; empty if no member told it. */
+  /** Client request rates; empty if no member reported metrics. */
   Optional<ClientCalls> calls() {
     return Optional.ofNullable(callsOrNull);
   }
 
-  /** For how many seconds the cluster was watched. */
   double seconds() {
     return length.toNanos() / NS_PER_S;
   }
 
-  /** How often something came that came so many times meanwhile. */
+  /** Converts a count over the whole capture to a rate. */
   double perSec(long count) {
     return count / seconds();
   }

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Operation;
 
-/** Says in sentences what was seen, and how sure that is. */
+/** Describes captured activity, and whether each figure is measured or assumed. */
 final class SeenText {
   private static final DateTimeFormatter DAY = utc("yyyy-MM-dd");
   private static final DateTimeFormatter MINUTE = utc("HH:mm");
 
-  /** From here on several keys are written at once as a rule, not now and then. */
+  /** Above this mean number of keys per revision, multi-key writes are worth reporting. */
   private static final double SEVERAL = 1.05;
 
   private SeenText() {}
@@ -25,7 +25,7 @@ final class SeenText {
     return DateTimeFormatter.ofPattern(pattern, Locale.ROOT).withZone(ZoneOffset.UTC);
   }
 
-  /** What a profile is a profile of. */
+  /** The profile's {@code description} field. */
   static String description(Seen seen) {
     String from = MINUTE.format(seen.from());
     String to = MINUTE.format(seen.from().plus(seen.length()));
@@ -37,7 +37,7 @@ final class SeenText {
         + " UTC";
   }
 
-  /** All in short, then what is missing. */
+  /** Summary lines, followed by remarks on missing data. */
   static List<String> summary(Seen seen) {
     List<String> loads = new ArrayList<>();
     seen.writes().ifPresent(all -> loads.add(writes(all, seen)));
@@ -66,7 +66,7 @@ final class SeenText {
     return seen.sets().stream().mapToLong(figure).sum();
   }
 
-  /** How it is known which changes are transactions, and what a load cannot have of them. */
+  /** Explains the split between puts and transactions, and notes multi-key writes. */
   static List<String> writes(Seen seen, List<SetLoad> loads) {
     boolean txns = loads.stream().anyMatch(load -> load.of(Operation.TXN) > 0);
     boolean puts = loads.stream().anyMatch(load -> load.of(Operation.PUT) > 0);
@@ -97,7 +97,7 @@ final class SeenText {
     return lines;
   }
 
-  /** What clients do besides; empty if nothing, or if it is not known. */
+  /** Describes watches and lease grants; empty if none were observed. */
   static String others(Seen seen) {
     long watches = seen.calls().map(ClientCalls::watches).orElse(0L);
     double leases = seen.calls().map(ClientCalls::leasesPerSec).orElse(0.0);
@@ -108,7 +108,7 @@ final class SeenText {
         .collect(Collectors.joining(", "));
   }
 
-  /** What is known of reads. */
+  /** Describes the read rate and mean response size. */
   static String reads(ClientCalls calls, Seen seen) {
     OptionalDouble answer = seen.writes().map(calls::answerBytes).orElse(OptionalDouble.empty());
     return Figures.rate(calls.rangesPerSec())

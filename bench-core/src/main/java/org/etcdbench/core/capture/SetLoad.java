@@ -6,15 +6,15 @@ import java.util.Map;
 import org.etcdbench.core.scenario.Operation;
 
 /**
- * What a load does with the keys of one set.
+ * The load on one key set.
  *
- * @param perSec how often each operation comes; without those that never do
+ * @param perSec the rate of each operation, omitting zero rates
  */
 record SetLoad(KeySet set, Map<Operation, Double> perSec) {
-  /** As many keys are created as deleted, but for chance, if they differ by no more than this. */
+  /** Creates and deletes count as balanced if they differ by at most this fraction. */
   private static final double CHANCE = 0.1;
 
-  /** The same where there are few, in a whole capture. */
+  /** Additional tolerance in writes per capture, for small counts. */
   private static final int FEW = 3;
 
   SetLoad {
@@ -25,11 +25,11 @@ record SetLoad(KeySet set, Map<Operation, Double> perSec) {
   }
 
   /**
-   * Changes as they were seen. A load makes as many keys as it deletes, or there would soon be none
-   * left; and if puts make them, the same puts cannot change others.
+   * Derives operation rates from observed changes. A load must create as many keys as it deletes,
+   * or it would run out. Puts that create those keys cannot also update others.
    *
-   * @param seconds how long they took
-   * @param reads of these keys, each second
+   * @param seconds the length of the capture
+   * @param reads reads per second on this set
    */
   static SetLoad of(KeySet set, Writers by, double seconds, double reads) {
     double txns = set.updated() * by.txnShare() / seconds;
@@ -56,17 +56,15 @@ record SetLoad(KeySet set, Map<Operation, Double> perSec) {
     return new SetLoad(set, perSec);
   }
 
-  /** How often an operation comes, each second. */
+  /** The operation's rate per second. */
   double of(Operation operation) {
     return perSec.getOrDefault(operation, 0.0);
   }
 
-  /** Whether it changes data. */
   boolean writes() {
     return perSec.keySet().stream().anyMatch(Operation::writes);
   }
 
-  /** Whether there is any. */
   boolean any() {
     return !perSec.isEmpty();
   }

@@ -7,16 +7,16 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says what is known of sets of keys, and how sure that is. */
+/** Describes key sets, and whether each figure is measured, sampled or assumed. */
 final class SetText {
   private static final int PERCENT = 100;
 
-  /** Sets that are no part of the load are named as long as a line has room. */
+  /** The number of idle sets that fit on one line. */
   private static final int MOST_IDLE = 6;
 
   private SetText() {}
 
-  /** What is known of the keys of a load, and of their changes. */
+  /** Describes a set's key count and change rates. */
   static String keys(KeySet set, Seen seen) {
     String changes =
         Stream.of(
@@ -38,12 +38,11 @@ final class SetText {
     return count == 0 ? "" : Figures.rate(seen.perSec(count)) + " " + what + "/s";
   }
 
-  /** So many keys. */
   static String keys(long count) {
     return Figures.count(count) + (count == 1 ? " key" : " keys");
   }
 
-  /** What is known of the sizes of its values. */
+  /** Describes a set's value sizes. */
   static String values(KeySet set) {
     List<String> known = new ArrayList<>();
     if (set.written() > 0) {
@@ -83,7 +82,7 @@ final class SetText {
         .collect(Collectors.joining(", ", "", more));
   }
 
-  /** A table of all sets, the largest first, with their values; empty if there are no keys. */
+  /** Formats all sets as a table, largest first; empty if there are no keys. */
   static List<String> table(Seen seen) {
     List<String> lines = new ArrayList<>();
     for (KeySet set : bySize(seen)) {

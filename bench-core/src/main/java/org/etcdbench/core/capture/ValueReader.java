@@ -5,18 +5,17 @@ import java.util.Optional;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.reading.MemberData;
 
-/** Reads some values of each set of keys, to know how large they are. */
+/** Samples the value sizes of each key set. */
 final class ValueReader {
-  /** Values that are asked for at a time, so that few are under way. */
+  /** The batch size, which limits the reads in flight. */
   private static final int AT_ONCE = 25;
 
   private ValueReader() {}
 
   /**
-   * Reads them, of all sets in turn, so that each has some if there is not enough room for all.
+   * Reads the sets round-robin, so that each gets samples before {@code maxBytes} is reached.
    *
-   * @param maxBytes ends it when so much was read
-   * @return why not all were read; empty if they were
+   * @return the reason for stopping early; empty if all samples were read
    */
   static Optional<String> read(MemberData member, List<KeySet> sets, long maxBytes)
       throws InterruptedException {

@@ -3,14 +3,10 @@ package org.etcdbench.core.capture;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * Sizes of some values, in bytes.
- *
- * @param count of how many, at least 1
- */
+/** Statistics of sampled value sizes, in bytes. */
 record ValueSizes(int count, double mean, int median, int p90, int largest) {
 
-  /** Of these, at least one. */
+  /** Summarizes a non-empty list of sizes. */
   static ValueSizes of(List<Integer> sizes) {
     List<Integer> sorted = sizes.stream().sorted().toList();
     return new ValueSizes(
@@ -21,7 +17,7 @@ record ValueSizes(int count, double mean, int median, int p90, int largest) {
         Collections.max(sorted));
   }
 
-  /** The smallest that so many percent are not larger than. */
+  /** Returns the nearest-rank percentile. */
   private static int at(List<Integer> sorted, int percent) {
     return sorted.get((sorted.size() * percent + 99) / 100 - 1);
   }

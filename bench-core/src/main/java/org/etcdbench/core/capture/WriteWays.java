@@ -7,21 +7,21 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Tells writes by transactions from those by puts. A change does not say which of them made it, and
- * members count puts for all keys together; but as a rule a client writes keys of one kind in one
- * way. So it looks for the sets whose writes add up to the puts.
+ * Infers whether each key set is written by puts or transactions. Watch events do not show this,
+ * and members count only the total of puts. Clients usually write one kind of key in one way, so
+ * this class searches for the sets whose writes add up to that total.
  */
 final class WriteWays {
-  /** All ways for so many sets are tried; smaller sets hardly matter to the sum. */
+  /** The number of sets searched exhaustively. Smaller sets barely affect the sum. */
   private static final int TRIED = 8;
 
-  /** Counters are not read at the very moments at which the watch begins and ends. */
+  /** Allows for counters not being read exactly when the watch starts and ends. */
   private static final double TOLERANCE = 0.05;
 
-  /** If they are not off by more, all keys are written in one way, and the rest is chance. */
+  /** Within this relative error, all writes are taken to use the same operation. */
   private static final double CHANCE = 0.01;
 
-  /** The same where there are few. */
+  /** Additional absolute tolerance, for small counts. */
   private static final int FEW = 3;
 
   private final List<KeySet> sets;
@@ -46,7 +46,7 @@ final class WriteWays {
       };
     }
 
-    /** How many puts that makes. */
+    /** The number of puts that this choice implies for the set. */
     long puts(KeySet set) {
       return switch (this) {
         case PUTS -> set.written();
@@ -56,12 +56,7 @@ final class WriteWays {
     }
   }
 
-  /**
-   * How the keys of each set are written.
-   *
-   * @param sets whose keys were written
-   * @param puts how many there were, by the members' counters
-   */
+  /** Classifies each set's writes, given the total puts that the members counted. */
   static Map<KeySet, Writers> of(List<KeySet> sets, double puts) {
     return new WriteWays(sets, puts).ways();
   }
@@ -89,7 +84,7 @@ final class WriteWays {
     return ways;
   }
 
-  /** The ways of the largest sets that make as many puts as there were; none if none do. */
+  /** The classification of the largest sets that best matches the put count; empty if none does. */
   private Map<KeySet, Writers> addedUp() {
     List<KeySet> largest =
         sets.stream()

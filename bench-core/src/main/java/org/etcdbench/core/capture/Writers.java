@@ -7,9 +7,7 @@ package org.etcdbench.core.capture;
  * @param createByTxn whether they create keys in transactions too, as Kubernetes does
  */
 record Writers(double txnShare, boolean createByTxn) {
-  /** They only put. */
   static final Writers PUT = new Writers(0, false);
 
-  /** They do all in transactions. */
   static final Writers TXN = new Writers(1, true);
 }

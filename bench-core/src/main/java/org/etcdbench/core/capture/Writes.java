@@ -1,11 +1,11 @@
 package org.etcdbench.core.capture;
 
 /**
- * All changes together.
+ * Totals of the changes that the capture's watch received.
  *
- * @param revisions how many there were: keys that are written at once make one
- * @param busiestSecond the most changes that came within a second
- * @param sentBytes what the member sent to tell of them
- * @param answers in how many answers
+ * @param revisions the number of revisions; keys written together share one
+ * @param busiestSecond the peak number of changes in one second
+ * @param sentBytes the total size of the watch responses
+ * @param answers the number of watch responses
  */
 record Writes(long revisions, long busiestSecond, long sentBytes, long answers) {}

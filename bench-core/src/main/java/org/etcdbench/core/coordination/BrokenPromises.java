@@ -2,19 +2,19 @@ package org.etcdbench.core.coordination;
 
 import java.util.Optional;
 
-/** What etcd promises of leases and locks, and did not keep. Safe for use by several threads. */
+/** Collects violations of etcd's lease and lock guarantees. Thread-safe. */
 public final class BrokenPromises {
   private long count;
   private String first = "";
 
-  /** One more, as a clause. */
+  /** Records a violation, described as a clause. */
   synchronized void add(String what) {
     if (count++ == 0) {
       first = what;
     }
   }
 
-  /** All of them, as a sentence; empty if all was kept. */
+  /** Summarizes the violations in one sentence; empty if there were none. */
   public synchronized Optional<String> sentence() {
     return count == 0
         ? Optional.empty()

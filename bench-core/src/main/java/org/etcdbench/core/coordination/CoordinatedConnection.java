@@ -16,8 +16,8 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
 import org.jspecify.annotations.Nullable;
 
-/** A connection whose requests are about leases. */
-// each future's end is handled where it is made
+/** A connection that executes lease, lock and election requests. */
+// Each future gets its completion handler where it is created.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class CoordinatedConnection implements Connection {
   private final Connection connection;
@@ -70,7 +70,7 @@ final class CoordinatedConnection implements Connection {
     submission.submitter = null;
   }
 
-  /** Carries a request out; returns which part of its time counts, in nanoseconds, if not all. */
+  /** Starts a request. The future holds the measured nanoseconds if only a part is timed. */
   private CompletableFuture<OptionalLong> start(Request request) {
     String name = new String(request.key(), StandardCharsets.UTF_8);
     return switch (request.operation()) {
@@ -107,11 +107,11 @@ final class CoordinatedConnection implements Connection {
             });
   }
 
-  /** Tells how a request ended; a success only when its submission is over. */
+  /** Reports a request's outcome, never reporting success from within {@code submit}. */
   private static final class Submission {
     private final Completion completion;
 
-    /** Null when it is over. Needs no barrier: only this very thread can find itself in it. */
+    /** Null after submission. Needs no barrier, because only the submitting thread can match. */
     private @Nullable Thread submitter = Thread.currentThread();
 
     Submission(Completion completion) {
@@ -143,7 +143,7 @@ final class CoordinatedConnection implements Connection {
     return connection.reachedStreamLimit();
   }
 
-  /** Gives its leases back, and waits for that. */
+  /** Closes the connection, first revoking its leases if the cluster outlives the load. */
   @Override
   public void close() {
     LongStream held = sessions.end().stream().mapToLong(Long::longValue);

@@ -10,11 +10,11 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.time.Time;
 
 /**
- * Has the connections of another driver carry out what clients do with leases. Keeps the leases of
- * its clients alive, and gives all back at its end.
+ * Adds lease, lock and election operations to another driver. Keeps the clients' leases alive and
+ * revokes them on close.
  */
 public final class CoordinatedDriver implements Driver {
-  /** A lease is renewed when a third of its time is over, as clients do it; looked at so often. */
+  /** Renewal checks per TTL. As in etcd's clients, a lease is renewed after a third of its TTL. */
   private static final int LOOKS = 6;
 
   private final Driver driver;
@@ -23,10 +23,10 @@ public final class CoordinatedDriver implements Driver {
   private final Thread keeper = new Thread(this::keep, "lease-keeper");
 
   /**
-   * With the connections of this driver, which is closed with it.
+   * Wraps a driver and takes ownership of it.
    *
-   * @param ttl of every lease, in whole seconds
-   * @param membersGoOn whether the cluster is used when we are done: then leases are given back
+   * @param ttl the lease TTL, in whole seconds
+   * @param membersGoOn whether the cluster outlives the load, so that leases must be revoked
    */
   public CoordinatedDriver(Driver driver, Duration ttl, boolean membersGoOn, Time time) {
     this.driver = driver;

@@ -8,13 +8,13 @@ import java.util.concurrent.TimeoutException;
 import org.etcdbench.core.time.Time;
 
 /**
- * Waits until what was ours is given back, also for somebody who is interrupted, but for all of it
- * together no longer than a while: leases expire by themselves.
+ * Waits for lease revocations, even when interrupted. The total wait is bounded, because leases
+ * expire anyway.
  */
 final class Farewell {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** For somebody who wants to go. */
+  /** The shorter timeout that applies after an interrupt. */
   private static final Duration HURRY = Duration.ofSeconds(5);
 
   private final Time time;

@@ -3,10 +3,7 @@ package org.etcdbench.core.coordination;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
-/**
- * Leases that were granted and that nobody renews, as long as they can still be there. However many
- * they are, no more than two lifetimes' worth is remembered. Safe for use by several threads.
- */
+/** Tracks unrenewed leases that may not have expired yet, for about two TTLs. Thread-safe. */
 final class GrantedLeases {
   private static final int FIRST_CAPACITY = 1024;
 
@@ -33,7 +30,7 @@ final class GrantedLeases {
     recent[recentCount++] = lease;
   }
 
-  /** Those that may still be there, the ones that last longest first. */
+  /** Returns the leases that may still exist, the most recent batch first. */
   synchronized LongStream all() {
     long[] newest = Arrays.copyOf(recent, recentCount);
     return LongStream.concat(Arrays.stream(newest), Arrays.stream(older.clone()));

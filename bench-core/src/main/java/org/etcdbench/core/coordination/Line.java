@@ -1,8 +1,8 @@
 package org.etcdbench.core.coordination;
 
 /**
- * One lock or election, as its holders see it. All of them are clients of ours and share a clock,
- * so what they believe at the same moment can be compared. Safe for use by several threads.
+ * Checks mutual exclusion and ordering for one lock or election. All contenders run in this process
+ * and share a clock, so their views can be compared. Thread-safe.
  */
 final class Line {
   private final String name;
@@ -17,11 +17,10 @@ final class Line {
   }
 
   /**
-   * Somebody has learned that he holds it.
+   * Records that a client acquired the lock.
    *
-   * @param askedNs when he got in line
-   * @return how long that took: from when the one before him let go, or from when he asked if
-   *     nobody held it then
+   * @param askedNs when the client requested the lock
+   * @return nanoseconds since the previous release or the request, whichever was later
    */
   synchronized long taken(long askedNs, long nowNs) {
     holders++;
@@ -31,10 +30,7 @@ final class Line {
     return nowNs - Math.max(askedNs, leftNs);
   }
 
-  /**
-   * Whoever holds it has learned the revision of his key, by which resources tell him from those
-   * before him.
-   */
+  /** Checks that the holder's key revision, its fencing token, exceeds all earlier ones. */
   synchronized void numbered(long revision) {
     if (revision <= lastRevision) {
       broken.add(
@@ -47,7 +43,7 @@ final class Line {
     lastRevision = Math.max(lastRevision, revision);
   }
 
-  /** Whoever holds it is about to let go. */
+  /** Records that the holder is about to release the lock. */
   synchronized void left(long nowNs) {
     holders--;
     leftNs = nowNs;

@@ -18,13 +18,13 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leases with a key each, which are held until all of them are there, and then end at once because
- * nobody renews them any more. One thread makes them end; what becomes of them is told by others.
+ * Grants many leases with one key each, then stops renewing them so that they expire together. One
+ * thread drives this class; callbacks arrive on other threads.
  */
-// of a lease that is lost nobody waits to hear more
+// Revoking a lost lease is best effort.
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class MassExpiry implements AutoCloseable {
-  /** As many puts as a transaction may have, with room to spare. */
+  /** Safely below etcd's limit on operations per transaction. */
   private static final int AT_A_TIME = 100;
 
   private final Coordinator coordinator;
@@ -37,28 +37,28 @@ public final class MassExpiry implements AutoCloseable {
   private final Farewell farewell;
   private final Map<String, HeldLease> held = new ConcurrentHashMap<>();
 
-  /** Drops only after {@link #ends} is told, so that a caller who sees 0 has every result. */
+  /** Decremented after {@link #ends} is notified, so a caller that sees 0 has every result. */
   private final AtomicInteger unreported = new AtomicInteger();
 
   private long asked;
   private long renewedNs;
   private Duration renewalSpread = Duration.ZERO;
 
-  /** Is told of each lease, once. */
+  /** Receives exactly one outcome for each lease. */
   public interface Ends {
     /**
-     * Its key was deleted.
+     * Called when the lease's key is deleted.
      *
-     * @param atNs reading of the clock
-     * @param lateNs how long after the lease was to end; 0 if within the time that it took to renew
+     * @param atNs the clock reading
+     * @param lateNs the delay past the expected expiry; 0 if within the renewal's round trip
      */
     void ended(long atNs, long lateNs);
 
-    /** It could not be had, or not be held. */
+    /** Called when a lease could not be granted or renewed. */
     void failed(Throwable why);
   }
 
-  /** One of them, as its last renewal left it. */
+  /** A lease and the request and response times of its last renewal. */
   private static final class HeldLease {
     final long id;
     private long askedNs;
@@ -84,12 +84,11 @@ public final class MassExpiry implements AutoCloseable {
   }
 
   /**
-   * Leases that are yet to be granted.
+   * Creates an instance that holds no leases yet, and takes ownership of the coordinator.
    *
-   * @param coordinator is closed with it
-   * @param ttl of each lease, in whole seconds
-   * @param prefix of the keys; nobody else writes under it
-   * @param broken is told what etcd does not keep
+   * @param ttl the lease TTL, in whole seconds
+   * @param prefix a key prefix that no other client writes to
+   * @param broken collects guarantee violations
    */
   public MassExpiry(
       Coordinator coordinator,
@@ -101,7 +100,7 @@ public final class MassExpiry implements AutoCloseable {
     this(List.of(coordinator), ttl, prefix, ends, broken, time);
   }
 
-  /** The same with one renewal stream per coordinator. The first one does everything else. */
+  /** Uses one renewal stream per coordinator, and the first coordinator for all other calls. */
   public MassExpiry(
       List<Coordinator> coordinators,
       Duration ttl,
@@ -121,10 +120,10 @@ public final class MassExpiry implements AutoCloseable {
   }
 
   /**
-   * Has some more granted, with their keys, and holds on to all that there are.
+   * Grants the next batch of leases with their keys, and renews existing leases when due.
    *
-   * @param most how many are wanted in the end
-   * @return whether there are as many, but for those that failed
+   * @param most the target number of leases
+   * @return whether the target is reached, counting failed grants
    */
   public boolean holdMore(long most) throws InterruptedException {
     long to = Math.min(most, asked + AT_A_TIME);
@@ -224,7 +223,7 @@ public final class MassExpiry implements AutoCloseable {
     }
   }
 
-  /** Renews all for the last time. */
+  /** Starts watching for deletions and renews every lease for the last time. */
   public void letGo() throws InterruptedException {
     await(
         List.of(
@@ -252,12 +251,12 @@ public final class MassExpiry implements AutoCloseable {
     unreported.decrementAndGet();
   }
 
-  /** How many have not ended. */
+  /** The number of leases that have not yet expired or failed. */
   public int left() {
     return unreported.get();
   }
 
-  /** Gives back what has not ended. */
+  /** Revokes the remaining leases. */
   @Override
   public void close() {
     LongStream leases = held.values().stream().mapToLong(lease -> lease.id);

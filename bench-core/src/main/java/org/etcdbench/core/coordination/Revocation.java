@@ -6,7 +6,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.driver.coordination.Coordinator;
 
-/** Gives many leases back, some at a time. What fails is left to expire. */
+/** Revokes leases with bounded concurrency. If a revocation fails, the lease is left to expire. */
 final class Revocation {
   private static final int MAX_CONCURRENT = 64;
 
@@ -21,7 +21,7 @@ final class Revocation {
     this.leases = leases;
   }
 
-  /** Done when each was asked for. */
+  /** Returns a future that completes when every revocation has been attempted. */
   static CompletableFuture<Void> of(Coordinator coordinator, LongStream leases) {
     long[] ids = leases.toArray();
     int revokers = Math.min(MAX_CONCURRENT, 1 + ids.length / LEASES_PER_REVOKER);

@@ -11,11 +11,8 @@ import java.util.function.LongFunction;
 import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.time.Time;
 
-/**
- * The leases of one connection's clients: each has one for as long as it needs it, and leaves it to
- * the next. Safe for use by several threads.
- */
-// nobody waits to hear more of a lease that is given up, or only held on to
+/** A pool of leases for the clients of one connection. Thread-safe. */
+// Revocations and background renewals are best effort.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Sessions {
   private final Coordinator coordinator;
@@ -23,7 +20,7 @@ final class Sessions {
   private final long ttlSeconds;
   private final Deque<Long> free = new ArrayDeque<>();
 
-  /** When each was renewed last, or granted. */
+  /** The time of the last grant or renewal, by lease ID. */
   private final Map<Long, Long> renewedNs = new HashMap<>();
 
   Sessions(Coordinator coordinator, Time time, long ttlSeconds) {
@@ -32,7 +29,7 @@ final class Sessions {
     this.ttlSeconds = ttlSeconds;
   }
 
-  /** Has a first lease granted, and sees whether it lasts as long as it is to. */
+  /** Grants the first lease and checks that the cluster accepts the requested TTL. */
   CompletableFuture<Void> begin() {
     return coordinator
         .grant(ttlSeconds)
@@ -50,7 +47,7 @@ final class Sessions {
             });
   }
 
-  /** Does something with a lease that nobody else uses meanwhile. */
+  /** Runs {@code work} with exclusive use of a lease. */
   <T> CompletableFuture<T> use(LongFunction<CompletableFuture<T>> work) {
     return take()
         .thenCompose(
@@ -74,7 +71,7 @@ final class Sessions {
     return lease.id();
   }
 
-  /** Nobody knows what is left of a failed call: the lease takes it along. */
+  /** Returns a lease to the pool, or revokes it after a failure to remove any leftover keys. */
   private void giveBack(long lease, boolean good) {
     synchronized (this) {
       if (good) {
@@ -86,12 +83,11 @@ final class Sessions {
     coordinator.revoke(lease);
   }
 
-  /** A lease was renewed. */
   synchronized void renewed(long lease) {
     renewedNs.computeIfPresent(lease, (known, atNs) -> time.nanoTime());
   }
 
-  /** Renews those that have not been for so long; of one that fails, its user hears by himself. */
+  /** Renews leases older than the given age. A failure surfaces when the lease is next used. */
   void renew(long olderThanNs) {
     long nowNs = time.nanoTime();
     List<Long> old = new ArrayList<>();
@@ -108,7 +104,7 @@ final class Sessions {
     }
   }
 
-  /** All leases that there are, which will not be renewed any more. */
+  /** Stops renewing and returns all leases. */
   synchronized List<Long> end() {
     List<Long> all = List.copyOf(renewedNs.keySet());
     renewedNs.clear();

@@ -9,8 +9,8 @@ import org.etcdbench.core.driver.coordination.Coordinator.Granted;
 import org.etcdbench.core.time.Time;
 
 /**
- * Has the holder of a lock die while another client waits for it: he renews his lease once more,
- * and then does nothing, not even let go.
+ * Simulates the crash of a lock holder while another client waits. The holder renews its lease once
+ * and never releases the lock.
  */
 final class Takeover {
 
@@ -19,11 +19,7 @@ final class Takeover {
   private final Time time;
   private final GrantedLeases granted;
 
-  /**
-   * Over this connection.
-   *
-   * @param granted gets the leases of those who die, in case that they outlive the load
-   */
+  /** Adds abandoned leases to {@code granted}, in case they outlive the load. */
   Takeover(Coordinator coordinator, Terms terms, GrantedLeases granted) {
     this.coordinator = coordinator;
     this.terms = terms;
@@ -32,11 +28,11 @@ final class Takeover {
   }
 
   /**
-   * Carries it out.
+   * Performs one takeover.
    *
-   * @param name of a lock that nobody else uses
-   * @param heir lease of who waits
-   * @return how long nobody was there to use the lock, in nanoseconds
+   * @param name a lock that no other client uses
+   * @param heir the waiting client's lease
+   * @return nanoseconds from the crash until the waiting client acquired the lock
    */
   CompletableFuture<Long> run(String name, long heir) {
     return coordinator

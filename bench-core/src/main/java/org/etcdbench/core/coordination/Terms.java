@@ -4,13 +4,10 @@ import java.time.Duration;
 import org.etcdbench.core.time.Time;
 
 /**
- * What all connections of a driver share.
+ * State shared by all connections of a {@link CoordinatedDriver}.
  *
- * @param ttl of every lease, in whole seconds
- * @param membersGoOn whether the cluster is used when we are done: then leases are given back
- * @param turns at the locks that there are
- * @param broken is told what etcd does not keep
- * @param farewell waits for what is given back
+ * @param ttl the lease TTL, in whole seconds
+ * @param membersGoOn whether the cluster outlives the load, so that leases must be revoked
  */
 record Terms(
     Duration ttl,
@@ -24,7 +21,6 @@ record Terms(
     this(ttl, membersGoOn, new Turns(time, broken), broken, new Farewell(time), time);
   }
 
-  /** As etcd wants it. */
   long ttlSeconds() {
     return ttl.toSeconds();
   }

@@ -8,21 +8,20 @@ import org.etcdbench.core.driver.coordination.Coordinator.Place;
 import org.etcdbench.core.time.Time;
 
 /**
- * Has clients take turns at locks and elections. Whoever has his turn learns the revision of his
- * key, as one does who protects something with it, and lets go.
+ * Runs contending clients on locks and elections. Each holder reads its key's revision, as it would
+ * for a fencing token, and then releases.
  */
 final class Turns {
   private final Time time;
   private final BrokenPromises broken;
   private final Map<String, Line> lines = new ConcurrentHashMap<>();
 
-  /** Turns at any number of locks, over any number of connections. */
   Turns(Time time, BrokenPromises broken) {
     this.time = time;
     this.broken = broken;
   }
 
-  /** How one gets in line, and lets go. */
+  /** The acquire and release calls of a lock or election. */
   interface Contest {
     CompletableFuture<Place> enter(String name, long lease);
 
@@ -58,10 +57,9 @@ final class Turns {
   }
 
   /**
-   * Takes one turn.
+   * Acquires and releases the named lock or election once.
    *
-   * @param name of the lock or election
-   * @return how long the handover took, in nanoseconds, when the turn is over
+   * @return the handover time in nanoseconds, available after the release
    */
   CompletableFuture<Long> take(Contest contest, Coordinator coordinator, String name, long lease) {
     Line line = lines.computeIfAbsent(name, unknown -> new Line(name, broken));

@@ -15,8 +15,8 @@ import org.etcdbench.core.access.Grants;
 import org.etcdbench.core.access.UntrustedMemberException;
 
 /**
- * Says why a member does not let us in, and what would help: the one place that knows in which
- * words the JDK, Netty, gRPC and etcd say so.
+ * Explains connection and authentication failures and suggests fixes. All matching of JDK, Netty,
+ * gRPC and etcd error messages for these failures belongs here.
  */
 public final class AccessFailures {
   private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w+)");
@@ -31,11 +31,11 @@ public final class AccessFailures {
           "unknown_ca",
           "access_denied");
 
-  /** As Netty and the JDK say it. */
+  /** The messages from Netty and the JDK for a plaintext peer. */
   private static final List<String> NO_TLS =
       List.of("not an SSL/TLS record", "Unsupported or unrecognized SSL message");
 
-  /** In Netty's words. */
+  /** Netty's error message. */
   private static final String CLOSED_IN_HANDSHAKE =
       "Connection closed while SSL/TLS handshake was in progress";
 
@@ -43,10 +43,10 @@ public final class AccessFailures {
       "the server closed the connection during the TLS handshake, which suggests that it does"
           + " not use TLS; try an http:// URL, and check that any proxy forwards HTTP/2";
 
-  /** The beginning of HTTP/1's answers, as Netty prints it. */
+  /** The "HTTP/" that starts an HTTP/1 response, as it appears in Netty's hex dump. */
   private static final String HTTP_1_IN_HEX = "485454502f";
 
-  /** As our own client says it, and gRPC in two ways. */
+  /** The lean driver's message, followed by two from grpc-java. */
   private static final List<String> NO_HTTP_2_OVER_TLS =
       List.of("did not agree to HTTP/2", "Failed ALPN negotiation", "no_application_protocol");
 
@@ -59,7 +59,7 @@ public final class AccessFailures {
           + " 3.6.11 require the root role for this; set --user to a user with that role, or"
           + " upgrade etcd";
 
-  /** Why a member that answers does not tell its status. */
+  /** The reason given when a member denies a status request. */
   public static final String STATUS_NOT_PERMITTED = "the user" + STATUS_NEEDS_ROOT;
 
   /** The reason for a refused login if the cluster has no authentication. */
@@ -68,19 +68,18 @@ public final class AccessFailures {
 
   private AccessFailures() {}
 
-  /** Why a call, as a rule the first on a connection, failed: the reason alone, in plain words. */
+  /** Explains why a call failed, typically the first call on a connection. */
   public static String reason(Endpoint endpoint, Access access, Throwable failure) {
     return reason(endpoint, access, Status.fromThrowable(failure));
   }
 
-  /** The same for a status. */
   static String reason(Endpoint endpoint, Access access, Status status) {
     return ofConnection(endpoint, access, status)
         .or(() -> ofUser(access, String.valueOf(status.getDescription())))
         .orElseGet(() -> GrpcFailures.message(status));
   }
 
-  /** Why a member that responds does not report its status to this user. */
+  /** Explains that the user lacks permission to read a member's status. */
   public static String statusNotPermitted(Access access) {
     List<String> commands = Grants.grantRole(access, "root");
     return access.describeUser()
@@ -88,7 +87,7 @@ public final class AccessFailures {
         + (commands.isEmpty() ? "" : "; to grant the role: " + String.join("; ", commands));
   }
 
-  /** Whether a member did not take the token of a request any more: another one is needed. */
+  /** Whether the member rejected the auth token, so that a new one is needed. */
   static boolean tokenRefused(Status status) {
     String words = status.getDescription();
     return words != null
@@ -96,7 +95,7 @@ public final class AccessFailures {
             || words.contains("revision of auth store is old"));
   }
 
-  /** The same for a failed call. */
+  /** Whether the call failed because the member rejected its auth token. */
   public static boolean tokenRefused(Throwable failure) {
     return tokenRefused(Status.fromThrowable(failure));
   }
@@ -106,7 +105,7 @@ public final class AccessFailures {
     return String.valueOf(Status.fromThrowable(failure).getDescription()).contains(NO_SUCH_USER);
   }
 
-  /** Whether a member knows the user, but does not let it do this. */
+  /** Whether the call failed with {@code PERMISSION_DENIED}. */
   public static boolean notPermitted(Throwable failure) {
     return Status.fromThrowable(failure).getCode() == Status.Code.PERMISSION_DENIED;
   }
@@ -131,7 +130,7 @@ public final class AccessFailures {
         : resetAtOnce(status);
   }
 
-  /** Where something answers, but not what members speak: another scheme would not help. */
+  /** Detects a server without HTTP/2 support, for which changing the URL scheme would not help. */
   private static Optional<String> ofProtocol(Status status) {
     String words =
         status.getDescription()
@@ -150,7 +149,7 @@ public final class AccessFailures {
         : Optional.empty();
   }
 
-  /** Which of the two it says, a close or a reset, is a matter of microseconds. */
+  /** A TLS server may either close or reset a plaintext connection, depending on timing. */
   private static Optional<String> resetAtOnce(Status status) {
     String words = GrpcFailures.message(status);
     return words.contains("Connection reset")
@@ -176,7 +175,7 @@ public final class AccessFailures {
     return alert.find() ? Optional.of(ofAlert(access, alert.group(1))) : Optional.empty();
   }
 
-  /** Then grpc-java names the handler that was still at work; the lean driver says it. */
+  /** On a handshake reset, grpc-java names its TLS handler; the lean driver reports it directly. */
   private static Optional<String> resetInHandshake(Status status) {
     String words = String.valueOf(status.getDescription());
     return words.contains("ClientTlsHandler") || words.contains("during the TLS handshake")
@@ -203,7 +202,7 @@ public final class AccessFailures {
             + ")";
   }
 
-  /** With TLS 1.3 a member's refusal can get lost when it closes the connection right after it. */
+  /** With TLS 1.3, the rejection alert can be lost if the member closes the connection at once. */
   private static Optional<String> ofSilence(Access access, Status status) {
     return closedAtOnce(status)
         ? Optional.of(
@@ -211,7 +210,7 @@ public final class AccessFailures {
         : Optional.empty();
   }
 
-  /** The same refusal in grpc-java, which does not tell how far a connection had come. */
+  /** In grpc-java, a rejected certificate can appear as a plain connection reset. */
   private static Optional<String> ofReset(Access access, Status status) {
     String words = GrpcFailures.message(status);
     return words.contains("Connection reset")

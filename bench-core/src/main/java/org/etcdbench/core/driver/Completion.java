@@ -2,26 +2,22 @@ package org.etcdbench.core.driver;
 
 import org.etcdbench.core.scenario.Outcome;
 
-/** Told how a request ended; exactly one of its methods is called, once for each submission. */
+/** Receives the outcome of a request. Exactly one method is called for each submission. */
 public interface Completion {
 
-  /** The member did as asked. */
+  /** Called when the request succeeded. */
   void succeeded();
 
-  /**
-   * The same, where only a part of the time since it was submitted counts.
-   *
-   * @param tookNs that part
-   */
+  /** Called on success when only {@code tookNs} of the elapsed time counts as latency. */
   default void succeeded(long tookNs) {
     succeeded();
   }
 
   /**
-   * It did not.
+   * Called when the request failed.
    *
-   * @param outcome why, never {@link Outcome#OK}
-   * @param message the failure in the words of the member or the client library
+   * @param outcome never {@link Outcome#OK}
+   * @param message the error from the member or client library
    */
   void failed(Outcome outcome, String message);
 }

@@ -13,7 +13,7 @@ public final class ConnectFailedException extends Exception {
     super(message);
   }
 
-  /** Watchers could not be had there. */
+  /** Creates the exception for watches that could not be established. */
   static ConnectFailedException ofWatch(Endpoint endpoint, String reason) {
     return new ConnectFailedException(
         "cannot watch keys on member "

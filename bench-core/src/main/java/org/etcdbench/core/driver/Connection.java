@@ -7,42 +7,36 @@ import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.workload.Request;
 
 /**
- * One gRPC connection, pinned to exactly one member.
- *
- * @implSpec A submitted request must be completed by the driver's timeout whatever the member does.
- *     A success must not be reported from within {@link #submit}, a failure may. Requests must not
- *     be retried, by the library neither. Nothing here may read a clock.
+ * One gRPC connection, pinned to exactly one member. @implSpec Every request must complete within
+ * the driver's timeout. {@link #submit} may report a failure synchronously, but never a success.
+ * Neither the connection nor its library may retry requests. Implementations must not read a clock.
  */
 public interface Connection extends AutoCloseable {
 
-  /** The member that it is pinned to. */
+  /** The member that this connection is pinned to. */
   Endpoint endpoint();
 
-  /**
-   * Done when the connection is established and has carried a request; failed, with a message for
-   * the user, if that did not come about.
-   */
+  /** Completes when the first request has succeeded, or fails with a user-facing message. */
   CompletionStage<Void> ready();
 
-  /** Where {@link #submit} must be called; completions arrive where it may be called again. */
+  /** The executor on which to call {@link #submit}. Completion callbacks may submit directly. */
   Executor loop();
 
   /** Sends a request; never blocks, never throws. */
   void submit(Request request, Completion completion);
 
   /**
-   * How many requests the member lets be under way on this connection at a time, if that ever made
-   * one wait here; empty if it did not, or if the library does not tell. May be called by any
-   * thread.
+   * The member's limit on concurrent streams, if it ever delayed a request. Empty otherwise, or if
+   * the library does not expose it. Thread-safe.
    */
   default OptionalInt reachedStreamLimit() {
     return OptionalInt.empty();
   }
 
   /**
-   * Leases, locks and elections over a connection to the same member; closed by who asked for it.
+   * Opens a lease, lock and election client for the same member. The caller must close it.
    *
-   * @throws UnsupportedOperationException if nobody there has any
+   * @throws UnsupportedOperationException if the connection is not to an etcd cluster
    */
   default Coordinator coordinator() {
     throw new UnsupportedOperationException("leases require an etcd cluster");

@@ -14,15 +14,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each call its deadline, and has its callbacks run where they arrive. Streams have no
- * deadline: they last as long as they are used.
+ * Sets a deadline on unary calls and runs callbacks on the I/O thread. Streams have no deadline.
  */
 final class DeadlineInterceptor implements ClientInterceptor {
   private final long timeoutNs;
   private final long connectTimeoutNs;
   private final Future<?> ready;
 
-  /** For one connection, whose calls get the connect timeout until {@code ready} is done. */
+  /** Uses the connect timeout as the deadline until {@code ready} completes. */
   DeadlineInterceptor(DriverSettings settings, Future<?> ready) {
     this.timeoutNs = settings.timeout().toNanos();
     this.connectTimeoutNs = settings.connectTimeout().toNanos();
@@ -47,7 +46,9 @@ final class DeadlineInterceptor implements ClientInterceptor {
     };
   }
 
-  /** Tells of the message only when the status is known: jetcd's stub looks at nothing else. */
+  /**
+   * Withholds the message until the status arrives, because jetcd's stub ignores a later status.
+   */
   private static final class WholeAnswer<R> extends SimpleForwardingClientCallListener<R> {
     private @Nullable R message;
 

@@ -7,9 +7,8 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * gRPC's own resolver of host names without its look for a proxy, which it would find in Java's
- * properties: members are always reached directly, or drivers would measure different ways. For
- * libraries that do not let gRPC be told so.
+ * Wraps gRPC's DNS resolver to ignore Java's proxy properties, for libraries that have no such
+ * option. All drivers must reach members directly, so that they measure the same network path.
  */
 final class DirectResolver extends NameResolverProvider {
   private static final String SCHEME = "direct";
@@ -21,9 +20,9 @@ final class DirectResolver extends NameResolverProvider {
 
   private DirectResolver() {}
 
-  /** What a channel is to connect to. */
+  /** The gRPC target string for an endpoint. */
   static String target(Endpoint endpoint) {
-    // brackets of IPv6 are none of a path's characters
+    // IPv6 brackets are not legal in a URI path.
     String host = endpoint.uri().getHost().replace("[", "%5B").replace("]", "%5D");
     return SCHEME + ":///" + host + ":" + endpoint.uri().getPort();
   }

@@ -21,7 +21,7 @@ final class DiscardingWatch implements StorageClient.Watch, StreamObserver<Watch
   private @Nullable StreamObserver<WatchRequest> requests;
   private volatile boolean broken = true;
 
-  /** Where a new stream starts; 0 for the present. */
+  /** The revision at which a new stream starts; 0 for the current one. */
   private volatile long nextRevision;
 
   DiscardingWatch(Channel channel, ByteString prefix) {

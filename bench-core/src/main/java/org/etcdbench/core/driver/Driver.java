@@ -16,11 +16,11 @@ public interface Driver extends AutoCloseable {
   Connection connect(Endpoint endpoint);
 
   /**
-   * Opens a connection with watchers; returns at once, see {@link WatchConnection#ready}.
+   * Opens a watch connection asynchronously; see {@link WatchConnection#ready}.
    *
-   * @param watchers how many, all of the same keys
-   * @param listener told what they receive, from before it is ready
-   * @throws UnsupportedOperationException if the driver has none
+   * @param watchers the number of watchers, all on the same keys
+   * @param listener receives events, possibly before the connection is ready
+   * @throws UnsupportedOperationException if the driver does not support watches
    */
   default WatchConnection watch(
       Endpoint endpoint, WatchedKeys keys, int watchers, WatchListener listener) {
@@ -28,23 +28,20 @@ public interface Driver extends AutoCloseable {
   }
 
   /**
-   * Opens a connection for the requests of a Kubernetes API server; closed by the caller.
+   * Opens a client for Kubernetes API server requests. The caller must close it.
    *
-   * @throws UnsupportedOperationException if the driver has none
+   * @throws UnsupportedOperationException if the driver does not support these requests
    */
   default StorageClient storage(Endpoint endpoint) {
     throw new UnsupportedOperationException("this driver does not support API servers");
   }
 
-  /**
-   * What members promise of locks and leases, and were seen not to keep, as a sentence; empty if
-   * they kept all.
-   */
+  /** Describes any observed violations of etcd's lock and lease guarantees. */
   default Optional<String> brokenPromises() {
     return Optional.empty();
   }
 
-  /** Ends what the connections share; connections must have been closed before. */
+  /** Releases shared resources. All connections must be closed first. */
   @Override
   void close();
 }

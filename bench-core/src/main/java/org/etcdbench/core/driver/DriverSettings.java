@@ -5,14 +5,14 @@ import java.util.Objects;
 import org.etcdbench.core.access.Access;
 
 /**
- * What every driver must know.
+ * Settings common to all drivers.
  *
- * @param timeout deadline of every request, greater than 0
- * @param access how connections are secured, and who the user is
- * @param tokens what requests of the user carry
+ * @param timeout the deadline of each request; positive
+ * @param access the TLS configuration and credentials
+ * @param tokens supplies auth tokens
  */
 public record DriverSettings(Duration timeout, Access access, Tokens tokens) {
-  /** As long as Netty waits for a TLS handshake. */
+  /** Matches Netty's TLS handshake timeout. */
   private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   public DriverSettings {
@@ -23,7 +23,7 @@ public record DriverSettings(Duration timeout, Access access, Tokens tokens) {
     }
   }
 
-  /** For members that let everybody in. */
+  /** Creates settings without TLS or credentials. */
   public DriverSettings(Duration timeout) {
     this(timeout, Access.OPEN, Tokens.NONE);
   }

@@ -4,11 +4,10 @@ import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Makes the drivers that a scenario can name. */
+/** Creates drivers by kind. */
 public final class Drivers {
   private Drivers() {}
 
-  /** A new driver of this kind. */
   public static Driver open(DriverKind kind, DriverSettings settings) {
     return switch (kind) {
       case LEAN -> new LeanDriver(settings);
@@ -19,9 +18,9 @@ public final class Drivers {
   }
 
   /**
-   * The same with as many threads as a scenario needs.
+   * Opens the scenario's driver with enough threads for its load.
    *
-   * @param besideMembers whether members need the same CPUs
+   * @param besideMembers whether the generator shares CPUs with the members
    */
   public static Driver open(Scenario scenario, DriverSettings settings, boolean besideMembers) {
     return scenario.driver() == DriverKind.LEAN
@@ -30,7 +29,7 @@ public final class Drivers {
         : open(scenario.driver(), settings);
   }
 
-  /** The library with its version, and the settings that matter to its speed, as one line. */
+  /** Describes the library, its version and its performance settings in one line. */
   public static String detail(DriverKind kind) {
     return switch (kind) {
       case LEAN ->

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Where a member listens for clients.
+ * A member's client endpoint.
  *
  * @param member the member's name
  * @param uri its client URL, {@code http://host:port} or {@code https://host:port}
@@ -26,12 +26,12 @@ public record Endpoint(String member, URI uri) {
     }
   }
 
-  /** Of a member whose name is not known: host and port stand for it. */
+  /** Creates an endpoint named {@code host:port}, for a member whose name is unknown. */
   public static Endpoint of(URI uri) {
     return new Endpoint(uri.getHost() + ":" + uri.getPort(), uri);
   }
 
-  /** Whether connections to it are secured by TLS. */
+  /** Whether the endpoint uses TLS. */
   public boolean secured() {
     return uri.getScheme().equals("https");
   }

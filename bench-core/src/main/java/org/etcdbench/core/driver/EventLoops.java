@@ -6,36 +6,36 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
- * How many event loops a load gets: one that is busy serves several connections in a turn, and so
- * costs less for a request than two.
+ * Chooses the number of event loops for a load. Fewer, busier loops cost less per request, because
+ * each iteration serves several connections.
  */
 final class EventLoops {
-  /** A third of what a loop sends where each request is a write of its own. */
+  /** A third of a loop's maximum request rate, at one socket write per request. */
   private static final double PER_SEC = 10_000;
 
-  /** What one client gets of a fast member. */
+  /** The request rate of one client against a fast member. */
   private static final double CLIENT_PER_SEC = 500;
 
-  /** Moving these costs as much as a request. */
+  /** The payload size whose transfer costs as much as one request. */
   private static final double BYTES = 16 << 10;
 
   private static final int MOST = 16;
 
   private EventLoops() {}
 
-  /** As many as the load needs, up to a limit. */
+  /** The number of event loops that the scenario needs, up to a limit. */
   static int of(Scenario scenario, int most) {
     double bytes = scenario.kinds().stream().mapToDouble(EventLoops::bytes).max().orElse(0);
     double needed = perSec(scenario) * (1 + scenario.watchers()) * (1 + bytes / BYTES) / PER_SEC;
     return (int) Math.max(1, Math.min(most, Math.ceil(needed)));
   }
 
-  /** The limit for this process. */
+  /** The maximum number of event loops for this process. */
   static int most(boolean besideMembers) {
     return most(GeneratorCpus.ofMachine(), GeneratorCpus.ownCores(), besideMembers);
   }
 
-  /** One for each of the generator's own cores; else half the CPUs, or a quarter beside members. */
+  /** One loop per dedicated core; otherwise half the CPUs, or a quarter if members share them. */
   static int most(int cpus, OptionalInt ownCores, boolean besideMembers) {
     return Math.max(1, Math.min(MOST, ownCores.orElse(cpus / (besideMembers ? 4 : 2))));
   }

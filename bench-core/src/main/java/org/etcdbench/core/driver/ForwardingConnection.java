@@ -6,11 +6,10 @@ import java.util.concurrent.Executor;
 import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.workload.Request;
 
-/** A connection that sends in a way of its own, and leaves all else to another one. */
+/** A base class for decorators that forwards every method to another connection. */
 public abstract class ForwardingConnection implements Connection {
   private final Connection connection;
 
-  /** In front of this one, which is closed with it. */
   protected ForwardingConnection(Connection connection) {
     this.connection = connection;
   }

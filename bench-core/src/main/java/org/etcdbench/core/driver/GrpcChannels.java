@@ -4,25 +4,20 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import org.etcdbench.core.access.TlsMaterial;
 
-/** Opens channels of grpc-java, each to one member and no other. */
+/** Opens grpc-java channels, each pinned to one member. */
 public final class GrpcChannels {
   private final TlsMaterial tls;
   private final TlsOnDemand context;
   private final TokenHeader header;
 
-  /**
-   * For members that let us in like this.
-   *
-   * @param tls how connections to {@code https} URLs are secured
-   * @param tokens what each request carries
-   */
+  /** Uses {@code tls} for {@code https} URLs, and adds a token from {@code tokens} to each call. */
   public GrpcChannels(TlsMaterial tls, Tokens tokens) {
     this.tls = tls;
     this.context = new TlsOnDemand(tls);
     this.header = new TokenHeader(tokens);
   }
 
-  /** A channel that connects when it is used first. */
+  /** Opens a channel that connects on first use. */
   public ManagedChannel open(Endpoint endpoint) {
     return builder(endpoint).build();
   }
@@ -31,7 +26,7 @@ public final class GrpcChannels {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forAddress(endpoint.uri().getHost(), endpoint.uri().getPort())
             .directExecutor()
-            // members are reached directly, as by the load
+            // Bypass proxies, as the load does.
             .proxyDetector(address -> null)
             .intercept(header);
     if (!endpoint.secured()) {

@@ -6,22 +6,22 @@ import java.util.Optional;
 import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** Says in our words why a call failed. */
+/** Maps gRPC failures to outcomes and messages. */
 public final class GrpcFailures {
   private GrpcFailures() {}
 
-  /** What a failed call counts as. */
+  /** Classifies a failed call. */
   public static Outcome outcome(Throwable failure) {
     return outcome(Status.fromThrowable(failure));
   }
 
-  /** What a call with this status, which is not OK, counts as. */
+  /** Classifies a status other than OK. */
   static Outcome outcome(Status status) {
-    // etcd sends this one without a status of its own
+    // etcd has no distinct status code for this error.
     if (String.valueOf(status.getDescription()).contains("too many requests")) {
       return Outcome.REJECTED;
     }
-    // what gRPC says of a call that was begun just when its connection broke
+    // gRPC reports this for a call that started just as its connection broke.
     if (status.getCode() == Status.Code.UNKNOWN
         && "channel closed".equals(status.getDescription())) {
       return Outcome.UNAVAILABLE;
@@ -41,12 +41,11 @@ public final class GrpcFailures {
     };
   }
 
-  /** Code and description, with the innermost reason where gRPC says only that it failed. */
+  /** Returns the status code and description, or the root cause if the description is vague. */
   public static String message(Throwable failure) {
     return message(Status.fromThrowable(failure));
   }
 
-  /** The same for a status. */
   static String message(Status status) {
     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
       return "no response within the deadline";

@@ -6,9 +6,8 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One thread for some gRPC channels, which ends with them. gRPC's own threads stay in the kernel
- * for a second after their last channel, and the runtime waits 0.3 s for such threads before it
- * exits.
+ * A closeable event loop for gRPC channels. gRPC's shared threads stay in native code for a second
+ * after their last channel closes, which delays JVM exit by 0.3 s.
  */
 public final class GrpcLoop implements AutoCloseable {
   private final GrpcChannels channels;
@@ -16,12 +15,11 @@ public final class GrpcLoop implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("grpc-loop", true), LeanDriver.io());
 
-  /** For channels like these. */
   public GrpcLoop(GrpcChannels channels) {
     this.channels = channels;
   }
 
-  /** A channel that connects when it is used first; to be shut down before this is closed. */
+  /** Opens a channel that connects on first use. Shut it down before closing this loop. */
   public ManagedChannel open(Endpoint endpoint) {
     return channels
         .builder(endpoint)
@@ -30,8 +28,8 @@ public final class GrpcLoop implements AutoCloseable {
         .build();
   }
 
-  /** Returns at once; what channels still hand over within a second is done. */
-  // nobody waits for it
+  /** Returns immediately. Tasks submitted within the next second still run. */
+  // Shutdown is asynchronous.
   @SuppressWarnings("FutureReturnValueIgnored")
   @Override
   public void close() {

@@ -33,7 +33,7 @@ import org.etcdbench.core.scenario.Outcome;
 final class GrpcStorageClient implements StorageClient {
   private static final int KEYS_PER_PAGE = 10_000;
 
-  /** A page of the longest keys that a profile allows would be larger, but no real one is. */
+  /** Enough for any realistic page, though not for the longest keys that a profile allows. */
   private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
   private final ManagedChannel channel;

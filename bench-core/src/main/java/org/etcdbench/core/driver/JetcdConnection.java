@@ -27,7 +27,7 @@ import org.etcdbench.core.workload.Request;
 import org.jspecify.annotations.Nullable;
 
 /** One jetcd client with one endpoint. */
-// each future's end is handled where it is made; what handling it gives back says nothing more
+// Each future gets its completion handler where it is created.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class JetcdConnection implements Connection {
   private static final GetOption SERIALIZABLE = GetOption.builder().withSerializable(true).build();
@@ -45,11 +45,9 @@ final class JetcdConnection implements Connection {
   /**
    * Connects to one member.
    *
-   * @param endpoint the member that the client knows, and no other
-   * @param client for this connection alone
-   * @param settings those of the driver
-   * @param elsewhere runs what must not run in its caller's thread
-   * @param ready is completed when the first request has ended
+   * @param client a dedicated client whose only endpoint is {@code endpoint}
+   * @param elsewhere runs tasks that must not run on the calling thread
+   * @param ready completed when the first request finishes
    */
   JetcdConnection(
       Endpoint endpoint,
@@ -69,8 +67,8 @@ final class JetcdConnection implements Connection {
   /**
    * Sends the first request.
    *
-   * @param attempt from 1
-   * @param token that it carries; null for none
+   * @param attempt starts at 1
+   * @param token the request's auth token, or null
    */
   private void probe(int attempt, @Nullable String token) {
     kv.get(PROBE_KEY, SERIALIZABLE)
@@ -91,7 +89,7 @@ final class JetcdConnection implements Connection {
     }
   }
 
-  /** For the same reasons as the lean driver's. */
+  /** Retries after a token rejection, for the same reasons as {@link LeanConnection}. */
   private void tryAgain(int attempt, String token) {
     Runnable again = () -> probe(attempt + 1, settings.tokens().current());
     if (attempt == 1) {
@@ -178,7 +176,7 @@ final class JetcdConnection implements Connection {
         .withSerializable(request.serializable());
   }
 
-  /** The last page of all from this key on. */
+  /** Reads all pages starting at {@code from} and returns the last one. */
   private CompletableFuture<GetResponse> pages(Request request, ByteSequence from, long revision) {
     return kv.get(from, page(request).withRevision(revision).build())
         .thenCompose(
@@ -255,12 +253,12 @@ final class JetcdConnection implements Connection {
     submission.submitter = null;
   }
 
-  /** Tells how a call ended; a success only when its submission is over. */
+  /** Reports a call's outcome, never reporting success from within {@code submit}. */
   private final class Submission<R> implements BiConsumer<R, @Nullable Throwable> {
     private final Predicate<R> found;
     private final Completion completion;
 
-    /** Null when it is over. Needs no barrier: only this very thread can find itself in it. */
+    /** Null after submission. Needs no barrier, because only the submitting thread can match. */
     private @Nullable Thread submitter = Thread.currentThread();
 
     Submission(Predicate<R> found, Completion completion) {
@@ -275,7 +273,7 @@ final class JetcdConnection implements Connection {
       } else if (!found.test(response)) {
         completion.failed(Outcome.MISSING_KEY, "the key does not exist");
       } else if (submitter == Thread.currentThread()) {
-        // the answer was faster than the way back from the library
+        // The response arrived before submit() returned.
         elsewhere.execute(completion::succeeded);
       } else {
         completion.succeeded();

@@ -7,9 +7,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * jetcd-core as it has to be set up for measuring: one client, so one channel and one TCP
- * connection, for each connection; callbacks on netty's shared event loops instead of a thread pool
- * for each client; a deadline on each call; no retries; no waiting for a lost member to come back.
+ * A driver on jetcd-core, configured for measurement. Each connection has its own client, channel
+ * and socket. Callbacks run on Netty's shared event loops. Calls have deadlines, are not retried,
+ * and fail fast when a member is down.
  */
 final class JetcdDriver implements Driver {
   private static final int MAX_INBOUND_BYTES = 128 << 20;
@@ -37,7 +37,7 @@ final class JetcdDriver implements Driver {
     return new JetcdConnection(endpoint, client, settings, elsewhere, ready);
   }
 
-  /** Watchers of the library; they have no deadline. */
+  /** Opens jetcd watchers, which have no deadline. */
   @Override
   public WatchConnection watch(
       Endpoint endpoint, WatchedKeys keys, int watchers, WatchListener listener) {

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.core.workload.WriteMark;
 
 /**
- * Watchers of one jetcd client. The library gives each a stream of its own, and one that is lost it
- * opens again from the revision where it ended.
+ * The watchers of one jetcd client. jetcd opens a stream for each, and resumes a lost stream from
+ * its last revision.
  */
 final class JetcdWatch implements WatchConnection {
   private final Endpoint endpoint;
@@ -54,7 +54,7 @@ final class JetcdWatch implements WatchConnection {
         .execute(notConfirmed(ready, endpoint, settings.timeout()));
   }
 
-  /** Knows nothing of the client, which may be gone long before its time. */
+  /** Static, so that the pending timeout does not keep a closed client in memory. */
   private static Runnable notConfirmed(
       CompletableFuture<Void> ready, Endpoint endpoint, Duration timeout) {
     return () ->

@@ -6,14 +6,14 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
 import org.jspecify.annotations.Nullable;
 
-/** The call of a request, used again when that has ended. */
+/** A pooled call that is reused for successive requests. */
 final class LeanCall extends UnaryCall {
   private final LeanLoop loop;
   private @Nullable Completion completion;
   private boolean mustFind;
   private boolean mustMiss;
 
-  /** The next one that is not in use either; kept by the loop. */
+  /** The next entry in the loop's free list. */
   @Nullable LeanCall nextSpare;
 
   LeanCall(LeanLoop loop) {
@@ -27,7 +27,7 @@ final class LeanCall extends UnaryCall {
     ask(loop.shapeOf(request), request.key(), request.value());
   }
 
-  /** Gives the call back first: its completion may need one at once. */
+  /** Returns the call to the pool first, because its completion may submit another request. */
   private @Nullable Completion release() {
     Completion told = completion;
     completion = null;

@@ -17,7 +17,7 @@ import org.etcdbench.core.driver.http2.UnaryCall;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.workload.Request;
 
-/** A channel of our own client, on one event loop for its whole life. */
+/** A connection of the lean driver, bound to one event loop. */
 final class LeanConnection implements Connection {
   private static final byte[] PROBE_KEY = "/etcd-bench/".getBytes(StandardCharsets.UTF_8);
   private static final byte[] NO_VALUE = {};
@@ -60,7 +60,7 @@ final class LeanConnection implements Connection {
     channel.submit(new Probe(1));
   }
 
-  /** The first request: shows that the member serves any, and the user. */
+  /** The first request, which verifies that the member is serving and accepts the user. */
   private final class Probe extends UnaryCall {
     private final int attempt;
 
@@ -89,8 +89,8 @@ final class LeanConnection implements Connection {
     }
 
     /**
-     * This member may have forgotten a token that others still take; and of a new one that another
-     * member gave it may not have heard yet.
+     * Retries after a token rejection. This member may have expired a token that others accept, or
+     * may not yet have applied a token that another member issued.
      */
     private void tryAgain(String token) {
       if (attempt == 1) {
@@ -101,7 +101,7 @@ final class LeanConnection implements Connection {
       }
     }
 
-    // it is over when the loop is
+    // The task is cancelled when the loop shuts down.
     @SuppressWarnings("FutureReturnValueIgnored")
     private void again(long afterMs) {
       loop.eventLoop()
@@ -140,7 +140,7 @@ final class LeanConnection implements Connection {
     return channel.reachedStreamLimit();
   }
 
-  /** These need streams, and what answers hold: grpc-java's work. */
+  /** Uses grpc-java, because these calls need streaming and decoded responses. */
   @Override
   public Coordinator coordinator() {
     return new StubCoordinator(

@@ -21,11 +21,11 @@ import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.driver.http2.TcpDialer;
 
 /**
- * Our own client: HTTP/2 and gRPC as far as unary calls need them, on a few event loops that all
- * connections share. Requests are encoded once and then patched, responses are read as far as it
- * takes to tell whether they are good, and nothing is allocated for one.
+ * The default driver: a minimal HTTP/2 and gRPC client on a few shared event loops. Requests are
+ * encoded once and then patched, and responses are parsed only enough to validate them, so a
+ * request allocates nothing.
  */
-// what becomes of a write or a close is told by the channel itself
+// The channel reports write and close failures.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class LeanDriver implements Driver {
 
@@ -42,22 +42,17 @@ final class LeanDriver implements Driver {
     this(settings, Peer.ALL_STREAMS);
   }
 
-  /**
-   * A driver.
-   *
-   * @param maxStreams after how many requests a connection is replaced
-   */
+  /** Creates a driver that replaces each connection after {@code maxStreams} requests. */
   LeanDriver(DriverSettings settings, int maxStreams) {
     this(settings, maxStreams, EventLoops.most(true));
   }
 
-  /** The same with so many event loops. */
   LeanDriver(DriverSettings settings, int maxStreams, int count) {
     this.settings = settings;
     this.tls = new TlsOnDemand(settings.access().tls());
     this.maxStreams = maxStreams;
 
-    // its threads are those for which Netty keeps buffers and objects at hand
+    // Netty caches buffers and objects for threads from DefaultThreadFactory.
     this.group =
         new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("lean-loop", true), io());
     this.loops =
@@ -67,7 +62,7 @@ final class LeanDriver implements Driver {
             .toList();
   }
 
-  /** How it reaches the network here, for people. */
+  /** Describes the I/O transport and the number of event loops. */
   static String transport() {
     int loops = EventLoops.most(false);
     return (Epoll.isAvailable() ? "epoll, " : "NIO, ")
@@ -135,7 +130,7 @@ final class LeanDriver implements Driver {
   @Override
   public void close() {
     resolver.shutdown();
-    // the loops' last tasks, which close connections, still run; nobody waits for them
+    // Asynchronous; pending tasks that close connections still run.
     group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

@@ -14,8 +14,8 @@ import org.etcdbench.core.workload.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the connections of one event loop share. All but the constructor and what they are made of
- * is for that loop alone.
+ * State shared by the connections of one event loop. Confined to that loop, except for the
+ * accessors used to create connections.
  */
 final class LeanLoop {
   private static final int KEPT_SHAPES = 64;
@@ -30,7 +30,7 @@ final class LeanLoop {
   private Shape last = new Shape(Operation.RANGE, false, 0, 0, null, 0);
   private @Nullable LeanCall spare;
 
-  /** A shape, and what a request must be like to have it. */
+  /** A cached request shape and the request properties that select it. */
   private record Shape(
       Operation operation,
       boolean serializable,
@@ -99,7 +99,7 @@ final class LeanLoop {
     return eventLoop;
   }
 
-  /** A call with this token has failed: another is asked for if that was why. */
+  /** Requests a new token if the call failed because its token was rejected. */
   void failed(@Nullable String token, Status status) {
     if (token != null && AccessFailures.tokenRefused(status)) {
       tokens.refused(token);
@@ -114,12 +114,12 @@ final class LeanLoop {
     return buffers;
   }
 
-  /** What connections to one member need when they lose it. */
+  /** The reconnection state shared by this loop's connections to one member. */
   Outage outageOf(Endpoint endpoint) {
     return outages.computeIfAbsent(endpoint, lost -> new Outage());
   }
 
-  /** The shape of a request: most have that of the one before. */
+  /** Returns the request's shape, trying the most recently used one first. */
   RequestShape shapeOf(Request request) {
     if (!last.fits(request)) {
       last = find(request);
@@ -146,7 +146,7 @@ final class LeanLoop {
     return made;
   }
 
-  /** A call that is not in use. */
+  /** Takes a call from the pool, or creates one. */
   LeanCall take() {
     LeanCall call = spare;
     if (call == null) {
@@ -157,7 +157,7 @@ final class LeanLoop {
     return call;
   }
 
-  /** Takes a call back that has ended. */
+  /** Returns a finished call to the pool. */
   void giveBack(LeanCall call) {
     call.nextSpare = spare;
     spare = call;

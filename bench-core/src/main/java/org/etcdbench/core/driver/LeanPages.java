@@ -10,7 +10,7 @@ import org.etcdbench.core.driver.http2.UnaryCall;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
 
-/** A list of all keys: one call for each page, all at the revision of the first. */
+/** A paginated list, which reads every page at the revision of the first. */
 final class LeanPages extends UnaryCall {
   private final PinnedChannel channel;
   private final LeanLoop loop;
@@ -27,7 +27,7 @@ final class LeanPages extends UnaryCall {
     this.end = new PageEnd(request.key().length);
   }
 
-  /** Reads all from this key on. */
+  /** Reads all pages starting at {@code from}. */
   void read(byte[] from) {
     Request.Page page = Objects.requireNonNull(request.page(), "a list without a page");
     askPage(

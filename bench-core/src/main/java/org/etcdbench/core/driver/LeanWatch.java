@@ -14,8 +14,8 @@ import org.etcdbench.core.driver.http2.WatchChannel;
 import org.etcdbench.core.workload.WriteMark;
 import org.jspecify.annotations.Nullable;
 
-/** Watchers of our own client: all of a connection are on one stream. */
-// what is scheduled is over when the loop is
+/** The lean driver's watch connection, which puts all its watchers on one stream. */
+// Scheduled tasks are cancelled when the loop shuts down.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class LeanWatch implements WatchConnection {
   private final Endpoint endpoint;
@@ -54,7 +54,7 @@ final class LeanWatch implements WatchConnection {
     }
   }
 
-  /** Why there is no word of watchers. */
+  /** The error message for watches that were not confirmed in time. */
   static String notConfirmed(boolean asked, Duration timeout) {
     String within = "within " + timeout.toMillis() / 1000.0 + " s";
     return asked

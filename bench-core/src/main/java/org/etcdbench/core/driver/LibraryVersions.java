@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Properties;
 
-/** The versions of the client libraries, as the build wrote them down: their jars do not tell. */
+/** Client library versions, recorded at build time because the jars do not expose them. */
 final class LibraryVersions {
   private static final Properties VERSIONS = load();
 

@@ -33,7 +33,7 @@ final class LoopbackDriver implements Driver {
     loop.stop();
   }
 
-  /** Runs tasks from anywhere and completes what was submitted on the loop itself. */
+  /** Runs tasks from any thread, and completes requests submitted on the loop thread. */
   private static final class Loop implements Runnable, Executor {
     private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final ArrayDeque<Completion> submitted = new ArrayDeque<>();
@@ -65,7 +65,7 @@ final class LoopbackDriver implements Driver {
       }
     }
 
-    /** One round only, so that tasks get their turn. */
+    /** Completes only the requests already queued, so that tasks are not starved. */
     private void completeSubmitted() {
       for (int left = submitted.size(); left > 0; left--) {
         submitted.remove().succeeded();
@@ -73,7 +73,6 @@ final class LoopbackDriver implements Driver {
     }
   }
 
-  /** A connection to nothing. */
   private static final class LoopbackConnection implements Connection {
     private final Endpoint endpoint;
     private final Loop loop;

@@ -9,7 +9,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import org.etcdbench.core.access.TlsMaterial;
 
-/** Secures connections of Netty's, and so of all clients of members: the JDK's TLS, HTTP/2 only. */
+/** Creates the Netty TLS context for all member clients: the JDK provider, HTTP/2 only. */
 public final class NettyTls {
   private static final ApplicationProtocolConfig HTTP_2 =
       new ApplicationProtocolConfig(
@@ -20,7 +20,7 @@ public final class NettyTls {
 
   private NettyTls() {}
 
-  /** A new context; whom it trusts, and for which name, is decided by the material alone. */
+  /** Creates a context whose trust and host name checks come entirely from {@code tls}. */
   public static SslContext of(TlsMaterial tls) {
     return new JdkSslContext(
         tls.sslContext(),

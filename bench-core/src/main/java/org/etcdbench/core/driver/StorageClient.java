@@ -11,10 +11,10 @@ import java.util.function.ObjLongConsumer;
  */
 public interface StorageClient extends AutoCloseable {
   /**
-   * What a conditional write did.
+   * The result of a conditional write.
    *
-   * @param revision of the key afterwards; 0 if it does not exist
-   * @param conflicts how often the key had another revision than expected
+   * @param revision the key's revision afterwards; 0 if it does not exist
+   * @param conflicts the number of attempts that found an unexpected revision
    */
   record Written(long revision, int conflicts) {}
 
@@ -27,13 +27,13 @@ public interface StorageClient extends AutoCloseable {
     void repair();
   }
 
-  /** Creates a key unless it exists; a lease of 0 is none. */
+  /** Creates a key unless it exists. Lease 0 means no lease. */
   CompletableFuture<Written> create(byte[] key, byte[] value, long lease);
 
   /** Writes a key if it has this revision. Otherwise reads its revision and tries again. */
   CompletableFuture<Written> update(byte[] key, byte[] value, long revision, long lease);
 
-  /** Deletes a key in the same way, unless it is already gone. */
+  /** Deletes a key if it exists, retrying on conflict like {@link #update}. */
   CompletableFuture<Written> delete(byte[] key, long revision);
 
   /** Reads one key, and returns the cluster's revision. */
@@ -51,7 +51,7 @@ public interface StorageClient extends AutoCloseable {
   /** Returns the ID of a new lease. */
   CompletableFuture<Long> grant(Duration ttl);
 
-  /** Ends a lease, and deletes its keys. */
+  /** Revokes a lease, which deletes its keys. */
   CompletableFuture<Void> revoke(long lease);
 
   /** Starts a compaction, without waiting for the members to finish it. */

@@ -4,9 +4,7 @@ import io.netty.handler.ssl.SslContext;
 import org.etcdbench.core.access.TlsMaterial;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The TLS context of a driver, made when the first connection needs it. Safe for several threads.
- */
+/** A lazily created TLS context. Thread-safe. */
 final class TlsOnDemand {
   private final TlsMaterial material;
   private @Nullable SslContext context;

@@ -11,7 +11,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each call of grpc-java the token of its user, and tells of one that was refused. */
+/** Adds the auth token to each grpc-java call, and reports rejected tokens. */
 public final class TokenHeader implements ClientInterceptor {
   private static final Metadata.Key<String> TOKEN =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -20,7 +20,6 @@ public final class TokenHeader implements ClientInterceptor {
 
   private final Tokens tokens;
 
-  /** Takes the tokens from there. */
   public TokenHeader(Tokens tokens) {
     this.tokens = tokens;
   }
@@ -28,13 +27,12 @@ public final class TokenHeader implements ClientInterceptor {
   @Override
   public <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-    // etcd 3.4 gives no new token to who shows one that it does not know any more
+    // etcd 3.4 rejects an Authenticate call that carries an expired token.
     String token = method.getFullMethodName().equals(AUTHENTICATE) ? null : tokens.current();
     ClientCall<Q, R> call = next.newCall(method, options);
     return token == null ? call : new Authenticated<>(call, token);
   }
 
-  /** A call of the user. */
   private final class Authenticated<Q, R> extends SimpleForwardingClientCall<Q, R> {
     private final String token;
 

@@ -2,12 +2,9 @@ package org.etcdbench.core.driver;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The tokens that tell members who sends a request. Implementations are safe for use by several
- * threads, and never block.
- */
+/** Supplies auth tokens. Implementations are thread-safe and never block. */
 public interface Tokens {
-  /** Requests of nobody. */
+  /** Supplies no token, for unauthenticated requests. */
   Tokens NONE =
       new Tokens() {
         @Override
@@ -17,27 +14,21 @@ public interface Tokens {
 
         @Override
         public void refused(String token) {
-          // there is none
+          // There is no token to replace.
         }
 
         @Override
         public void whenReplaced(String token, Runnable then) {
-          // there never is another one
+          // There is never a replacement.
         }
       };
 
-  /**
-   * What the next request must carry; null if it carries none. Until it is another token it is the
-   * same object.
-   */
+  /** The token for the next request, or null. Returns the same instance until the token changes. */
   @Nullable String current();
 
-  /**
-   * A member did not take this token any more: a new one is to be had as soon as may be, unless
-   * that is under way or done already.
-   */
+  /** Reports a rejected token. Starts a refresh unless one is in progress or already done. */
   void refused(String token);
 
-  /** Runs this when there is another token than this one: at once if so, else in any thread. */
+  /** Runs {@code then} once the token is replaced: immediately, or later on any thread. */
   void whenReplaced(String token, Runnable then);
 }

@@ -5,16 +5,16 @@ import java.util.concurrent.CompletionStage;
 /** Watchers of the same keys that share a connection to one member. */
 public interface WatchConnection extends AutoCloseable {
 
-  /** The member that it is pinned to. */
+  /** The member that this connection is pinned to. */
   Endpoint endpoint();
 
   /**
-   * Done when the member has confirmed all watchers, so that each gets every later write; failed,
-   * with a message for the user, if it did not.
+   * Completes when the member has confirmed all watchers, so that each receives every later write.
+   * Otherwise fails with a user-facing message.
    */
   CompletionStage<Void> ready();
 
-  /** Ends the watchers; hardly anything is told afterwards. */
+  /** Cancels the watchers. A few events may still be delivered afterwards. */
   @Override
   void close();
 }

@@ -1,22 +1,20 @@
 package org.etcdbench.core.driver;
 
 /**
- * Told what the watchers of a connection receive. Each of them tells it by one thread at a time;
- * two may do so by two threads.
+ * Receives a connection's watch events. Calls for one watcher are serialized; calls for different
+ * watchers may be concurrent.
  */
 public interface WatchListener {
 
   /**
-   * A watcher received an event: a key was written.
+   * Called for each put event whose value is long enough to hold a mark.
    *
-   * @param watcher which of them, from 0
-   * @param revision of the write
-   * @param mark the first bytes of the value, as many as a {@link
-   *     org.etcdbench.core.workload.WriteMark} has; overwritten by the next event. Writes of
-   *     shorter values are not told
+   * @param watcher the zero-based watcher index
+   * @param mark the value's leading {@link org.etcdbench.core.workload.WriteMark} bytes;
+   *     overwritten by the next event
    */
   void received(int watcher, long revision, byte[] mark);
 
-  /** So many watchers get no more events, although nobody closed their connection. */
+  /** Called when the given number of watchers stopped unexpectedly. */
   void ended(int watchers, String why);
 }

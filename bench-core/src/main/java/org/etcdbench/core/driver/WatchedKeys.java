@@ -1,6 +1,6 @@
 package org.etcdbench.core.driver;
 
-/** Which writes watchers want to be told. Its arrays are not to be changed. */
+/** The key range and start revision of a watch. Callers must not modify its arrays. */
 public final class WatchedKeys {
   private final byte[] from;
   private final byte[] end;
@@ -8,11 +8,11 @@ public final class WatchedKeys {
   private final boolean prevKv;
 
   /**
-   * Keys in the order of their bytes.
+   * Creates a range in byte order.
    *
    * @param from the first key
-   * @param end the first key behind them; a byte of 0 for no end
-   * @param revision of the first write that is told; 0 for the next one
+   * @param end the exclusive end; a single zero byte for no upper bound
+   * @param revision the start revision; 0 for the next write
    */
   public WatchedKeys(byte[] from, byte[] end, long revision) {
     this(from, end, revision, false);
@@ -25,12 +25,12 @@ public final class WatchedKeys {
     this.revision = revision;
   }
 
-  /** The same keys, from another write on. */
+  /** Returns a copy with a different start revision. */
   public WatchedKeys since(long other) {
     return new WatchedKeys(from, end, other, prevKv);
   }
 
-  /** The same, where events carry the value before, too, or do not. */
+  /** Returns a copy that sets whether events include the previous value. */
   public WatchedKeys withPrevKv(boolean wanted) {
     return new WatchedKeys(from, end, revision, wanted);
   }

@@ -43,9 +43,9 @@ final class ApiServer implements AutoCloseable {
   private long polls;
 
   /**
-   * Opens its watches.
+   * Creates the server and opens its watches.
    *
-   * @param prefix of the keys that belong to no resource of the load
+   * @param prefix the prefix for keys outside the load's resources
    * @param timed whether the load's own watchers receive the changes
    */
   ApiServer(
@@ -74,7 +74,7 @@ final class ApiServer implements AutoCloseable {
             .toList();
   }
 
-  /** Sends what is due in this second. */
+  /** Sends the requests that are due in this second. */
   void tick(long second) {
     watches.forEach(StorageClient.Watch::repair);
     for (; polls < (second + 1) * ApiServers.CACHED_RESOURCES / POLL_SECONDS; polls++) {
@@ -93,7 +93,7 @@ final class ApiServer implements AutoCloseable {
     }
   }
 
-  /** It also reads the service and its endpoints, which are as small as its own key. */
+  /** Also imitates the reads of the service and its endpoints, using keys of similar size. */
   private void renewEndpoint() {
     client
         .get(endpointKey)
@@ -110,7 +110,7 @@ final class ApiServer implements AutoCloseable {
         .thenAccept(written -> own.written(key, written));
   }
 
-  /** The newest revision that it has seen; 0 before the first response. */
+  /** The newest revision that this server has seen; 0 before the first response. */
   long revision() {
     return revision.get();
   }

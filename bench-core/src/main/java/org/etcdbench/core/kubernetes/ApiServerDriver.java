@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class ApiServerDriver implements Driver {
   private static final Logger log = LoggerFactory.getLogger(ApiServerDriver.class);
 
-  /** No set of a profile can have this name. */
+  /** Cannot collide with a key set name in a profile. */
   private static final String OWN_KEYS = "_api-servers/";
 
   private static final Duration REVOCATION = Duration.ofSeconds(3);
@@ -51,7 +51,7 @@ public final class ApiServerDriver implements Driver {
   private @Nullable Background background;
   private volatile long connectedRevision;
 
-  /** For a scenario that has API servers. It closes the other driver. */
+  /** Wraps a driver and takes ownership of it. The scenario must have API servers. */
   public ApiServerDriver(Driver driver, Scenario scenario, Workload workload, Time time) {
     this.driver = driver;
     this.scenario = scenario;
@@ -119,7 +119,7 @@ public final class ApiServerDriver implements Driver {
     background.start(connectedRevision);
   }
 
-  /** What the servers do when the phase with this name starts. */
+  /** Triggers the housekeeping or relist that is configured for the named phase. */
   public void phaseStarts(String name) {
     Background running = Objects.requireNonNull(background, "the background was not started");
     if (name.equals(servers.housekeeping())) {
@@ -129,7 +129,7 @@ public final class ApiServerDriver implements Driver {
     }
   }
 
-  /** What the servers did besides the load, and what failed. */
+  /** Findings on the servers' background work and its failures. */
   public List<Finding> findings() {
     List<String> parts = new ArrayList<>(background == null ? List.of() : background.report());
     if (revisions.conflicts() > 0) {
@@ -160,7 +160,7 @@ public final class ApiServerDriver implements Driver {
     driver.close();
   }
 
-  /** Otherwise their keys would expire during the next test. */
+  /** Revokes the event leases, whose keys would otherwise expire during the next test. */
   private void revokeLeases() {
     CompletableFuture<?>[] revoked =
         leases.stream()

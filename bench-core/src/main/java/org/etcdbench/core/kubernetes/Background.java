@@ -66,14 +66,14 @@ final class Background implements AutoCloseable {
     }
   }
 
-  /** Sends what is due in this second. */
+  /** Sends the requests that are due in this second. */
   synchronized void tick(long second) {
     servers.forEach(server -> server.tick(second));
     recentRevisions.addLast(servers.stream().mapToLong(ApiServer::revision).max().orElseThrow());
     if (recentRevisions.size() > KEPT_SECONDS) {
       recentRevisions.removeFirst();
     }
-    // in the middle of the period, so that any five minutes contain one
+    // Run mid-period, so that any five minutes include one housekeeping round.
     if (periodic && second % HOUSEKEEPING_SECONDS == HOUSEKEEPING_SECONDS / 2) {
       housekeep();
     }
@@ -129,7 +129,7 @@ final class Background implements AutoCloseable {
                         "an API server had not finished listing its keys when the load ended"));
   }
 
-  /** What it has done, as parts of a sentence. */
+  /** Describes the completed background work, as clauses. */
   List<String> report() {
     List<String> parts = new ArrayList<>();
     if (slowestListsNs.get() > 0) {

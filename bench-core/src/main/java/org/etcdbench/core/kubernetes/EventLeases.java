@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The leases that one API server's events share. Like {@code etcd3/lease_manager.go} in Kubernetes,
- * it takes a new one after a minute or 1,000 objects. For several threads.
+ * it takes a new lease after a minute or 1,000 objects. Thread-safe.
  */
 final class EventLeases {
   /**
@@ -31,14 +31,14 @@ final class EventLeases {
 
   private record Lease(CompletableFuture<Long> id, long askedNs, AtomicInteger objects) {}
 
-  /** A lease, and a number that no other object on it has. */
+  /** A lease ID and an object number that is unique within the lease. */
   record Place(long lease, int number) {}
 
   EventLeases(Time time) {
     this.time = time;
   }
 
-  /** A place for one more object. The client is asked for a new lease if one is needed. */
+  /** Assigns a lease to a new object, requesting a new lease if needed. */
   // the grant's outcome is passed on to the lease's own future
   @SuppressWarnings("FutureReturnValueIgnored")
   CompletableFuture<Place> take(StorageClient client) {

@@ -8,11 +8,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Workload;
 
-/**
- * One set of keys of a load, which stands for a type of Kubernetes object.
- *
- * @param operations what the load does with it
- */
+/** A key set that represents one type of Kubernetes object, and the load's operations on it. */
 record Resource(Workload keys, Set<Operation> operations) {
   /** The page size with which an API server fills its cache. */
   private static final int PAGE_KEYS = 10_000;
@@ -20,7 +16,7 @@ record Resource(Workload keys, Set<Operation> operations) {
   /** Below the largest response that the drivers accept. */
   private static final int PAGE_BYTES = 120 << 20;
 
-  /** What a response adds to a key and its value, at most. */
+  /** An upper bound on the response overhead per key-value pair. */
   private static final int RECORD_BYTES = 64;
 
   static List<Resource> of(Workload load) {
@@ -47,7 +43,7 @@ record Resource(Workload keys, Set<Operation> operations) {
     return operations.stream().noneMatch(Operation::sharesLease);
   }
 
-  /** Whether its writes compare a revision. */
+  /** Whether writes to this resource are conditional on a revision. */
   boolean compared() {
     return operations.contains(Operation.TXN) || operations.contains(Operation.REMOVE);
   }
@@ -57,7 +53,7 @@ record Resource(Workload keys, Set<Operation> operations) {
         .anyMatch(operation -> operation.makesEvent() || operation.usesUpKeys());
   }
 
-  /** Whether it has keys before the load starts. */
+  /** Whether the resource has keys before the load starts. */
   boolean prefilled() {
     return operations.stream().anyMatch(Operation::needsKeys);
   }

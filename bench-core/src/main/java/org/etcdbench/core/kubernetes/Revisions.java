@@ -7,18 +7,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.etcdbench.core.driver.StorageClient;
 
-/**
- * The last known revision of each key, as an API server has it in its cache. For several threads.
- */
+/** The last known revision of each key, like an API server's cache. Thread-safe. */
 final class Revisions {
-  /** Strings hold single bytes in this charset, so they are compact keys for any bytes. */
+  /** Latin-1 maps any bytes to a compact string with one byte per character. */
   private static final Charset BYTES = StandardCharsets.ISO_8859_1;
 
   private final Map<String, Long> byKey = new ConcurrentHashMap<>();
   private final LongAdder writes = new LongAdder();
   private final LongAdder conflicts = new LongAdder();
 
-  /** 0, as in etcd, for a key that is not known to exist. */
+  /** Returns the key's revision, or 0, as in etcd, if the key is not known to exist. */
   long of(byte[] key) {
     return byKey.getOrDefault(new String(key, BYTES), 0L);
   }

@@ -21,7 +21,7 @@ final class StorageConnection extends ForwardingConnection {
   private final EventLeases leases;
   private final CompletionStage<Void> ready;
 
-  /** It is ready when {@code loaded} is: the client is connected and the revisions are known. */
+  /** Becomes ready once {@code reads} is connected and {@code loaded} has fetched the revisions. */
   StorageConnection(
       Connection reads,
       StorageClient client,
@@ -32,7 +32,7 @@ final class StorageConnection extends ForwardingConnection {
     this.client = client;
     this.revisions = revisions;
     this.leases = leases;
-    // the other connection explains a failure better, so it comes first
+    // Check the read connection first, because its error messages are clearer.
     this.ready = reads.ready().thenCompose(connected -> loaded).thenRun(() -> {});
   }
 
@@ -61,12 +61,12 @@ final class StorageConnection extends ForwardingConnection {
     }
   }
 
-  /** The request keeps its key until it is completed. */
+  /** Records the written revision. The key array stays valid until the request completes. */
   private CompletableFuture<?> noting(byte[] key, CompletableFuture<StorageClient.Written> write) {
     return write.thenAccept(written -> revisions.written(key, written));
   }
 
-  /** Like the name of an event: that of its object, and a number. */
+  /** Appends a unique suffix, as Kubernetes does to an object's name to name an event. */
   private static byte[] unique(byte[] key, EventLeases.Place place) {
     return Bytes.concat(
         key,

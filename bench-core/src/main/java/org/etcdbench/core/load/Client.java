@@ -7,9 +7,9 @@ import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Requests;
 
 /**
- * One request slot of a closed load: sends its next request when its last one is done. The end of a
- * request is the intended start of the next, so no time of the client falls between two requests.
- * Used by one thread at a time; the driver carries it from one to the next.
+ * A closed-load client, which sends its next request when the previous one completes. That
+ * completion time is the next intended start, so no time goes unmeasured. Used by one thread at a
+ * time; the driver orders the handoff.
  */
 final class Client implements Sender {
   private static final VarHandle UNDER_WAY = Handles.field(Client.class, "underWay", boolean.class);
@@ -22,8 +22,8 @@ final class Client implements Sender {
   private boolean begun;
   private long endedCount;
 
-  /** Written by the thread that has the client, looked at by the one that samples. */
-  @SuppressWarnings("UnusedVariable") // only through its handle
+  /** Written by the client's current thread, and read by the sampling thread. */
+  @SuppressWarnings("UnusedVariable") // accessed through a VarHandle
   private boolean underWay;
 
   Client(ClosedLoop loop, Connection connection, Requests requests) {
@@ -32,7 +32,7 @@ final class Client implements Sender {
     this.requests = requests;
   }
 
-  /** Sends its first request, or its first after a pause, if the load goes on. */
+  /** Starts or resumes sending, unless the load has ended. */
   void start() {
     connection.loop().execute(this::begin);
   }
@@ -62,12 +62,12 @@ final class Client implements Sender {
     endedCount++;
   }
 
-  /** Whether a request of it is sent and not done; may be asked by any thread at any time. */
+  /** Whether a request is in flight. Thread-safe. */
   boolean underWay() {
     return (boolean) UNDER_WAY.getOpaque(this);
   }
 
-  /** Requests that have ended; by any thread, and so nearly. */
+  /** The number of completed requests; approximate when read from another thread. */
   long endedCount() {
     return endedCount;
   }
@@ -113,7 +113,7 @@ final class Client implements Sender {
     if (loop.ended(requests.kind(), outcome, intendedNs, sentNs, doneNs)) {
       loop.errorText(requests.kind(), message);
     }
-    // it may have failed at once, and would again: no loop, and no recursion
+    // Pause, because repeated synchronous failures would spin or recurse.
     loop.pause(this);
   }
 }

@@ -29,25 +29,25 @@ import org.jspecify.annotations.Nullable;
  * calls {@link #run} only waits, and wakes clients that pause after a failure.
  */
 final class ClosedLoop implements WindowedLoop {
-  /** Also how long a client pauses after a failure. */
+  /** The polling interval, which is also a client's pause after a failure. */
   private static final Duration TICK = Duration.ofMillis(20);
 
   /**
-   * Between looks at what is under way. Seldom: of a closed load that is nearly always all clients,
-   * and with one client a wake-up costs as much as a request.
+   * The mean interval between in-flight samples. It is long because nearly all clients are always
+   * in flight, and with one client a wake-up costs as much as a request.
    */
   private static final Duration SAMPLES = Duration.ofMillis(20);
 
   /**
-   * For both, once a few clients have run for a second without a failure: they write little
-   * meanwhile.
+   * The polling and sampling interval once a small load has run for a second without failures. Such
+   * a load writes little between polls.
    */
   private static final Duration CALM = Duration.ofMillis(100);
 
   private static final Duration CALM_AFTER = Duration.ofSeconds(1);
   private static final int FEW_CLIENTS = 8;
 
-  /** Clients that are looked at to count requests under way: more would cost too much. */
+  /** Bounds the cost of one in-flight sample. */
   private static final int MOST_LOOKED_AT = 1024;
 
   private final Time time;
@@ -89,8 +89,8 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   /**
-   * The connection of each client. What is made one after the other lies side by side, and two
-   * loops must not write to one cache line.
+   * Returns each client's connection, grouped by event loop. Consecutive allocations are adjacent
+   * in memory, so this order avoids false sharing between loops.
    */
   private static List<Connection> loopByLoop(List<Connection> connections, int clients) {
     return IntStream.range(0, clients)
@@ -103,8 +103,8 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   /**
-   * Runs the load until the window is closed and all clients have stopped. An interruption closes
-   * it early; one that comes while clients stop makes it go without them.
+   * Runs until the window closes and all clients have stopped. An interrupt closes the window
+   * early; an interrupt while waiting for clients abandons them.
    */
   @Override
   public List<LoopResult> run() {
@@ -197,7 +197,7 @@ final class ClosedLoop implements WindowedLoop {
     }
   }
 
-  /** Of very many clients another part is looked at each time. */
+  /** Estimates the requests in flight from a rotating subset of the clients. */
   private double underWay() {
     int part = Math.min(clients.size(), MOST_LOOKED_AT);
     int count = 0;
@@ -208,7 +208,7 @@ final class ClosedLoop implements WindowedLoop {
     return (double) count * clients.size() / part;
   }
 
-  /** Returns whether it waited for as long as it takes; an interruption makes it give up. */
+  /** Waits a bounded time for the clients to stop; returns false if interrupted. */
   private boolean awaitClients(@Nullable StopReason reason) {
     boolean interrupted = reason != null && reason.kind() == StopReason.Kind.INTERRUPTED;
     long deadlineNs = time.nanoTime() + limits.patience(interrupted).toNanos();
@@ -224,7 +224,7 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   private void resumePaused() {
-    // one that fails at once, in this very thread, is back in the queue: its turn comes next time
+    // A client that fails synchronously is queued again, and must wait for the next round.
     for (int left = paused.size(); left > 0; left--) {
       paused.remove().start();
     }
@@ -267,7 +267,7 @@ final class ClosedLoop implements WindowedLoop {
     return !window.closed();
   }
 
-  /** A client is about to send its first request. */
+  /** Called just before a client sends its first request. */
   void begun() {
     idle.decrementAndGet();
   }
@@ -281,19 +281,19 @@ final class ClosedLoop implements WindowedLoop {
     paused.add(client);
   }
 
-  /** Whether it is recorded or not. */
+  /** Called for every failure, including those outside the window. */
   void failed(Request request, Outcome outcome) {
     limits.failed(request.operation().writes(), outcome);
   }
 
-  /** Returns whether it was recorded. */
+  /** Handles a completed request, and returns whether it was recorded. */
   boolean ended(int kind, Outcome outcome, long intendedNs, long sentNs, long doneNs) {
-    // fast clients may end many requests before the last one sends its first
+    // Fast clients may complete many requests before the last client starts.
     if (abandoned || idle.get() > 0) {
       return false;
     }
     boolean counts = window.counts(doneNs);
-    // a failure of a request that was sent while the window was open must not be lost at its end
+    // Keep the failures of requests that were still in flight when the window closed.
     boolean recorded = counts || (outcome != Outcome.OK && window.opened() && window.closed());
     if (recorded) {
       listener.recorded(kind, outcome, Math.max(0, doneNs - intendedNs));

@@ -3,9 +3,7 @@ package org.etcdbench.core.load;
 import java.time.Duration;
 import org.etcdbench.core.time.Time;
 
-/**
- * Merges what was recorded while a load runs, in a thread of its own: pacing cannot wait for it.
- */
+/** Merges recordings periodically on a separate thread, so that pacing is not delayed. */
 final class Collector {
   private final Time time;
   private final Duration period;
@@ -19,7 +17,7 @@ final class Collector {
     thread.setDaemon(true);
   }
 
-  /** Begins to collect now and then. */
+  /** Starts running {@code collect} once per period. */
   static Collector start(Time time, Duration period, Runnable collect) {
     Collector collector = new Collector(time, period, collect);
     collector.thread.start();
@@ -37,7 +35,7 @@ final class Collector {
     }
   }
 
-  /** Ends it; when this returns nobody else collects. */
+  /** Stops the collector and waits for its thread to exit. */
   void close() {
     thread.interrupt();
     boolean interrupted = false;

@@ -4,9 +4,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * Intended times that wait to be sent, first in, first out: one thread adds, one at a time takes.
- * It grows when it is full, so nothing that is due is ever dropped; in steady state it allocates
- * nothing.
+ * A single-producer, single-consumer FIFO queue of intended send times. It grows instead of
+ * dropping entries, and does not allocate in steady state.
  */
 final class DueQueue {
   private static final int FIRST_CAPACITY = 64;
@@ -14,13 +13,13 @@ final class DueQueue {
   private static final VarHandle TAKEN = Handles.field(DueQueue.class, "taken", long.class);
   private static final VarHandle TIME = MethodHandles.arrayElementVarHandle(long[].class);
 
-  /** Replaced by the adding thread only; the old one stays readable for who still takes from it. */
+  /** Replaced only by the producer. The old array stays valid for a concurrent consumer. */
   private volatile long[] ring = new long[FIRST_CAPACITY];
 
   private long added;
   private long taken;
 
-  /** Adds one; by the adding thread only. */
+  /** Appends a time. Producer only. */
   void add(long timeNs) {
     long index = added;
     long[] current = ring;
@@ -31,7 +30,7 @@ final class DueQueue {
     ADDED.setRelease(this, index + 1);
   }
 
-  /** What was taken meanwhile is copied too, and does no harm. */
+  /** Doubles the capacity. Copying entries that were consumed concurrently is harmless. */
   private long[] grown(long[] full, long end) {
     long[] larger = new long[full.length * 2];
     for (long i = end - full.length; i < end; i++) {
@@ -41,25 +40,25 @@ final class DueQueue {
     return larger;
   }
 
-  /** How many wait; by any thread, exact for the taking one. */
+  /** The number of queued entries. Safe on any thread, and exact for the consumer. */
   int size() {
     return (int) ((long) ADDED.getAcquire(this) - (long) TAKEN.getAcquire(this));
   }
 
-  /** How many were ever added; by any thread. */
+  /** The total number of entries added. Thread-safe. */
   long added() {
     return (long) ADDED.getAcquire(this);
   }
 
-  /** How many were ever taken; by any thread. */
+  /** The total number of entries removed. Thread-safe. */
   long taken() {
     return (long) TAKEN.getAcquire(this);
   }
 
-  /** The first of those that wait, or this if none does; by the adding or the taking thread. */
+  /** Returns the head, or {@code otherwise} if the queue is empty. Producer or consumer only. */
   long firstOr(long otherwise) {
     long index = (long) TAKEN.getAcquire(this);
-    // it may be taken meanwhile; its place is not used again before the adding thread comes round
+    // The head may be consumed concurrently, but only the producer can overwrite its slot.
     return index == (long) ADDED.getAcquire(this) ? otherwise : at(index);
   }
 
@@ -68,7 +67,7 @@ final class DueQueue {
     return (long) TIME.getOpaque(current, (int) index & (current.length - 1));
   }
 
-  /** Takes the first of those that wait; only if there is one. By the taking thread only. */
+  /** Removes the head of a non-empty queue. Consumer only. */
   long take() {
     long timeNs = at(taken);
     TAKEN.setRelease(this, taken + 1);

@@ -23,8 +23,8 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has many leases end at once while others write. The window opens when the first of them is to
- * end, and closes when the last one has ended; the writes in it are a part of the result.
+ * Expires many leases at once under a concurrent write load. The window runs from the first
+ * expected expiry to the last actual one. Writes within it form a separate part of the result.
  */
 final class ExpiryLoop implements LoadLoop {
   private static final Duration TICK = Duration.ofMillis(20);
@@ -41,20 +41,19 @@ final class ExpiryLoop implements LoadLoop {
   private volatile long lastNs;
 
   /**
-   * The leases that end.
+   * The leases to expire, each with one key under {@code prefix}.
    *
-   * @param prefix of their keys, one each
-   * @param broken is told what etcd does not keep
+   * @param broken collects guarantee violations
    * @param spread receives the time between the first and the last of the final renewals
    */
   record Leases(
       long count, Duration ttl, String prefix, BrokenPromises broken, Consumer<Duration> spread) {}
 
-  /** Lets the writes end when the leases have. */
+  /** Stops the write load once all leases have expired. */
   private static final class Until implements LoadWatch {
     private volatile boolean over;
 
-    /** However long leases keep them waiting: that is what is to be seen. */
+    /** Never stops for late writes, because their delay is the subject of the measurement. */
     @Override
     public boolean patient() {
       return true;
@@ -69,11 +68,11 @@ final class ExpiryLoop implements LoadLoop {
   }
 
   /**
-   * Leases that are yet to be granted.
+   * Creates the loop and takes ownership of the coordinators.
    *
-   * @param coordinators renew them, and the first grants and watches them; closed with the loop
-   * @param writes makes the load that goes on meanwhile: it begins with the last renewal, and its
-   *     second window when the first lease is to end
+   * @param coordinators renew the leases; the first also grants and watches them
+   * @param writes creates the concurrent load, which starts at the final renewal and opens its
+   *     second window at the first expected expiry
    */
   ExpiryLoop(
       Time time,
@@ -89,7 +88,7 @@ final class ExpiryLoop implements LoadLoop {
     this.writes = writes.apply(until);
   }
 
-  /** Runs until all leases have ended, or there is a reason not to wait for them. */
+  /** Runs until all leases have expired or the iteration is stopped. */
   @Override
   public List<LoopResult> run() {
     GeneratorProbe probe = GeneratorProbe.start(time);
@@ -128,7 +127,7 @@ final class ExpiryLoop implements LoadLoop {
     thread.start();
   }
 
-  /** What the writes measured since the first lease was to end; null if that is not known. */
+  /** The write load's result from the first expected expiry on; null if unavailable. */
   private @Nullable LoopResult writesOf(
       CompletableFuture<List<LoopResult>> written, boolean stopped) {
     try {
@@ -187,7 +186,7 @@ final class ExpiryLoop implements LoadLoop {
             : List.of(new LoopResult.Part(written.recording(), written.generator())));
   }
 
-  /** Records each lease: how late it ended is its response time. */
+  /** Records each lease's expiry delay as its response time. */
   private final class Ends implements MassExpiry.Ends {
     @Override
     public void ended(long atNs, long lateNs) {

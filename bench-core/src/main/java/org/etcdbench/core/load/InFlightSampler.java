@@ -6,8 +6,8 @@ import java.util.SplittableRandom;
 import org.etcdbench.core.result.InFlight;
 
 /**
- * Averages a count that is looked at now and then, at random moments: what arrives as a Poisson
- * process sees time averages (Wolff 1982). Seeded; used by one thread.
+ * Estimates the mean number of requests in flight by sampling at random times. Poisson arrivals see
+ * time averages (Wolff 1982). Deterministically seeded; not thread-safe.
  */
 final class InFlightSampler {
   private static final long SEED = 0x1f11;
@@ -20,32 +20,27 @@ final class InFlightSampler {
   private double squares;
   private double lateNs;
 
-  /**
-   * Begins to sample at this moment.
-   *
-   * @param meanInterval between looks: each wakes a thread, and reads what other threads write
-   */
+  /** Starts sampling. Each sample costs a thread wake-up and cross-thread reads. */
   InFlightSampler(long nowNs, Duration meanInterval) {
     this.meanIntervalNs = meanInterval.toNanos();
     this.nextNs = nowNs + interval();
   }
 
-  /** Changes the mean time between looks, from the next one on. */
+  /** Sets the mean interval that applies after the next sample. */
   void every(Duration meanInterval) {
     meanIntervalNs = meanInterval.toNanos();
   }
 
-  /** When to look next. */
+  /** The time of the next sample. */
   long nextNs() {
     return nextNs;
   }
 
-  /** Whether it is time to look. */
   boolean isDue(long nowNs) {
     return nowNs - nextNs >= 0;
   }
 
-  /** Takes what was seen (Welford 1962), and says when to look again. */
+  /** Updates the mean and variance (Welford 1962), and schedules the next sample. */
   void sample(long nowNs, double count) {
     samples++;
     lateNs += (double) (nowNs - nextNs);
@@ -55,7 +50,7 @@ final class InFlightSampler {
     skip(nowNs);
   }
 
-  /** Lets this moment pass unseen. */
+  /** Schedules the next sample without recording one. */
   void skip(long nowNs) {
     nextNs = nowNs + interval();
   }
@@ -64,7 +59,7 @@ final class InFlightSampler {
     return (long) (-Math.log(1 - random.nextDouble()) * meanIntervalNs);
   }
 
-  /** What was seen on the whole; empty if nothing was. */
+  /** The statistics of all samples; empty if there were none. */
   Optional<InFlight> result() {
     if (samples == 0) {
       return Optional.empty();

@@ -10,10 +10,10 @@ import org.etcdbench.core.workload.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection's part of an open load: what is due on it, and its slots. The pacer adds what is
- * due; whoever finds the lane idle (the connection's loop, or the thread that ends a request) sends
- * as much of it as there are free slots, in order. Only one thread at a time does that; the others
- * leave it a mark to look again.
+ * One connection's share of an open load: its queue of due requests and its request slots. The
+ * pacer enqueues requests. The connection's loop or a completing thread sends them in order while
+ * slots are free. One thread owns the lane at a time; other threads increment a counter to make the
+ * owner run again.
  */
 final class Lane implements Runnable {
   private final OpenLoop loop;
@@ -23,7 +23,7 @@ final class Lane implements Runnable {
   private final AtomicInteger marks = new AtomicInteger();
   private final AtomicReference<@Nullable Slot> done = new AtomicReference<>();
 
-  // below: only touched by the one thread that has the lane
+  // The remaining fields are accessed only by the thread that owns the lane.
   private final List<Slot> free = new ArrayList<>();
   private final LaneTally tally;
   private int slots;
@@ -36,12 +36,11 @@ final class Lane implements Runnable {
     this.tally = new LaneTally(windows, kinds);
   }
 
-  /** The member that its connection is pinned to. */
   String member() {
     return connection.endpoint().member();
   }
 
-  /** By the pacer: a request is due at this reading of the clock. */
+  /** Enqueues a request with its intended send time. Pacer only. */
   void add(long intendedNs) {
     due.add(intendedNs);
     if (marks.getAndIncrement() == 0) {
@@ -53,7 +52,7 @@ final class Lane implements Runnable {
     return loop.nanoTime();
   }
 
-  /** By whichever thread the driver tells it on. */
+  /** Handles a completed request, on any driver thread. */
   void ended(Slot slot, Outcome outcome, @Nullable String message) {
     loop.record(slot, outcome, message);
     Slot head;
@@ -66,7 +65,7 @@ final class Lane implements Runnable {
     }
   }
 
-  /** Has the lane until there is no mark left. */
+  /** Reclaims slots and sends requests until no thread has signaled more work. */
   @Override
   public void run() {
     int seen = marks.get();
@@ -107,7 +106,7 @@ final class Lane implements Runnable {
     }
   }
 
-  /** Slots are made when they are first needed: of many that are allowed, few may ever be. */
+  /** Returns a free slot, or null at the limit. Allocates lazily, because few may be needed. */
   private @Nullable Slot freeSlot() {
     if (!free.isEmpty()) {
       return free.remove(free.size() - 1);
@@ -119,32 +118,32 @@ final class Lane implements Runnable {
     return new Slot(this, loop.newRequests());
   }
 
-  /** Requests that are due and not sent; by any thread. */
+  /** The number of requests that are due but unsent. Thread-safe. */
   int backlog() {
     return due.size();
   }
 
-  /** When the first of {@link #backlog} was due, or this if there is none; by the pacer. */
+  /** The intended time of the oldest unsent request, or {@code otherwiseNs}. Pacer only. */
   long oldestNsOr(long otherwiseNs) {
     return due.firstOr(otherwiseNs);
   }
 
-  /** Requests under way; by any thread. */
+  /** The number of requests in flight. Thread-safe. */
   int underWay() {
     return tally.underWay();
   }
 
   /**
-   * Whether nothing is being sent or in flight; by any thread. A request that is being built has
-   * left the backlog and is not yet in flight, so only the lane's marks show it.
+   * Whether no request is being built or in flight. A request being built has left the backlog, so
+   * only the signal counter reveals it. Thread-safe.
    */
   boolean idle() {
     return marks.get() == 0 && underWay() == 0;
   }
 
-  /** What the lane did; exact when nothing is under way and nothing waits. */
+  /** The lane's counters, which are exact once the lane has drained. */
   LaneTally tally() {
-    // whoever had the lane last has left its mark
+    // This volatile read makes the last owner's writes visible.
     marks.get();
     return tally;
   }

@@ -2,7 +2,7 @@ package org.etcdbench.core.load;
 
 import java.lang.invoke.VarHandle;
 
-/** What a lane did, by window and kind of request. Written by one thread at a time. */
+/** A lane's counters by window and request kind. Written by one thread at a time. */
 final class LaneTally {
   private static final VarHandle UNDER_WAY = Handles.field(LaneTally.class, "underWay", int.class);
 
@@ -30,31 +30,31 @@ final class LaneTally {
   void ended(int window, int kind, boolean late, boolean ok) {
     endedLate[window * kinds + kind] += late ? 1 : 0;
     okLate[window * kinds + kind] += late && ok ? 1 : 0;
-    // last: who sees that nothing is under way sees all of the above
+    // Written last, so that a reader that sees 0 also sees the counters above.
     UNDER_WAY.setRelease(this, underWay - 1);
   }
 
-  /** Requests that are sent and not known to be done; by any thread. */
+  /** The number of requests in flight. Thread-safe. */
   int underWay() {
     return (int) UNDER_WAY.getAcquire(this);
   }
 
-  /** Requests of a kind, due in a window, that were sent before its end. */
+  /** Counts the window's requests that were sent before it ended. */
   long sentInTime(int window, int kind) {
     return sentInTime[window * kinds + kind];
   }
 
-  /** Requests of a kind, due in a window, that found no free slot. */
+  /** Counts the window's requests that had to wait for a free slot. */
   long waited(int window, int kind) {
     return waited[window * kinds + kind];
   }
 
-  /** Requests of a kind, due in a window, that ended after its end. */
+  /** Counts the window's requests that completed after it ended. */
   long endedLate(int window, int kind) {
     return endedLate[window * kinds + kind];
   }
 
-  /** Requests of a kind, due in a window, that succeeded after its end. */
+  /** Counts the window's requests that succeeded after it ended. */
   long okLate(int window, int kind) {
     return okLate[window * kinds + kind];
   }

@@ -8,13 +8,13 @@ import org.etcdbench.core.cluster.LateWrites;
 import org.etcdbench.core.scenario.Outcome;
 
 /**
- * How long things may take, and who is told of writes that took longer.
+ * The timeouts and stop conditions of a load.
  *
- * @param requestTimeout deadline of a request, which the driver keeps
- * @param iteration after which the iteration is cut off
- * @param clusterStop says when the cluster gives no reason to go on
- * @param lateWrites is told of writes that members may still apply
- * @param agreed makes of why this worker would stop, or that it would not, what all workers do
+ * @param requestTimeout the request deadline, enforced by the driver
+ * @param iteration the maximum length of an iteration
+ * @param clusterStop supplies a reason if the cluster's state requires a stop
+ * @param lateWrites notified of failed writes that members may still apply
+ * @param agreed maps this worker's stop decision to the joint decision of all workers
  */
 public record Limits(
     Duration requestTimeout,
@@ -23,10 +23,10 @@ public record Limits(
     LateWrites lateWrites,
     UnaryOperator<Optional<StopReason>> agreed) {
 
-  /** What a driver may need beyond its deadline to say that it passed. */
+  /** Extra time for a driver to report an expired deadline. */
   static final Duration GRACE = Duration.ofSeconds(2);
 
-  /** Of a load that nobody else takes part in. */
+  /** Creates limits for a single worker. */
   public Limits(
       Duration requestTimeout,
       Duration iteration,
@@ -35,33 +35,30 @@ public record Limits(
     this(requestTimeout, iteration, clusterStop, lateWrites, UnaryOperator.identity());
   }
 
-  /** For members that nothing is written to, or that are thrown away. */
+  /** Creates limits that ignore late writes, for read-only loads or disposable members. */
   public Limits(
       Duration requestTimeout, Duration iteration, Supplier<Optional<String>> clusterStop) {
     this(requestTimeout, iteration, clusterStop, new LateWrites());
   }
 
-  /** The same for a load that others take part in. */
+  /** Returns a copy that coordinates stop decisions with other workers. */
   public Limits agreedBy(UnaryOperator<Optional<StopReason>> all) {
     return new Limits(requestTimeout, iteration, clusterStop, lateWrites, all);
   }
 
-  /** A request did not succeed, which may have been a write. */
+  /** Records a failed write that the cluster may still apply; ignores other outcomes. */
   void failed(boolean write, Outcome outcome) {
     if (write && outcome.mayBeApplied()) {
       lateWrites.expect();
     }
   }
 
-  /**
-   * How long to wait for the last answers. Who stops a run does not want to wait for the deadline
-   * of its last requests.
-   */
+  /** How long to wait for the last responses. An interrupted run does not wait for deadlines. */
   Duration patience(boolean interrupted) {
     return interrupted ? GRACE : requestTimeout.plus(GRACE);
   }
 
-  /** Why an iteration that has lasted for so long must end now; empty if it need not. */
+  /** The reason why the iteration must stop now, if any. */
   Optional<StopReason> reasonToStop(long elapsedNs) {
     Optional<String> cluster = clusterStop.get();
     if (cluster.isPresent()) {

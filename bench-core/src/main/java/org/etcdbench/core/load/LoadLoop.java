@@ -2,9 +2,9 @@ package org.etcdbench.core.load;
 
 import java.util.List;
 
-/** Drives a load once, from its beginning to the last answer. */
+/** Drives a load once, from the first request to the last response. */
 public interface LoadLoop {
 
-  /** Runs it; returns what became of each window that it measured, at least one, in order. */
+  /** Runs the load and returns a result for each measured window, in order; never empty. */
   List<LoopResult> run();
 }

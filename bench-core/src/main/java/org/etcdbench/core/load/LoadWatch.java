@@ -9,66 +9,57 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.workload.Request;
 
 /**
- * Follows an open load request by request, and may end it. Times are in nanoseconds from its
- * beginning. Told by several threads.
+ * Observes each request of an open load, and may stop the load. Times are nanoseconds since the
+ * start of the load. Called from multiple threads.
  */
 public interface LoadWatch {
-  /** Nobody follows it. */
+  /** An observer that does nothing. */
   LoadWatch NONE = new LoadWatch() {};
 
-  /** The load begins at this reading of the clock. */
+  /** Called with the clock reading at which the load starts. */
   default void began(long startedNs) {}
 
-  /** A request is due. */
+  /** Called when a request becomes due. */
   default void due(long dueNs) {}
 
-  /** A request is about to be sent, and so it is known what it is. */
+  /** Called just before a request is sent, once its operation is known. */
   default void made(Operation operation, long dueNs) {}
 
-  /**
-   * All watchers have been told of a write.
-   *
-   * @param latencyNs from when it was due
-   */
+  /** Called when all watchers have received a write; latency counts from its due time. */
   default void watched(long dueNs, long latencyNs) {}
 
-  /**
-   * A request has ended.
-   *
-   * @param responseNs from when it was due
-   */
+  /** Called when a request completes; the response time counts from its due time. */
   default void ended(long dueNs, Outcome outcome, long responseNs) {}
 
   /**
-   * The same, for whoever wants to know more.
+   * Called when a request to {@code member} completes.
    *
-   * @param member who was asked
-   * @param request belongs to the driver again as soon as this returns
+   * @param request valid only during this call, because it is reused
    */
   default void ended(String member, Request request, long dueNs, Outcome outcome, long responseNs) {
     ended(dueNs, outcome, responseNs);
   }
 
-  /** Whether the load goes on however late its requests are. */
+  /** Whether the load continues even if it falls far behind schedule. */
   default boolean patient() {
     return false;
   }
 
-  /** Why the load must end now; empty if it need not. */
+  /** The reason why the load must stop now, if any. */
   default Optional<StopReason> reasonToStop(long nowNs) {
     return Optional.empty();
   }
 
-  /** The targets by which it counts late requests, which other workers must do as well. */
+  /** The SLOs against which every worker must count late requests. */
   default List<Slo> tallied() {
     return List.of();
   }
 
-  /** What it has seen, for that of another worker to {@link #add}; when the load is over. */
+  /** Serializes the observations after the load, for {@link #add} on another worker. */
   default ByteBuffer seen() {
     return ByteBuffer.allocate(0);
   }
 
-  /** Takes what another worker has {@link #seen} of the same load. */
+  /** Merges another worker's observations from {@link #seen}. */
   default void add(ByteBuffer seen) {}
 }

@@ -9,15 +9,14 @@ import org.etcdbench.core.result.GeneratorResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of one iteration.
+ * The result of one iteration.
  *
- * @param startedAt when its window opened, or its load started if it never did
- * @param windowNs length of the window
- * @param recording what ended in it
- * @param generator what the load generator did meanwhile
- * @param unanswered requests that nobody answered, not even by their deadline
- * @param stopReason why it ended early; null if it did not
- * @param parts the same of each of the scenario's parts, in their order
+ * @param startedAt when the window opened, or when the load started if it never opened
+ * @param windowNs the length of the window
+ * @param generator the load generator's own statistics
+ * @param unanswered the number of requests with no outcome, even after their deadline
+ * @param stopReason why the iteration ended early, or null
+ * @param parts the results of the scenario's parts, in order
  */
 public record LoopResult(
     Instant startedAt,
@@ -29,10 +28,9 @@ public record LoopResult(
     List<Part> parts) {
 
   /**
-   * What became of one kind of request.
+   * The result for one kind of request.
    *
-   * @param recording what ended of it
-   * @param generator its part in the load generator's work; null where that is not known
+   * @param generator this kind's share of the generator's work; null if unknown
    */
   public record Part(IterationRecording recording, @Nullable GeneratorResult generator) {}
 
@@ -40,7 +38,7 @@ public record LoopResult(
     parts = List.copyOf(parts);
   }
 
-  /** The same with further parts, and another reason why it ended early; null for none. */
+  /** Returns a copy with additional parts and the given stop reason. */
   LoopResult with(List<Part> more, @Nullable StopReason reason) {
     return new LoopResult(
         startedAt,

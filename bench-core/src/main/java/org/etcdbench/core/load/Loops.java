@@ -25,7 +25,7 @@ import org.etcdbench.core.workload.WorkerShare;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the loops of a run, which share its requests: none of them sends one again. */
+/** Creates a run's load loops, which share one request sequence so that none is repeated. */
 public final class Loops {
 
   private final Time time;
@@ -42,20 +42,12 @@ public final class Loops {
   private Duration settling = Duration.ZERO;
   private @Nullable Consumer<String> phaseListener;
 
-  /**
-   * The loops of a run.
-   *
-   * @param run number of the repetition: each has other Poisson arrivals
-   */
+  /** Creates the factory for repetition {@code run}, which seeds the Poisson arrivals. */
   public Loops(Time time, Scenario scenario, Workload workload, int run) {
     this(time, scenario, workload, run, LoadWatch.NONE);
   }
 
-  /**
-   * The loops of a run that somebody follows.
-   *
-   * @param watch sees the requests of measured open loads
-   */
+  /** Creates a factory whose measured open loads report their requests to {@code watch}. */
   public Loops(Time time, Scenario scenario, Workload workload, int run, LoadWatch watch) {
     this.watch = watch;
     this.time = time;
@@ -68,7 +60,7 @@ public final class Loops {
             : RequestNumbers.inOrder();
   }
 
-  /** Whether no request counts on those with the numbers before its own having been sent. */
+  /** Whether no request depends on lower-numbered requests having been sent. */
   private static boolean standAlone(Scenario scenario) {
     return scenario.kinds().stream()
         .noneMatch(
@@ -78,30 +70,27 @@ public final class Loops {
                     || kind.data().keyOrder() == KeyOrder.LATEST);
   }
 
-  /** Goes on where others have ended, so that no request of theirs is sent again. */
+  /** Resumes the request sequence at {@code index}, so that earlier requests are not repeated. */
   public void goOnFrom(long index) {
     numbers.beginAt(index);
   }
 
-  /**
-   * Closed loops that are made from now on suit throttled members, and run this long before they
-   * count.
-   */
+  /** Adapts subsequent closed loops to throttled members, with an unmeasured lead-in. */
   public void expectThrottling(Duration leadIn) {
     settling = leadIn;
   }
 
-  /** The loops that are made from now on have these watchers, and rows of their events. */
+  /** Makes subsequent loops record the events that these watchers receive. */
   public void watchedBy(Watchers connected) {
     watchers = connected;
   }
 
-  /** The loops that are made from now on pass the name of each phase to this when it starts. */
+  /** Makes subsequent loops report the name of each phase when it starts. */
   public void announcePhases(Consumer<String> started) {
     phaseListener = started;
   }
 
-  /** The loops that are made from now on tell of each request that counts. */
+  /** Makes subsequent loops report each measured request to the listener. */
   public void tell(RequestListener told) {
     listener = told;
   }
@@ -120,22 +109,22 @@ public final class Loops {
     renewalSpread = renewalSpread().filter(known -> known.compareTo(spread) > 0).orElse(spread);
   }
 
-  /** How many requests were sent so far, in whatever load. */
+  /** The number of requests sent by all loops so far. */
   public long sent() {
     return numbers.given();
   }
 
-  /** What etcd promised and did not keep so far, as a sentence; empty if it kept all. */
+  /** Describes any violations of etcd's lease guarantees observed so far. */
   public Optional<String> brokenPromises() {
     return broken.sentence();
   }
 
-  /** Loads the connections for this long, with this many clients, whatever is measured later. */
+  /** Creates a timed closed load, regardless of the scenario's load type. */
   public LoadLoop busy(List<Connection> connections, int clients, Duration length, Limits limits) {
     return closed(connections, clients, new IterationLength.Time(length), limits);
   }
 
-  /** A warm-up: the scenario's own load; the rate is that with which its phases begin. */
+  /** Creates a warm-up with the scenario's load. A phased load uses its initial rate. */
   public LoadLoop warmup(
       List<Connection> connections, IterationLength length, int index, Limits limits) {
     if (!(scenario.load() instanceof OpenLoad open)) {
@@ -152,7 +141,7 @@ public final class Loops {
         connections, even, List.of(span(Duration.ZERO, duration)), -index, limits, LoadWatch.NONE);
   }
 
-  /** A measured iteration, or all phases, each of them with a window of its own. */
+  /** Creates a measured iteration. A phased load has one window per phase. */
   public LoadLoop measurement(
       List<Connection> connections, IterationLength length, int index, Limits limits) {
     if (!(scenario.load() instanceof OpenLoad open)) {
@@ -185,7 +174,7 @@ public final class Loops {
         watched -> open(connections, writes, spans, index, limits, watched));
   }
 
-  /** Runs and iterations must not repeat each other's arrivals. */
+  /** Derives a seed, so that each run and iteration has different arrivals. */
   private static long mixed(long seed, int number) {
     return new SplittableRandom(seed * 0x9E3779B97F4A7C15L + number).nextLong();
   }

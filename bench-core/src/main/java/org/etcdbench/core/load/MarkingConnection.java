@@ -7,7 +7,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.watch.Watchers;
 import org.etcdbench.core.workload.Request;
 
-/** Marks each value that a load writes, so that watchers know how late its event is. */
+/** Timestamps each written value, so that watchers can measure event latency. */
 final class MarkingConnection extends ForwardingConnection {
   private final Watchers watchers;
 

@@ -21,24 +21,24 @@ import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives an open load: each request is due at a moment that only the schedule decides, goes to the
- * next connection in turn, and is timed from that moment on. One that finds all slots of its
- * connection taken waits there with its intended time; none is dropped or forgotten.
+ * Drives an open load. The schedule alone determines when each request is due, and latency is
+ * measured from that time. Requests go to connections round-robin. A request that waits for a free
+ * slot keeps its intended time, and every request is accounted for.
  *
- * <p>The thread that calls {@link #run} paces: it hands over what is due, looks around now and
- * then, and sleeps in between.
+ * <p>The thread that calls {@link #run} is the pacer: it dispatches due requests, periodically
+ * checks stop conditions, and sleeps in between.
  */
 final class OpenLoop implements WindowedLoop {
   private static final long LOOK_NS = Duration.ofMillis(20).toNanos();
   private static final Duration COLLECT = Duration.ofMillis(200);
 
-  /** What is handed over without a look around: a driver may send within the handing over. */
+  /** Limits the batch between stop checks, because a driver may send on the pacer's thread. */
   private static final int MOST_AT_ONCE = 1000;
 
-  /** More would not fit in memory. */
+  /** Bounds the memory used by unsent requests. */
   private static final long MOST_BACKLOG = 4_000_000;
 
-  /** The least time that a backlog gets after the last window. */
+  /** The minimum time allowed to drain the backlog after the last window. */
   private static final long MIN_DRAIN_NS = Duration.ofSeconds(1).toNanos();
 
   private final Time time;
@@ -52,7 +52,6 @@ final class OpenLoop implements WindowedLoop {
   private final List<Lane> lanes = new ArrayList<>();
   private final long lengthNs;
 
-  /** Who gets the next request. */
   private int nextLane;
 
   private long nextLookNs;
@@ -69,11 +68,10 @@ final class OpenLoop implements WindowedLoop {
   private volatile boolean dropping;
 
   /**
-   * A load, not yet started.
+   * Creates an unstarted load.
    *
-   * @param schedule when requests are due
-   * @param spans the windows to measure, in order, not overlapping, the first from 0
-   * @param maxInFlight at least one for each connection
+   * @param spans the windows to measure: ordered, disjoint and starting at 0
+   * @param maxInFlight at least one per connection
    */
   OpenLoop(
       Time time,
@@ -88,11 +86,7 @@ final class OpenLoop implements WindowedLoop {
         time, workload, numbers, connections, schedule, spans, maxInFlight, limits, LoadWatch.NONE);
   }
 
-  /**
-   * A load that somebody follows.
-   *
-   * @param watch sees every request and may end the load; what then waits is dropped
-   */
+  /** Creates a load that {@code watch} observes and may stop, which drops unsent requests. */
   OpenLoop(
       Time time,
       Workload workload,
@@ -123,9 +117,9 @@ final class OpenLoop implements WindowedLoop {
   }
 
   /**
-   * Runs the load until its last window is over and nothing is under way. An interruption, a lost
-   * cluster or a backlog that keeps growing stops it early. Requests that cannot be sent soon after
-   * the end are counted as not sent. A second interruption ends the wait for responses.
+   * Runs until the last window has ended and no request is in flight. An interrupt, a lost cluster
+   * or a growing backlog stops the load early. Requests that cannot be sent soon after the end
+   * count as unsent. A second interrupt ends the wait for responses.
    */
   @Override
   public List<LoopResult> run() {
@@ -196,7 +190,7 @@ final class OpenLoop implements WindowedLoop {
     return time.nanoTime() - startedNs;
   }
 
-  /** Returns why it ended early; null if it did not. */
+  /** Follows the schedule; returns the reason for an early stop, or null. */
   private @Nullable StopReason pace() {
 
     try {
@@ -212,7 +206,10 @@ final class OpenLoop implements WindowedLoop {
     }
   }
 
-  /** A method of its own, which is compiled within a second: a slow loop is not for minutes. */
+  /**
+   * One pacing step. The JIT compiles this method within a second, whereas the enclosing loop could
+   * stay interpreted for minutes at a low rate.
+   */
   private Optional<StopReason> turn(long nowNs) throws InterruptedException {
     OpenWindow window = windows.now(nowNs);
     boolean more = handOver(nowNs);
@@ -236,9 +233,7 @@ final class OpenLoop implements WindowedLoop {
     return due.hasNext() ? Math.min(due.peekNs(), lengthNs) : lengthNs;
   }
 
-  /**
-   * Hands over what is due, up to a limit, so that it looks around; returns whether more is due.
-   */
+  /** Dispatches a bounded batch of due requests, and returns whether more are due. */
   private boolean handOver(long nowNs) {
     for (int handed = 0; isDue(nowNs); handed++) {
       if (handed == MOST_AT_ONCE) {
@@ -261,10 +256,10 @@ final class OpenLoop implements WindowedLoop {
     return limits.reasonToStop(nowNs).or(() -> watch.reasonToStop(nowNs)).or(() -> overload(nowNs));
   }
 
-  /** What would time out even if it were sent and answered now is not to be worked off. */
+  /** Stops the load if the backlog is too large or older than the request timeout. */
   private Optional<StopReason> overload(long nowNs) {
     long backlog = 0;
-    // what this very thread is late with counts, too
+    // Include the pacer's own lag.
     long oldestNs = isDue(nowNs) ? due.peekNs() : nowNs;
     for (Lane lane : lanes) {
       backlog += lane.backlog();
@@ -285,9 +280,8 @@ final class OpenLoop implements WindowedLoop {
   }
 
   /**
-   * Returns whether it waited for as long as it takes; an interruption makes it give up. Each
-   * request has its deadline from when it is sent, so the patience begins anew while a backlog is
-   * worked off.
+   * Waits for outstanding responses; returns false if interrupted. Deadlines count from the send
+   * time, so the timeout restarts whenever the backlog shrinks.
    */
   private boolean awaitAnswers(@Nullable StopReason reason, long sendUntilNs) {
     boolean interrupted = reason != null && reason.kind() == StopReason.Kind.INTERRUPTED;
@@ -343,7 +337,7 @@ final class OpenLoop implements WindowedLoop {
     return results;
   }
 
-  /** What has no outcome: nothing that was due is forgotten. */
+  /** Counts due requests that neither completed nor were dropped. */
   private int unanswered(OpenWindow window, List<IterationRecording> kinds) {
     long ended = kinds.stream().mapToLong(IterationRecording::requests).sum();
     return (int) Math.min(Integer.MAX_VALUE, Math.max(0, window.dueCount() - ended - dropped()));
@@ -357,7 +351,7 @@ final class OpenLoop implements WindowedLoop {
     return workload.newRequests();
   }
 
-  /** Makes the next request; a window is a phase of the load. */
+  /** Builds the next request. The window index is also the phase index. */
   Request next(Slot slot, int window) {
     Request request = slot.requests().next(numbers.next(), window);
     watch.made(request.operation(), sinceBeganNs(slot.intendedNs));
@@ -395,7 +389,6 @@ final class OpenLoop implements WindowedLoop {
     return atNs - startedNs < endNs;
   }
 
-  /** Whether nothing more is to be sent. */
   boolean sendsNoMore() {
     return abandoned || dropping;
   }

@@ -11,9 +11,9 @@ import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One recording for all windows of an open load, so that however many they are, only the seconds
- * that are open take memory: each window has seconds of its own in it. Requests are recorded in the
- * second in which they were due. Safe for use by several threads.
+ * Records all windows of an open load in one recorder, so that memory depends only on the seconds
+ * still open. Each window has its own range of seconds, and a request is recorded in the second in
+ * which it was due. Thread-safe.
  */
 final class OpenRecording {
   private static final long NS_PER_S = 1_000_000_000L;
@@ -38,7 +38,7 @@ final class OpenRecording {
     return recorder;
   }
 
-  /** Records a request that was due so long after the beginning of the load. */
+  /** Records a request that was due {@code dueNs} after the start of the load. */
   void record(int window, long dueNs, Outcome outcome, Slot slot, @Nullable String message) {
     record(window, dueNs, outcome, slot.intendedNs, slot.sentNs, slot.doneNs);
     if (message != null) {
@@ -46,7 +46,7 @@ final class OpenRecording {
     }
   }
 
-  /** The same of whatever has these readings of the clock. */
+  /** Records a request or event from explicit clock readings. */
   void record(int window, long dueNs, Outcome outcome, long intendedNs, long sentNs, long doneNs) {
     long inWindowNs = dueNs - spans.get(window).fromNs();
     recorder.record(
@@ -57,7 +57,7 @@ final class OpenRecording {
         Math.max(0, sentNs - intendedNs));
   }
 
-  /** What each window recorded; no thread may record any more. */
+  /** Returns each window's recording. All threads must have stopped recording. */
   List<IterationRecording> finish() {
     IterationRecording all = recorder.finish();
     List<IterationRecording> windows = new ArrayList<>();

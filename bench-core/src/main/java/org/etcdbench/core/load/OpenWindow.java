@@ -11,13 +11,13 @@ import org.etcdbench.core.result.ScheduleResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A window of an open load: requests count that are due in it, whenever they end. All times are in
- * nanoseconds from the beginning of the load. For the pacing thread.
+ * A measurement window of an open load. It counts the requests due within it, whenever they
+ * complete. Times are nanoseconds since the start of the load. Confined to the pacer.
  */
 final class OpenWindow {
   private static final int MOST_LOOKED_AT = 1024;
 
-  /** Looks at what is under way, as far as the two bounds allow: each wakes the pacing thread. */
+  /** The target number of in-flight samples, subject to the bounds below. Each wakes the pacer. */
   private static final int SAMPLES = 1000;
 
   private static final long SHORTEST_BETWEEN_NS = Duration.ofMillis(5).toNanos();
@@ -40,24 +40,24 @@ final class OpenWindow {
             span.fromNs(), Duration.ofNanos(Math.max(SHORTEST_BETWEEN_NS, betweenNs)));
   }
 
-  /** Where a window lies: the end is not part of it. */
+  /** A window's time range, with an exclusive end. */
   record Span(long fromNs, long toNs) {}
 
   Span span() {
     return span;
   }
 
-  /** One more request is due in it. */
+  /** Counts a request that is due in this window. */
   void due() {
     due++;
   }
 
-  /** When to look next at what is under way; never if its time is over. */
+  /** The time of the next in-flight sample; {@code Long.MAX_VALUE} if past the window's end. */
   long nextSampleNs() {
     return sampler.nextNs() < span.toNs() ? sampler.nextNs() : Long.MAX_VALUE;
   }
 
-  /** Of very many lanes another part is looked at each time. */
+  /** Samples the backlog and the requests in flight on a rotating subset of the lanes. */
   void sampleIfDue(long nowNs, List<Lane> lanes) {
     if (!sampler.isDue(nowNs) || nowNs >= span.toNs()) {
       return;
@@ -76,30 +76,27 @@ final class OpenWindow {
     sampler.sample(nowNs, underWay * scale);
   }
 
-  /** How many requests were due in it. */
   long dueCount() {
     return due;
   }
 
-  /** Its time is over; this is what it cost the generator. */
+  /** Closes the window and records the generator's CPU cost. */
   void close(GeneratorProbe.Stretch stretch) {
     cost = stretch;
   }
 
-  /** Whether its time has begun and ended. */
   boolean closed() {
     return cost != null;
   }
 
   /**
-   * What became of it, when nothing of it is under way any more.
+   * Builds the result once none of the window's requests is in flight.
    *
-   * @param loadBegan date of the beginning of the load
-   * @param stopNs when the load was stopped
-   * @param kinds what was recorded of each kind of request
-   * @param mixed whether each kind has a row of its own
-   * @param unanswered requests that have no outcome
-   * @param stop why the load ended early; null if it did not
+   * @param loadBegan the wall-clock start of the load
+   * @param kinds the recording for each request kind
+   * @param mixed whether each kind gets its own row
+   * @param unanswered the number of requests without an outcome
+   * @param stop why the load ended early, or null
    */
   LoopResult result(
       Instant loadBegan,
@@ -159,7 +156,7 @@ final class OpenWindow {
     return new ScheduleResult(due, inTime, endedLate, okLate, waited, mostBacklog);
   }
 
-  /** What became of one kind of request: which it is shows only when it is sent. */
+  /** Sums the counters for one request kind. Unsent requests are omitted, as they have no kind. */
   private ScheduleResult tally(List<Lane> lanes, int kind, long ended) {
     long inTime = 0;
     long waited = 0;

@@ -5,10 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.etcdbench.core.observe.GeneratorProbe;
 
-/**
- * The windows of an open load, one after the other. {@link #indexOf} is for any thread, the rest
- * for the pacing one.
- */
+/** The consecutive windows of an open load. Confined to the pacer, except for {@link #indexOf}. */
 final class OpenWindows {
   private final List<OpenWindow> all = new ArrayList<>();
   private final long[] fromNs;
@@ -27,7 +24,7 @@ final class OpenWindows {
     return all;
   }
 
-  /** Which window a moment belongs to; what lies between two belongs to the one before. */
+  /** The index of the window that contains this time. A gap belongs to the preceding window. */
   int indexOf(long ns) {
     if (fromNs.length == 1) {
       return 0;
@@ -41,8 +38,8 @@ final class OpenWindows {
   }
 
   /**
-   * The window whose time it is, or has just been; those whose time is over are closed, and what a
-   * pause between two costs is nobody's.
+   * Returns the current or most recent window, and closes those that have ended. CPU time in a gap
+   * is charged to no window.
    */
   OpenWindow now(long nowNs) {
     int index = indexOf(nowNs);
@@ -64,7 +61,7 @@ final class OpenWindows {
     }
   }
 
-  /** The load has ended at this moment: closes all windows that had begun. */
+  /** Closes all windows that started before the load stopped. */
   void end(long stopNs) {
     close(now(stopNs));
   }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.time.Time;
 
-/** A load in phases that announces the start of each named one. */
+/** Wraps a phased load and announces the start of each named phase. */
 final class PhaseStarts implements LoadLoop {
   private static final Duration PRECISION = Duration.ofMillis(100);
 

@@ -7,16 +7,16 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers the requests of a run; a number decides key and value, and none is given twice. One
- * thread alone gets them in order. Safe for use by several threads.
+ * Issues unique request numbers, which determine keys and values. A single thread receives them in
+ * order. Thread-safe.
  */
 final class RequestNumbers {
-  /** A block is this part of the numbers before it: what a thread leaves unused weighs nothing. */
+  /** Block size is the count so far divided by this, so that unused numbers are negligible. */
   private static final long PART = 10_000;
 
   private static final long LARGEST_BLOCK = 256;
 
-  /** Places in a block's array, with a cache line to either side that no other thread writes to. */
+  /** Indexes into a block's array, padded on both sides to avoid false sharing. */
   private static final int LEFT = 16;
 
   private static final int END = LEFT + 1;
@@ -29,12 +29,12 @@ final class RequestNumbers {
     this.own = inBlocks ? ThreadLocal.withInitial(this::newBlock) : null;
   }
 
-  /** In the order in which they are asked for, none left out: all threads write to one counter. */
+  /** Issues consecutive numbers from one shared counter. */
   static RequestNumbers inOrder() {
     return new RequestNumbers(false);
   }
 
-  /** Each thread takes some at a time, and so seldom writes to what others write to. */
+  /** Reserves a block of numbers per thread, to reduce contention. */
   static RequestNumbers inBlocks() {
     return new RequestNumbers(true);
   }
@@ -45,7 +45,7 @@ final class RequestNumbers {
     return block;
   }
 
-  /** Before any is given. */
+  /** Sets the first number. Must be called before any number is issued. */
   void beginAt(long number) {
     taken.set(number);
   }
@@ -65,7 +65,7 @@ final class RequestNumbers {
     return block.getPlain(END) - left;
   }
 
-  /** How many were given, with those before the beginning; exact while none is asked for. */
+  /** The count of issued numbers plus the start offset; exact only while quiescent. */
   long given() {
     return taken.get() - blocks.stream().mapToLong(block -> block.getOpaque(LEFT)).sum();
   }

@@ -2,7 +2,7 @@ package org.etcdbench.core.load;
 
 import org.etcdbench.core.driver.Completion;
 
-/** Has one request under way at a time, and knows its times: readings of the clock. */
+/** Sends one request at a time and exposes its timestamps as clock readings. */
 sealed interface Sender extends Completion permits Client, Slot {
   long intendedNs();
 

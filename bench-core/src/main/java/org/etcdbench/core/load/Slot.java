@@ -5,8 +5,8 @@ import org.etcdbench.core.workload.Requests;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request under way of an open load, used again and again. Its lane fills it and takes it back;
- * in between it belongs to the driver.
+ * A reusable holder for one request of an open load. The driver owns it while the request is in
+ * flight, and its lane otherwise.
  */
 final class Slot implements Sender {
   private final Lane lane;
@@ -16,7 +16,7 @@ final class Slot implements Sender {
   long doneNs;
   boolean succeeded;
 
-  /** The next of those that are done and wait to be taken back. */
+  /** The next entry in the lane's stack of completed slots. */
   @Nullable Slot nextDone;
 
   Slot(Lane lane, Requests requests) {
@@ -28,7 +28,6 @@ final class Slot implements Sender {
     return requests;
   }
 
-  /** Who is asked. */
   String member() {
     return lane.member();
   }

@@ -1,26 +1,26 @@
 package org.etcdbench.core.load;
 
-/** Why an iteration ended before it had measured all that was asked for. */
+/** The reason why an iteration ended early. */
 public record StopReason(Kind kind, String message) {
 
-  /** That of the user. */
+  /** The reason for a stop requested by the user. */
   public static StopReason interrupted() {
     return new StopReason(Kind.INTERRUPTED, "the run was interrupted");
   }
 
-  /** What sort of reason that is. */
+  /** The category of a stop reason. */
   public enum Kind {
-    /** What it was to show is known; what was due and not sent is dropped. */
+    /** The outcome is already known. Unsent requests are dropped. */
     DECIDED,
-    /** The cluster is not what it was. */
+    /** The cluster's state changed, for example because a member was lost. */
     CLUSTER,
-    /** What is due falls behind for good. */
+    /** The load fell too far behind its schedule. */
     OVERLOADED,
-    /** It took longer than the profile allows. */
+    /** The iteration exceeded the profile's time limit. */
     LIMIT,
-    /** One of several workers is gone. */
+    /** The connection to another worker was lost. */
     WORKER_LOST,
-    /** The user wants it to end. */
+    /** The user interrupted the run. */
     INTERRUPTED
   }
 }

@@ -13,8 +13,8 @@ import org.etcdbench.core.watch.Events;
 import org.etcdbench.core.watch.Watchers;
 
 /**
- * A load with watchers. An event counts in the window in which its write was due, and is timed from
- * that moment on, however late it comes: the load is over when the last one has.
+ * Adds watchers to a load. An event belongs to the window in which its write was due, and is timed
+ * from that moment. The load ends when the last event has arrived.
  */
 final class WatchedLoop implements LoadLoop {
   private static final Duration COLLECT = Duration.ofMillis(200);
@@ -28,10 +28,10 @@ final class WatchedLoop implements LoadLoop {
   private Optional<Duration> rewatchAt;
 
   /**
-   * A load, not yet started.
+   * Wraps an unstarted load.
    *
-   * @param load sends over {@link MarkingConnection}s
-   * @param rewatchAt when watchers connect anew, from its beginning; empty for never
+   * @param load must send over {@link MarkingConnection}s
+   * @param rewatchAt when watchers reconnect, relative to the start; empty for never
    */
   WatchedLoop(
       Time time,

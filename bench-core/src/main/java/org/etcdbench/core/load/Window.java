@@ -5,10 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.etcdbench.core.scenario.IterationLength;
 
 /**
- * Decides, from the ends of requests alone, which of them an iteration counts. The window opens
- * when, with all clients at work, as many requests have ended as there are clients, so that all are
- * busy from its first moment to its last: neither the start nor the tail of the load is measured,
- * and Little's law holds. Safe for use by several threads.
+ * Decides from completion times which requests of a closed load are measured. The window opens
+ * after all clients have started and as many requests as clients have completed. This excludes
+ * ramp-up and tail, so that Little's law holds. Thread-safe.
  */
 final class Window {
   private static final long UNSET = Long.MIN_VALUE;
@@ -30,11 +29,11 @@ final class Window {
   }
 
   /**
-   * For members that are throttled, and so complete requests in bursts. A window that opened within
-   * a burst and closed with the first request of another would leave out everybody else's wait.
-   * This one opens as it closes: with the first whole round of requests that ends after a time.
+   * Creates a window that suits throttled members, which complete requests in bursts. It opens and
+   * closes on whole rounds of requests, because cutting a burst would omit the other clients'
+   * waiting time.
    *
-   * @param settling how long queues get to form before a timed window opens; zero for an ordinary
+   * @param settling time for queues to form before a timed window opens; zero for an ordinary
    *     window
    */
   Window(int clients, IterationLength length, Duration settling) {
@@ -44,7 +43,7 @@ final class Window {
   }
 
   /**
-   * Whether a request that ended now counts; call it once for each, when all clients have begun.
+   * Whether a completed request is measured. Call once per request after all clients have started.
    */
   boolean counts(long doneNs) {
     if (length instanceof IterationLength.Requests requests) {
@@ -77,13 +76,13 @@ final class Window {
     if (rank <= leadIn || rank > leadIn + count || cutOff) {
       return false;
     }
-    // a lower rank may come by later, on a slower thread, and counts still
+    // A lower rank still counts if it arrives later from a slower thread.
     return rank < leadIn + count || end(doneNs);
   }
 
   private boolean countsByTime(long doneNs, long durationNs) {
     if (openedNs == UNSET) {
-      // the few that end while the window opens are lead-in still
+      // Requests that complete while the window is opening still belong to the lead-in.
       if (ended.incrementAndGet() == leadIn) {
         openedNs = doneNs;
       }
@@ -92,13 +91,13 @@ final class Window {
     if (closed()) {
       return false;
     }
-    // the first to end when the time is over closes it and counts: were the window cut off between
-    // two ends, its last moments would hold requests under way that nobody counts
+    // The first completion past the duration closes the window and is counted. Closing between
+    // completions would add time that no counted request covers.
     boolean over = doneNs - openedNs >= durationNs;
     return over ? end(doneNs) : true;
   }
 
-  /** Cuts the window off at this moment, unless it is closed; what ends later does not count. */
+  /** Closes the window early if it is still open, excluding later completions. */
   synchronized void close(long atNs) {
     cutOff |= end(atNs);
   }
@@ -112,7 +111,7 @@ final class Window {
     return true;
   }
 
-  /** Whether it was open at this moment, which has passed. */
+  /** Whether the window was open at the given past time. */
   boolean holds(long atNs) {
     return opened() && atNs - openedNs >= 0 && (!closed() || atNs - closedNs < 0);
   }
@@ -125,12 +124,12 @@ final class Window {
     return closedNs != UNSET;
   }
 
-  /** When the window opened; the other moment if it never did. */
+  /** The time at which the window opened, or {@code otherNs} if it never did. */
   long openedNsOr(long otherNs) {
     return opened() ? openedNs : otherNs;
   }
 
-  /** Nanoseconds from the opening to this moment; 0 for what ended while the window opened. */
+  /** Nanoseconds since the window opened, or 0 for an earlier time. */
   long sinceOpenedNs(long atNs) {
     long from = openedNs;
     return from == UNSET ? 0 : Math.max(0, atNs - from);

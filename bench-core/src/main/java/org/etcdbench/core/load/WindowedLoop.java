@@ -3,23 +3,20 @@ package org.etcdbench.core.load;
 import java.util.List;
 import org.etcdbench.core.record.RequestListener;
 
-/**
- * A load that tells any thread where in its windows a request lies, by the reading of the clock
- * when it was due.
- */
+/** A load that maps a request's intended time to a measurement window, on any thread. */
 interface WindowedLoop extends LoadLoop {
-  /** Its windows, from its beginning; one whose end is not known beforehand has the latest. */
+  /** The windows, relative to the start. An open-ended window uses its latest possible end. */
   List<OpenWindow.Span> spans();
 
-  /** Whether the request is one of those that are measured. */
+  /** Whether a request with this intended time is measured. */
   boolean counts(long intendedNs);
 
-  /** In which window it lies, from 0. */
+  /** The zero-based index of the request's window. */
   int windowOf(long intendedNs);
 
-  /** How long after the beginning it was due. */
+  /** Converts an intended time to an offset from the start. */
   long sinceBeganNs(long intendedNs);
 
-  /** Has it tell of each request that counts; before it runs. */
+  /** Sets the listener for measured requests. Must be called before the load runs. */
   void tell(RequestListener listener);
 }

@@ -14,20 +14,20 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the members while load runs, from a thread of its own: who does not answer or is lost,
- * when another one leads, and whether space runs out. Safe for use by several threads.
+ * Polls members on a background thread during a load, to detect unresponsive or lost members,
+ * leader changes and low space. Thread-safe.
  */
 public final class ClusterWatch implements AutoCloseable {
-  /** Between looks at members that have room enough. */
+  /** The polling interval while all databases are well below their quotas. */
   private static final Duration LONGEST_PERIOD = Duration.ofSeconds(1);
 
-  /** Between looks at members that are nearly full. */
+  /** The polling interval when a database is nearly full. */
   private static final Duration SHORTEST_PERIOD = Duration.ofMillis(20);
 
-  /** Faster than a database grows: it would have to be written to disk twice. */
+  /** An upper bound on database growth, given that etcd writes all data to disk twice. */
   private static final long FASTEST_GROWTH_BYTES_PER_SEC = 200L << 20;
 
-  /** A member that was silent this many times in a row is lost; a busy one may miss one. */
+  /** Consecutive missed polls after which a member counts as lost. A busy member may miss one. */
   private static final int SILENT_LIMIT = 3;
 
   private final Cluster cluster;
@@ -52,16 +52,16 @@ public final class ClusterWatch implements AutoCloseable {
   }
 
   /**
-   * Starts to watch.
+   * Starts polling.
    *
-   * @param stopAtBytes size of a member's database, by the member's name, that is too near to its
-   *     quota; members that are missing may fill theirs
+   * @param stopAtBytes the database size at which to stop, by member name; unlisted members have no
+   *     limit
    */
   public static ClusterWatch start(Cluster cluster, Time time, Map<String, Long> stopAtBytes) {
     return start(cluster, time, stopAtBytes, Set.of());
   }
 
-  /** The same for a load that continues despite these kinds of trouble. */
+  /** Starts polling, ignoring the given kinds of trouble. */
   public static ClusterWatch start(
       Cluster cluster, Time time, Map<String, Long> stopAtBytes, Set<Trouble.Kind> ignored) {
     ClusterWatch watch = new ClusterWatch(cluster, time, stopAtBytes, ignored);
@@ -69,29 +69,29 @@ public final class ClusterWatch implements AutoCloseable {
     return watch;
   }
 
-  /** Why the load must end; empty while it may go on. */
+  /** The reason why the load must stop, if any. */
   public Optional<Trouble> trouble() {
     return Optional.ofNullable(trouble);
   }
 
-  /** The room of the member that has the least; empty while that of none is known. */
+  /** The smallest database headroom of any member; empty until it is known. */
   public Optional<Room> room() {
     return Optional.ofNullable(room);
   }
 
-  /** Somebody else has seen why the load must end; what was seen first counts. */
+  /** Reports a reason to stop the load. Only the first report is kept. */
   public synchronized void report(Trouble seen) {
     if (trouble == null && !ignored.contains(seen.kind())) {
       trouble = seen;
     }
   }
 
-  /** When another member was first seen leading, as sentences. */
+  /** One sentence for each leader change observed so far. */
   public List<String> leaderChanges() {
     return List.copyOf(leaderChanges);
   }
 
-  /** When which members did not answer, so far. */
+  /** The periods so far in which a member did not respond. */
   public List<Silence> silences() {
     return silences.until(now(), leaderChanges());
   }
@@ -111,7 +111,7 @@ public final class ClusterWatch implements AutoCloseable {
     }
   }
 
-  /** So short that what is left cannot be filled between two looks. */
+  /** Chooses an interval in which the remaining space cannot fill up. */
   private Duration period() {
     Room known = room;
     if (known == null) {
@@ -123,10 +123,10 @@ public final class ClusterWatch implements AutoCloseable {
   }
 
   /**
-   * Looks once.
+   * Polls the members once.
    *
-   * @param whole whether to count who does not answer, too: not too often, since a member is lost
-   *     by the number of times
+   * @param whole whether to count missed responses; true at most once a second, so that fast
+   *     polling does not declare a member lost sooner
    */
   private void look(boolean whole) {
     for (Map.Entry<String, String> gone : cluster.gone().entrySet()) {
@@ -136,7 +136,7 @@ public final class ClusterWatch implements AutoCloseable {
     long askedNs = time.nanoTime();
     List<MemberStatus> statuses = cluster.control().statuses();
     if (Thread.currentThread().isInterrupted()) {
-      // members that were asked in vain then are not silent
+      // Requests aborted by an interrupt do not count as missed responses.
       return;
     }
     statuses.forEach(this::noteLeader);

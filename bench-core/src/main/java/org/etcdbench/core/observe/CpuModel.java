@@ -7,20 +7,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Names the processors that {@code /proc/cpuinfo} lists. Each architecture has its own fields: ARM
- * tells numbers alone, which are looked up as lscpu does.
+ * Extracts the CPU model from {@code /proc/cpuinfo}, whose fields vary by architecture. ARM reports
+ * only numeric IDs, which are mapped to names as in lscpu.
  */
 final class CpuModel {
-  /** What names a processor on x86 and POWER. */
+  /** The fields that hold the model name on x86 and POWER. */
   private static final List<String> NAMES = List.of("model name", "cpu");
 
-  /** Processors of z are told by the type of their machine. */
+  /** IBM Z processors are identified by machine type. */
   private static final Pattern OF_Z = Pattern.compile("(?m)^processor \\d+: .*machine = (\\w+)");
 
   private static final String IMPLEMENTER = "CPU implementer";
   private static final String PART = "CPU part";
 
-  /** Those of servers, from the kernel's {@code arch/arm64/include/asm/cputype.h}. */
+  /** ARM server CPUs, from the kernel's {@code arch/arm64/include/asm/cputype.h}. */
   private static final Map<String, String> ARM =
       Map.ofEntries(
           Map.entry("0x41 0xd03", "Cortex-A53"),

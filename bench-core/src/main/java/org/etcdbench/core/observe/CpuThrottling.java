@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * That processes used up the CPU time that their control group may have, and stood still for it.
+ * The throttling of processes that exhausted their cgroup's CPU quota.
  *
- * @param processes the generator, and members by their names; they share the limit
- * @param limitCpus how many CPUs they can keep busy together
- * @param throttledPct share of the scheduler's periods, in percent, in which they stood still
- * @param throttledNs for how long, added up over CPUs
+ * @param processes the generator or members that share the limit
+ * @param limitCpus the limit, in CPUs
+ * @param throttledPct the percentage of scheduler periods that were throttled
+ * @param throttledNs the throttled time, summed over CPUs
  */
 public record CpuThrottling(
     List<String> processes, double limitCpus, double throttledPct, long throttledNs) {
@@ -20,7 +20,7 @@ public record CpuThrottling(
     processes = List.copyOf(processes);
   }
 
-  /** It as a sentence. */
+  /** Describes the throttling in one sentence. */
   public String sentence() {
     return String.format(
         Locale.ROOT,

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds out how long members on this machine ran, and how long they waited for a CPU, from one
- * moment to another. Costs nothing in between. Used by one thread.
+ * Measures local members' CPU time and run queue wait between two snapshots, at no cost in between.
+ * Not thread-safe.
  *
- * <p>See {@code schedstat} in the kernel's document sched-stats: it has both for each thread.
+ * <p>Reads each thread's {@code schedstat}; see sched-stats in the kernel documentation.
  */
 final class CpuWaits {
   private final Path processes;
@@ -28,10 +28,10 @@ final class CpuWaits {
   }
 
   /**
-   * What threads did, added up.
+   * Scheduler times, summed over threads.
    *
-   * @param ranNs time on CPUs
-   * @param waitedNs time in which they were ready to run, and did not
+   * @param ranNs time spent running
+   * @param waitedNs time spent runnable but waiting for a CPU
    */
   record Spent(long ranNs, long waitedNs) {
     private static final Spent NOTHING = new Spent(0, 0);
@@ -51,10 +51,10 @@ final class CpuWaits {
   }
 
   /**
-   * Begins.
+   * Takes the first snapshot.
    *
-   * @param processes where the kernel shows processes: {@code /proc}
-   * @param ids the members' process ids, by their names
+   * @param processes normally {@code /proc}
+   * @param ids process IDs by member name
    */
   static CpuWaits start(Path processes, Map<String, Long> ids) {
     CpuWaits waits = new CpuWaits(processes, ids);
@@ -63,7 +63,7 @@ final class CpuWaits {
     return waits;
   }
 
-  /** What a member's threads did since then; empty where that cannot be told. */
+  /** The member's scheduler times since the start; empty if unavailable. */
   Optional<Spent> since(String member) {
     Map<String, Spent> then = before.get(member);
     Long id = ids.get(member);
@@ -82,7 +82,7 @@ final class CpuWaits {
                     .reduce(Spent.NOTHING, Spent::plus));
   }
 
-  /** By thread; one that ends while they are read is left out. */
+  /** Reads the times by thread ID, skipping threads that exit meanwhile. */
   private Optional<Map<String, Spent>> threads(long id) {
     Map<String, Spent> threads = new HashMap<>();
     try (DirectoryStream<Path> tasks = Files.newDirectoryStream(processes.resolve(id + "/task"))) {

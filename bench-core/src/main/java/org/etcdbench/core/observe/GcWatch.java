@@ -15,9 +15,8 @@ import javax.management.openmbean.CompositeData;
 import org.etcdbench.core.result.GeneratorPauses.Collector;
 
 /**
- * Counts the pauses of this process for garbage collection, as the runtime tells of them: in whole
- * milliseconds, just after they are over. What collectors do while the process runs is no pause.
- * Safe for use by several threads.
+ * Counts this JVM's GC pauses, which the runtime reports afterwards in whole milliseconds.
+ * Concurrent collection is excluded. Thread-safe.
  */
 final class GcWatch implements AutoCloseable {
   private static final long NS_PER_MS = 1_000_000;
@@ -29,7 +28,6 @@ final class GcWatch implements AutoCloseable {
 
   private GcWatch() {}
 
-  /** Begins to count. */
   static GcWatch start() {
     GcWatch watch = new GcWatch();
     for (GarbageCollectorMXBean bean : ManagementFactory.getGarbageCollectorMXBeans()) {
@@ -41,7 +39,7 @@ final class GcWatch implements AutoCloseable {
     return watch;
   }
 
-  /** Whether this collector stops the process while it works: cycles of others run beside it. */
+  /** Whether the named collector reports stop-the-world pauses rather than concurrent cycles. */
   static boolean pauses(String collector) {
     return !collector.contains("Cycles") && !collector.contains("Concurrent");
   }
@@ -56,7 +54,7 @@ final class GcWatch implements AutoCloseable {
     }
   }
 
-  /** Takes a pause. */
+  /** Records a pause. */
   synchronized void note(String collector, long lengthNs) {
     recentNs += lengthNs;
     collectors.merge(
@@ -70,7 +68,7 @@ final class GcWatch implements AutoCloseable {
                 Math.max(a.maxNs(), b.maxNs())));
   }
 
-  /** Length of all pauses since this was asked before. */
+  /** The total pause time since the previous call. */
   synchronized long totalSinceNs() {
     long total = recentNs;
     recentNs = 0;
@@ -88,7 +86,7 @@ final class GcWatch implements AutoCloseable {
       try {
         emitter.removeNotificationListener(listener);
       } catch (ListenerNotFoundException e) {
-        // somebody else took all listeners away
+        // The listener was already removed.
       }
     }
   }

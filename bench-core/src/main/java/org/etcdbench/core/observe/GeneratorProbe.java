@@ -13,9 +13,9 @@ import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
 
 /**
- * Measures what this process costs the machine, stretch by stretch. Threads that end within a
- * stretch count in the process's time only; those that keep members apart do not count, as a
- * network would not. Used by one thread at a time.
+ * Measures this process's CPU use over successive intervals. Threads that exit during an interval
+ * count only toward the process total. Relay threads are excluded, because they simulate the
+ * network. Not thread-safe.
  */
 public final class GeneratorProbe {
   private static final OperatingSystemMXBean PROCESS =
@@ -36,21 +36,21 @@ public final class GeneratorProbe {
     this.threadCpuNs = threads();
   }
 
-  /** Begins the first stretch. */
+  /** Starts the first interval. */
   public static GeneratorProbe start(Time time) {
     return new GeneratorProbe(time);
   }
 
   /**
-   * What a stretch cost.
+   * The CPU use in one interval.
    *
-   * @param elapsedNs how long it was, at least 0
-   * @param cpuNs CPU time of the process, at least 0
-   * @param busiestThreadPct share of the stretch, in percent, that the busiest thread was on a CPU
+   * @param elapsedNs the interval's length; never negative
+   * @param cpuNs the process's CPU time; never negative
+   * @param busiestThreadPct the busiest thread's CPU utilization, in percent
    */
   public record Stretch(long elapsedNs, long cpuNs, double busiestThreadPct) {}
 
-  /** Ends a stretch and begins the next. */
+  /** Ends the current interval and starts the next. */
   public Stretch lap() {
     long nowNs = time.nanoTime();
     long nowCpuNs = processCpuNs();
@@ -84,7 +84,7 @@ public final class GeneratorProbe {
     return times;
   }
 
-  /** They are there before anything is measured, and longer. */
+  /** Finds the relay threads, which start before the measurement and outlive it. */
   private static Set<Long> relays() {
     return Stream.of(THREADS.getThreadInfo(THREADS.getAllThreadIds()))
         .filter(thread -> thread != null && thread.getThreadName().startsWith(PeerDelay.THREAD))
@@ -93,7 +93,7 @@ public final class GeneratorProbe {
   }
 
   private static long threadCpuNs(long id) {
-    // -1 of a thread that has just ended
+    // The JVM returns -1 for a thread that has exited.
     return Math.max(0, THREADS.getThreadCpuTime(id));
   }
 }

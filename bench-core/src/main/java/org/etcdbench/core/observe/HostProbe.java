@@ -17,13 +17,13 @@ import org.etcdbench.core.cluster.cpu.CpuQuota;
 import org.etcdbench.core.cluster.cpu.CpuQuotas;
 import org.etcdbench.core.result.CpuTopology;
 
-/** What machine and Java runtime the generator runs on. */
+/** Describes the generator's machine and Java runtime. */
 public final class HostProbe {
   private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
 
   private HostProbe() {}
 
-  /** The processor's name; empty where it cannot be told. */
+  /** The CPU model name; empty if unknown. */
   public static String cpuModel() {
     try {
       return CpuModel.of(Files.readAllLines(CPU_INFO, StandardCharsets.UTF_8));
@@ -43,8 +43,7 @@ public final class HostProbe {
   }
 
   /**
-   * How many CPUs this process can keep busy, where its control groups let it have less time than
-   * {@link #cpus} have: Java rounds a limit of 1.5 up. Empty where they do not.
+   * The exact cgroup CPU limit, if it is below {@link #cpus}. Java rounds a limit of 1.5 up to 2.
    */
   public static OptionalDouble cpuLimit() {
     return cpuLimit(CpuQuotas.here(), cpus());
@@ -59,7 +58,7 @@ public final class HostProbe {
     return new BigDecimal(cpus, new MathContext(3)).stripTrailingZeros().toPlainString();
   }
 
-  /** Physical memory in bytes; 0 where it cannot be told. */
+  /** Physical memory in bytes; 0 if unknown. */
   public static long memoryBytes() {
     return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean os
         ? os.getTotalMemorySize()
@@ -71,12 +70,11 @@ public final class HostProbe {
     return System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version");
   }
 
-  /** The runtime's arguments, without our own, and without the secrets of others. */
+  /** The JVM arguments, with launcher options removed and secrets masked. */
   public static List<String> jvmArgs() {
     return JvmArguments.shown(ManagementFactory.getRuntimeMXBean().getInputArguments());
   }
 
-  /** The operating system. */
   public static Os os() {
     return new Os(
         System.getProperty("os.name"),
@@ -85,11 +83,9 @@ public final class HostProbe {
   }
 
   /**
-   * An operating system.
+   * An operating system, as reported by Java.
    *
-   * @param name as Java calls it
-   * @param version its kernel's
-   * @param arch machine architecture
+   * @param version the kernel version
    */
   public record Os(String name, String version, String arch) {}
 }

@@ -4,12 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import org.etcdbench.core.access.Secrets;
 
-/** What may be told of a Java runtime's arguments. */
+/** Filters JVM arguments for inclusion in results. */
 final class JvmArguments {
-  /**
-   * What the launcher says of where things are, what Java itself writes, and how it compiles code
-   * that carries no load.
-   */
+  /** Launcher options for paths, JVM logging and the compilation of code outside the load path. */
   private static final List<String> OURS =
       List.of(
           "-Detcdbench.",
@@ -24,16 +21,15 @@ final class JvmArguments {
           "-Xlog:cds*=off",
           "-Xlog:aot*=off");
 
-  /** Of options that keep a secret, or say where one is. */
+  /** Substrings that identify options that hold or locate a secret. */
   private static final List<String> SECRETS =
       List.of("password", "passwd", "passphrase", "pwd", "secret", "token", "key", "credential");
 
   private JvmArguments() {}
 
   /**
-   * The arguments without the launcher's own, which change nothing that is measured, and with
-   * {@code ***} for the value of each that has to do with a secret, be it by its name or by what
-   * its value says, as options of an agent do.
+   * Drops the launcher's options, which do not affect measurements, and masks secret values with
+   * {@code ***}. Both name and value are checked, because agent options can embed secrets.
    */
   static List<String> shown(List<String> arguments) {
     return arguments.stream()

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.MachineUse;
 
 /**
- * Looks at how this machine's CPUs are used, by whomever, in Linux' {@code /proc/stat}. That is of
- * the whole machine, also in a container: where this process may use some of its CPUs only, so may
- * members that run beside it, and figures of all of them would say too little.
+ * Measures machine-wide CPU use from {@code /proc/stat}. The file covers the whole host even in a
+ * container, so the probe refuses to start if this process is limited to some of the CPUs: the
+ * figures would understate the load on them.
  */
 public final class MachineProbe {
   private static final Path STAT = Path.of("/proc/stat");
@@ -20,7 +20,7 @@ public final class MachineProbe {
   private static final int IO_WAIT = 4;
   private static final int STEAL = 7;
 
-  /** Guests' time, which stands behind, is counted in the users' already. */
+  /** Omits the trailing guest columns, which are already included in user time. */
   private static final int COUNTED = 8;
 
   private static final Pattern CPU = Pattern.compile("cpu[0-9]+ .*");
@@ -43,25 +43,20 @@ public final class MachineProbe {
   }
 
   /**
-   * Begins to look.
+   * Starts measuring.
    *
-   * @throws IOException where the machine does not tell, or this process may use some of its CPUs
-   *     only, as in a container with a limit; says why
+   * @throws IOException if the statistics are unavailable or this process cannot use all CPUs
    */
   public static MachineProbe start() throws IOException {
     return start(STAT, HostProbe.cpuLimit().orElse(HostProbe.cpus()));
   }
 
-  /** Begins to look in this file instead, as a process that may use so many CPUs. */
+  /** Starts measuring from the given file, for a process limited to {@code usable} CPUs. */
   static MachineProbe start(Path stat, double usable) throws IOException {
     return new MachineProbe(stat, usable);
   }
 
-  /**
-   * How the CPUs were used since the beginning; zero if no time has passed.
-   *
-   * @throws IOException where the machine does not tell any more
-   */
+  /** The CPU use since the start; zero if no time has passed. */
   public MachineUse since() throws IOException {
     long[] after = read();
     double all = 0;

@@ -8,13 +8,11 @@ import org.etcdbench.core.result.GeneratorPauses.Hiccups;
 import org.etcdbench.core.time.Time;
 
 /**
- * Finds out when this process stands still, for whatever reason: a thread of its own means to look
- * at the clock at evenly spread moments, and notes how late it does. Looking oftener would find no
- * more of long pauses, and waking costs CPU time that members may need. Safe for use by several
- * threads.
+ * Detects pauses of this process by measuring how late a periodic thread wakes up. Sampling more
+ * often would find no more long pauses, and would take CPU time from members. Thread-safe.
  */
 public final class PauseMeter implements AutoCloseable {
-  /** A hundred looks a second cost 0.2 to 0.3 % of a CPU. */
+  /** A hundred samples per second cost 0.2% to 0.3% of a CPU. */
   static final Duration INTERVAL = Duration.ofMillis(10);
 
   private static final long NS_PER_MS = 1_000_000;
@@ -34,7 +32,7 @@ public final class PauseMeter implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /** Begins to look. */
+  /** Starts the sampling thread. */
   public static PauseMeter start(Time time) {
     PauseMeter meter = new PauseMeter(time);
     meter.thread.start();
@@ -52,9 +50,7 @@ public final class PauseMeter implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns when the last look was due: those in a pause count as well, each with its own delay.
-   */
+  /** Records the next sample and any missed during a pause; returns the last one's due time. */
   private long look(long firstDueNs) throws InterruptedException {
     time.sleepUntil(firstDueNs);
     long nowNs = time.nanoTime();
@@ -75,16 +71,14 @@ public final class PauseMeter implements AutoCloseable {
     recentNs = Math.max(recentNs, delayNs);
   }
 
-  /** The longest delay since this was asked before. */
+  /** The longest delay since the previous call. */
   synchronized long longestSinceNs() {
     long longest = recentNs;
     recentNs = 0;
     return longest;
   }
 
-  /**
-   * The start and end of each delay of at least 1 ms so far, counted from a reading of the clock.
-   */
+  /** Maps start to end for each pause of at least 1 ms, relative to {@code originNs}. */
   public synchronized NavigableMap<Long, Long> pausesNs(long originNs) {
     NavigableMap<Long, Long> pausesNs = new TreeMap<>();
     long lastEndNs = Long.MIN_VALUE;
@@ -112,7 +106,7 @@ public final class PauseMeter implements AutoCloseable {
         atLeast(sorted, 100 * NS_PER_MS));
   }
 
-  /** The least value that this share is not above; 0 of nothing. */
+  /** Returns the nearest-rank quantile, or 0 for an empty array. */
   private static long quantile(long[] sorted, double q) {
     return sorted.length == 0 ? 0 : sorted[(int) Math.ceil(q * sorted.length) - 1];
   }

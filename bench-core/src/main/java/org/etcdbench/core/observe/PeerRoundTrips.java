@@ -10,8 +10,8 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RoundTrips;
 
 /**
- * Limits measured round trips by etcd's own. While other clients write, a follower with a slow disk
- * answers a linearizable read only between its syncs, which would look like distance.
+ * Caps measured round trips at the values in etcd's metrics. Under writes, a follower with a slow
+ * disk serves linearizable reads only between syncs, which would look like network latency.
  */
 public final class PeerRoundTrips {
   private static final String METRIC = "etcd_network_peer_round_trip_time_seconds";
@@ -23,7 +23,7 @@ public final class PeerRoundTrips {
   private static final double FIRST_REPORT_SEC = 5;
   private static final double REPORT_EVERY_SEC = 30;
 
-  /** With fewer reports, the start from zero matters too much. */
+  /** With fewer reports, etcd's moving average is too biased by its initial zero. */
   private static final int FEWEST_REPORTS = 4;
 
   private static final int REPORTS_UNTIL_SETTLED = 20;
@@ -31,10 +31,10 @@ public final class PeerRoundTrips {
   private PeerRoundTrips() {}
 
   /**
-   * The round trips, none of them longer than etcd reports.
+   * Caps each round trip at the value that etcd reports.
    *
    * @param ofLeader the leader's metrics since it started
-   * @param members for their ids
+   * @param members maps member names to IDs
    */
   public static RoundTrips limited(
       RoundTrips measured, Lifetime ofLeader, List<MemberStatus> members) {
@@ -52,7 +52,7 @@ public final class PeerRoundTrips {
     return new RoundTrips(measured.leader(), limited, measured.clientMs());
   }
 
-  /** What part of the true round trip the mean of the first reports shows. */
+  /** The ratio of the first reports' mean to the true round trip. */
   static double settledShare(long reports) {
     double missing = 0;
     for (int i = 0; i < Math.min(reports, REPORTS_UNTIL_SETTLED); i++) {

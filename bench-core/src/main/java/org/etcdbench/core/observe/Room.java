@@ -4,23 +4,21 @@ import java.time.Instant;
 import org.etcdbench.core.internal.Units;
 
 /**
- * How far the database that is nearest to its quota may still grow, as the watch last saw it.
+ * The last observed headroom of the database that is closest to its quota.
  *
- * @param member whose database it is
- * @param sizeBytes what it had; what was written in the last moments before is not in it, since a
- *     member counts only what it has committed to its disk
- * @param stopAtBytes at which a load must end
- * @param askedNs when the member was asked, by the monotonic clock
- * @param askedAt the same by the wall clock
+ * @param sizeBytes the database size, excluding recent writes not yet committed to disk
+ * @param stopAtBytes the size at which the load must stop
+ * @param askedNs the monotonic time of the status request
+ * @param askedAt the wall-clock time of the status request
  */
 public record Room(String member, long sizeBytes, long stopAtBytes, long askedNs, Instant askedAt) {
 
-  /** By how much it may grow; 0 where it is too large already. */
+  /** The remaining headroom; 0 if the limit is already reached. */
   public long freeBytes() {
     return Math.max(0, stopAtBytes - sizeBytes);
   }
 
-  /** How large it was when, and where we stop, as the beginning of a sentence. */
+  /** Describes the observed size and the limit, as the start of a sentence. */
   public String describe() {
     return "the database of "
         + member

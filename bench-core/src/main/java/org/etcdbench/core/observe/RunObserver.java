@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Observes members and generator from {@link #start} to {@link #end}, both of which must be called
- * while no load runs: the members' metrics are read at both moments and each second between, or
- * less often where that would cost too much, by a thread of its own.
+ * Observes the members and the generator from {@link #start} to {@link #end}, both of which must be
+ * called while no load runs. Metrics are scraped at both ends, and by a background thread every
+ * second, or less often if that would cost too much.
  */
 public final class RunObserver implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RunObserver.class);
@@ -41,7 +41,7 @@ public final class RunObserver implements AutoCloseable {
   private static final double PERCENT = 100;
   private static final Path PROCESSES = Path.of("/proc");
 
-  /** Of its limit: a member that uses so much has all that it may have. */
+  /** A member that uses this fraction of its CPU limit counts as having exhausted it. */
   private static final double USED_UP = 0.9;
 
   private final Time time;
@@ -82,22 +82,18 @@ public final class RunObserver implements AutoCloseable {
   }
 
   /**
-   * Begins to observe.
+   * Starts observing.
    *
-   * @param targets where members' metrics are; empty to read none
-   * @param tls for {@code https}
-   * @param logs the logs of members of ours, by their names
-   * @param time clock and waiting
+   * @param targets the metrics endpoints; may be empty
+   * @param tls used for {@code https} targets
+   * @param logs the log files of managed members, by name
    */
   public static RunObserver start(
       List<MetricsTarget> targets, SSLContext tls, Map<String, Path> logs, Time time) {
     return start(targets, tls, logs, Map.of(), time);
   }
 
-  /**
-   * The same, with the process ids of members that run on this machine, by their names: whether
-   * limits hold them up is observed too.
-   */
+  /** Starts observing, including CPU throttling of the local processes, given by member name. */
   public static RunObserver start(
       List<MetricsTarget> targets,
       SSLContext tls,
@@ -110,16 +106,13 @@ public final class RunObserver implements AutoCloseable {
   }
 
   /**
-   * What was observed.
+   * The observations of one run.
    *
-   * @param members what each member's metrics said
-   * @param logs what members of ours logged
-   * @param pauses when the generator stood still
-   * @param machine how the CPUs of its machine were used; null where that cannot be told
-   * @param whole whether all members' metrics were read at both ends, so that nothing is missing
-   *     from their counts
-   * @param points second by second, in order
-   * @param throttled whom a limit of CPU time held up
+   * @param logs the events that managed members logged
+   * @param machine the CPU use of the generator's machine; null if unknown
+   * @param whole whether every member was scraped at both ends, so that counts are complete
+   * @param points the per-second series, in time order
+   * @param throttled the processes that a CPU limit throttled
    */
   public record Observed(
       List<MemberMetrics> members,
@@ -136,7 +129,7 @@ public final class RunObserver implements AutoCloseable {
       throttled = List.copyOf(throttled);
     }
 
-    /** Where no limit held up anybody. */
+    /** Creates observations without CPU throttling. */
     public Observed(
         List<MemberMetrics> members,
         List<MemberEvents> logs,
@@ -148,10 +141,10 @@ public final class RunObserver implements AutoCloseable {
     }
   }
 
-  /** Ends observing. */
+  /** Stops observing and returns the observations. */
   public Observed end() {
     close();
-    // before a member may take its time to answer
+    // Read local figures before the final scrape, which may be slow.
     long elapsedNs = Math.max(1, time.nanoTime() - startedNs);
     MachineUse used = machineUse();
     List<CpuThrottling> throttled = throttling.read();
@@ -179,7 +172,7 @@ public final class RunObserver implements AutoCloseable {
         throttled);
   }
 
-  /** With what the kernel says of its limit: a member knows little of that itself. */
+  /** Adds the kernel's CPU limit and throttling figures, which etcd's metrics lack. */
   private MemberMetrics limited(MemberMetrics member, List<CpuThrottling> throttled) {
     MemberMetrics limited =
         throttling
@@ -199,8 +192,8 @@ public final class RunObserver implements AutoCloseable {
   }
 
   /**
-   * How long a member's threads waited for CPUs, in percent of the time. Waiting for the next
-   * period of its own limit is in the kernel's figure, too; it is taken off.
+   * The percentage of time that a member's threads waited for a CPU. Subtracts throttling by the
+   * member's own limit, which the kernel's figure includes.
    */
   private Optional<Double> waitedPct(String member, long elapsedNs) {
     return waits
@@ -248,7 +241,7 @@ public final class RunObserver implements AutoCloseable {
           scrapeDueNs = dueNs + scrapePeriodNs;
         }
         generator.add(generatorPoint());
-        // a member that answers late must not be asked faster for it
+        // Do not catch up after a slow scrape, which would poll a slow member more often.
         dueNs = Math.max(dueNs, time.nanoTime() - PERIOD.toNanos());
       }
     } catch (InterruptedException e) {
@@ -267,7 +260,7 @@ public final class RunObserver implements AutoCloseable {
     return new SeriesPoint(time.now(), SeriesPoint.GENERATOR, values);
   }
 
-  /** Ends observing without asking what was observed. */
+  /** Stops observing without collecting results. */
   @Override
   public void close() {
     boolean interrupted = Thread.interrupted();

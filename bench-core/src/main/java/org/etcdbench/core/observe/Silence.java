@@ -4,14 +4,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A stretch during which a member did not answer.
+ * A period in which a member did not respond.
  *
- * @param member its name
- * @param from when the first question was asked that it did not answer
- * @param to when it was first seen to answer again, or when nobody asked any more
- * @param over whether it was seen to answer again
- * @param reason why the last answer failed
- * @param leaderChanges changes of the leader that were seen meanwhile, as sentences
+ * @param from the time of the first unanswered poll
+ * @param to when the member responded again or polling stopped
+ * @param over whether the member responded again
+ * @param reason the error of the last failed poll
+ * @param leaderChanges one sentence for each leader change in the period
  */
 public record Silence(
     String member,
@@ -25,7 +24,7 @@ public record Silence(
     leaderChanges = List.copyOf(leaderChanges);
   }
 
-  /** What was seen, as a sentence. */
+  /** Describes the period in one sentence. */
   public String sentence() {
     String during = leaderChanges.isEmpty() ? "" : "; " + String.join("; ", leaderChanges);
     return "member "

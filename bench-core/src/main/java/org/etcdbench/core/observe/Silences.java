@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.result.MemberStatus;
 
-/** Keeps account of when which member did not answer. Safe for use by several threads. */
+/** Tracks the periods in which members did not respond. Thread-safe. */
 final class Silences {
 
-  /** A silence that is not over. */
+  /** An ongoing period without responses. */
   private record Open(Instant from, int questions, String reason, int changesBefore) {}
 
   private final Map<String, Open> open = new HashMap<>();
   private final List<Silence> over = new ArrayList<>();
 
   /**
-   * A member answered, or did not.
+   * Records the result of one poll.
    *
-   * @param asked when it was asked
-   * @param now when its answer, or none, was noticed
-   * @param leaderChanges all that were seen so far
-   * @return how many questions in a row it has not answered
+   * @param asked when the poll started
+   * @param now when the poll finished
+   * @param leaderChanges all changes observed so far
+   * @return the member's number of consecutive missed polls
    */
   synchronized int note(
       MemberStatus status, Instant asked, Instant now, List<String> leaderChanges) {
@@ -54,7 +54,7 @@ final class Silences {
         changes.subList(open.changesBefore(), changes.size()));
   }
 
-  /** All silences, in the order in which they ended, and then those that have not. */
+  /** Returns the finished periods in order of their end, followed by the ongoing ones. */
   synchronized List<Silence> until(Instant now, List<String> leaderChanges) {
     List<Silence> all = new ArrayList<>(over);
     open.entrySet().stream()

@@ -12,25 +12,19 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
 
-/** Sees from what members say of themselves that there is an alarm, or that space runs out. */
+/** Detects alarms and nearly exhausted quotas from member statuses. */
 final class SpaceWatch {
-  /** How etcd names an alarm among a status' errors. Protobuf omits a member ID of 0. */
+  /** Matches an alarm in a status error. Protobuf omits a member ID of 0. */
   private static final Pattern ALARM =
       Pattern.compile("(?:memberID:\\s*(\\d+)\\s+|^\\s*)alarm:\\s*(\\w+)");
 
   private final Map<String, Long> stopAtBytes;
 
-  /**
-   * A watch.
-   *
-   * @param stopAtBytes size of a member's database, by the member's name, that is too near to its
-   *     quota; members that are missing may fill theirs
-   */
   SpaceWatch(Map<String, Long> stopAtBytes) {
     this.stopAtBytes = Map.copyOf(stopAtBytes);
   }
 
-  /** What is to be said of these members now; empty if there is nothing. */
+  /** Returns the first alarm or quota problem, if any. */
   Optional<Trouble> look(List<MemberStatus> statuses, Instant now) {
     for (MemberStatus status : statuses) {
       Optional<Trouble> trouble = alarm(status, now).or(() -> nearQuota(status, now));
@@ -51,7 +45,7 @@ final class SpaceWatch {
         .map(alarm -> trouble(alarm, status, now));
   }
 
-  /** The alarm that an error of a status speaks of; empty if it speaks of something else. */
+  /** Parses a status error; empty if it is not an alarm. */
   static Optional<ActiveAlarm> parse(String error) {
     Matcher matcher = ALARM.matcher(error);
     if (!matcher.find()) {
@@ -87,7 +81,7 @@ final class SpaceWatch {
         : Optional.of(new Room(status.name(), status.dbSizeBytes(), limit, askedNs, askedAt));
   }
 
-  /** The room of the member that has the least; empty if that of none is known. */
+  /** The smallest database headroom of any member; empty if unknown. */
   Optional<Room> least(List<MemberStatus> statuses, long askedNs, Instant askedAt) {
     return statuses.stream()
         .flatMap(status -> room(status, askedNs, askedAt).stream())

@@ -9,14 +9,14 @@ import org.etcdbench.core.cluster.cpu.CpuQuota;
 import org.etcdbench.core.cluster.cpu.CpuQuotas;
 
 /**
- * Finds out whether limits of control groups held up the generator, or members of ours, from one
- * moment to another. Costs nothing in between. Used by one thread.
+ * Detects cgroup CPU throttling of the generator and managed members between two snapshots, at no
+ * cost in between. Not thread-safe.
  */
 final class ThrottlingWatch {
   private static final String GENERATOR = "the generator";
   private static final double PERCENT = 100;
 
-  /** Less than this happens to everybody now and then. */
+  /** Throttling below this percentage is normal and not reported. */
   private static final double SELDOM_PCT = 1;
 
   private final Map<String, CpuQuota> quotas = new LinkedHashMap<>();
@@ -24,11 +24,7 @@ final class ThrottlingWatch {
 
   private ThrottlingWatch() {}
 
-  /**
-   * Begins.
-   *
-   * @param members their process ids, by their names
-   */
+  /** Takes the first snapshot, given process IDs by member name. */
   static ThrottlingWatch start(CpuQuotas machine, Map<String, Long> members) {
     ThrottlingWatch watch = new ThrottlingWatch();
     machine.ofSelf().ifPresent(quota -> watch.quotas.put(GENERATOR, quota));
@@ -45,7 +41,7 @@ final class ThrottlingWatch {
     return Optional.ofNullable(quotas.get(member)).map(CpuQuota::cpus);
   }
 
-  /** For how long a member's limit made it stand still since then, added up over CPUs. */
+  /** The member's throttled time since the start, summed over CPUs. */
   long throttledNs(String member) {
     CpuQuota quota = quotas.get(member);
     CpuQuota.Use then = quota == null ? null : before.get(quota);
@@ -54,7 +50,7 @@ final class ThrottlingWatch {
         : quota.use().map(now -> now.since(then).throttledNs()).orElse(0L);
   }
 
-  /** Who was held up since then. */
+  /** Returns the process groups that were throttled since the start. */
   List<CpuThrottling> read() {
     List<CpuThrottling> all = new ArrayList<>();
     before.forEach(

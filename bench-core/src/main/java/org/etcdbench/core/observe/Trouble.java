@@ -1,26 +1,25 @@
 package org.etcdbench.core.observe;
 
 /**
- * Why a load must end now: the cluster is not what it was, or would not be for long.
+ * A cluster problem that requires the load to stop.
  *
- * @param kind what it is
- * @param sentence what was seen, of whom and when
+ * @param sentence describes the problem, the member and the time
  */
 public record Trouble(Kind kind, String sentence) {
 
-  /** What can be seen. */
+  /** The category of a problem. */
   public enum Kind {
-    /** A member ended, or has not answered for long. */
+    /** A member exited or stopped responding. */
     MEMBER_LOST,
     /** A database has reached its quota; writes are refused. */
     NO_SPACE,
-    /** Another alarm was raised. */
+    /** An alarm other than NOSPACE was raised. */
     ALARM,
     /** A database will soon reach its quota. */
     QUOTA_NEAR,
-    /** Another member leads: until it did, nobody could write. */
+    /** The leader changed, which blocked writes during the election. */
     LEADER_CHANGED,
-    /** The members keep other clients waiting for too long. */
+    /** The latency for other clients exceeded its limit. */
     PROBE_LATENCY
   }
 }

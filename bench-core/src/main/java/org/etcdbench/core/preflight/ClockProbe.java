@@ -15,9 +15,8 @@ import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.time.Time;
 
 /**
- * Finds how far a member's clock is from ours. etcd tells its time in whole seconds only, in the
- * {@code Date} of its HTTP answers, but each answer bounds the difference from both sides, and
- * answers around the turn of a second bound it closely.
+ * Measures a member's clock offset from the HTTP {@code Date} header. The header has whole seconds
+ * only, but each response bounds the offset, and responses near a second boundary bound it tightly.
  */
 public final class ClockProbe {
   private static final Duration SPAN = Duration.ofMillis(1_100);
@@ -26,30 +25,24 @@ public final class ClockProbe {
   private final HttpClient client;
   private final Time time;
 
-  /** A probe that asks with this client. */
   public ClockProbe(HttpClient client, Time time) {
     this.client = client;
     this.time = time;
   }
 
-  /**
-   * Bounds of how far a member's clock is ahead of ours; negative if it is behind.
-   *
-   * @param atLeast it is not less
-   * @param atMost it is not more
-   */
+  /** Bounds on how far a member's clock is ahead of the local clock; negative if it is behind. */
   public record Offset(Duration atLeast, Duration atMost) {
     /** The middle of the bounds. */
     public Duration middle() {
       return atLeast.plus(atMost).dividedBy(2);
     }
 
-    /** How far it may be from the middle. */
+    /** Half the width of the bounds. */
     public Duration error() {
       return atMost.minus(atLeast).dividedBy(2);
     }
 
-    /** What both allow; empty if they exclude each other. */
+    /** The intersection of both bounds; empty if they are disjoint. */
     Optional<Offset> and(Offset other) {
       Duration least = atLeast.compareTo(other.atLeast) > 0 ? atLeast : other.atLeast;
       Duration most = atMost.compareTo(other.atMost) < 0 ? atMost : other.atMost;
@@ -58,11 +51,9 @@ public final class ClockProbe {
   }
 
   /**
-   * Asks a member for a bit more than a second.
+   * Polls a member's client URL for just over a second.
    *
-   * @param url the member's client URL
-   * @throws IOException if it does not answer, tells no time, or one of the clocks was set
-   *     meanwhile
+   * @throws IOException if there is no dated response, or a clock was adjusted meanwhile
    */
   public Offset measure(URI url) throws IOException, InterruptedException {
     HttpRequest request =
@@ -87,7 +78,7 @@ public final class ClockProbe {
     return offset(sent, received, response.headers().firstValue("date").orElse(""));
   }
 
-  /** What an answer says that was dated, in whole seconds, between these two moments of ours. */
+  /** Bounds the offset from one response's date and the local send and receive times. */
   static Offset offset(Instant sent, Instant received, String date) throws IOException {
     try {
       Instant second = ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();

@@ -36,26 +36,21 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 
 /**
- * All checks of a cluster. Writes nothing. A member that does not answer fails its own check of
- * health and hides no other; what cannot be had is {@link Verdict#UNKNOWN}.
+ * Runs all cluster checks, without writing. An unresponsive member fails its health check without
+ * hiding other checks. Checks that lack data are {@link Verdict#UNKNOWN}.
  */
 public final class ClusterChecks {
-  /** Whom a check is of that is of no single member. */
+  /** The subject of checks that apply to the whole cluster. */
   public static final String CLUSTER = "cluster";
 
-  /** What all keys of ours begin with. */
+  /** The prefix of all keys that etcd-bench writes. */
   private static final String PREFIX = "/etcd-bench/";
 
   private final List<URI> urls;
   private final Access access;
   private final Time time;
 
-  /**
-   * Of the cluster that these members belong to.
-   *
-   * @param urls their client URLs, at least one
-   * @param access how they let us in
-   */
+  /** Creates checks for a cluster, given at least one member's client URL. */
   public ClusterChecks(List<URI> urls, Access access, Time time) {
     this.urls = List.copyOf(urls);
     this.access = access;
@@ -63,11 +58,11 @@ public final class ClusterChecks {
   }
 
   /**
-   * Makes all checks; takes as long as the leader is watched and some seconds for each member.
+   * Runs all checks, which takes {@code watch} plus a few seconds per member.
    *
-   * @param watch how long the leader is watched, at least 0
-   * @param conns connections that a run will open
-   * @param progress is told what begins, in words
+   * @param watch how long to monitor the leader; not negative
+   * @param conns the number of connections that a run will open
+   * @param progress receives progress messages
    */
   public List<Check> run(Duration watch, int conns, Consumer<String> progress)
       throws InterruptedException {
@@ -91,7 +86,7 @@ public final class ClusterChecks {
     if (look.answering().isEmpty()) {
       return checks;
     }
-    // who did not answer once would be waited for with each further question
+    // Skip unresponsive members, or every later request would wait for a timeout.
     try (GrpcControlPlane control = new GrpcControlPlane(look.answering(), access, time)) {
       control.authenticate();
       Optional<String> proxy = GrpcProxies.among(control.links());
@@ -130,7 +125,7 @@ public final class ClusterChecks {
     return checks;
   }
 
-  /** Of a user whom members do not answer what load would ask, nothing is said of the way. */
+  /** Downgrades a failure that may be due to missing permissions rather than the network. */
   private static Check unknownIfFailed(Check way) {
     return way.verdict() == Verdict.FAIL
         ? new Check(
@@ -172,7 +167,7 @@ public final class ClusterChecks {
         StateChecks.REFUSAL);
   }
 
-  /** What members say of the time since they started, and the checks of it. */
+  /** Reads each member's metrics since startup, and adds the checks based on them. */
   private Map<String, Lifetime> lifetimes(ClusterLook look, int conns, List<Check> checks)
       throws InterruptedException {
     LifetimeReader reader = new LifetimeReader(access, time);
@@ -195,7 +190,7 @@ public final class ClusterChecks {
     return lifetimes;
   }
 
-  /** The checks of the way to each member. */
+  /** Checks the round trip and clock offset of each member. */
   private List<Check> ways(ClusterLook look, GrpcControlPlane control, Consumer<String> progress)
       throws InterruptedException {
     HttpClient client =
@@ -219,7 +214,7 @@ public final class ClusterChecks {
     return checks;
   }
 
-  /** All at the same time: most of it is waiting for a second to begin. */
+  /** Checks all clocks concurrently, because each check mostly waits for a second boundary. */
   private static List<Check> clocks(MemberChecks members, List<Endpoint> endpoints)
       throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(endpoints.size());

@@ -21,12 +21,12 @@ import org.etcdbench.core.result.member.MemberHealth;
 import org.etcdbench.core.time.Time;
 
 /**
- * What all members said when they were asked once.
+ * The status and health of all members at one time.
  *
- * @param endpoints the members that are named, by the names that they, or the member list, tell
- * @param health whether each of them serves
- * @param snapshot what they, and those that nobody named, say of themselves
- * @param fitness what a run would say of it
+ * @param endpoints the specified members, named as in the member list
+ * @param health in the order of {@code endpoints}
+ * @param snapshot also covers members that the user did not specify
+ * @param fitness whether a run would accept the cluster
  */
 record ClusterLook(
     List<Endpoint> endpoints,
@@ -40,16 +40,16 @@ record ClusterLook(
   }
 
   /**
-   * Asks them. Members that do not answer are no failure.
+   * Queries the members, tolerating unresponsive ones.
    *
-   * @throws ClusterException if there is a user whom none of them lets in
+   * @throws ClusterException if no member accepts the credentials
    */
   static ClusterLook take(List<URI> urls, Access access, Time time)
       throws ClusterException, InterruptedException {
     List<Endpoint> endpoints;
     List<MemberHealth> health;
     try (Operator operator = Operator.open(urls, access, time)) {
-      // as a run does, so that a machine that is busy for a moment fails nobody
+      // Retry as a run does, so that a briefly busy machine does not fail the check.
       List<MemberStatus> statuses =
           Patience.ask(
               time, operator::statuses, all -> all.stream().allMatch(MemberStatus::answered));
@@ -62,7 +62,7 @@ record ClusterLook(
         endpoints, health, snapshot, Fitness.of(snapshot, endpoints, facts, Set.of()));
   }
 
-  /** Whether all serve that answered before: the others were asked often enough. */
+  /** Whether all responsive members are healthy. The others have already been retried. */
   private static boolean settled(List<MemberStatus> statuses, List<MemberHealth> health) {
     return IntStream.range(0, health.size())
         .allMatch(i -> health.get(i).healthy() || !statuses.get(i).answered());
@@ -76,7 +76,7 @@ record ClusterLook(
     }
   }
 
-  /** One that does not tell who it is may still be known by where the list says that it is. */
+  /** Names each endpoint from the member list, by ID or, if it did not respond, by client URL. */
   static List<Endpoint> named(
       List<URI> urls, List<MemberStatus> statuses, List<MemberEntry> listed) {
     List<Endpoint> named = new ArrayList<>();
@@ -97,7 +97,7 @@ record ClusterLook(
     return named;
   }
 
-  /** Those of the named members that answered. */
+  /** The specified members that responded. */
   List<Endpoint> answering() {
     List<Endpoint> answering = new ArrayList<>();
     for (int i = 0; i < endpoints.size(); i++) {

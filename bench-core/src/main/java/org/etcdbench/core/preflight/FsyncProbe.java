@@ -13,37 +13,33 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.time.Time;
 
 /**
- * Measures how long a directory's disk takes to sync small writes, as etcd's documents ask: what
- * {@code fio --rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300} does, so its figures
- * can be held to the same limit. The file's space is allocated first, as fio and etcd's WAL do.
+ * Measures a disk's sync latency for small writes. Mirrors the command recommended for etcd, {@code
+ * fio --rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300}, so the same limit applies.
+ * Preallocates the file, as fio and etcd's WAL do.
  */
 public final class FsyncProbe {
-  /** Bytes of each write: about an entry of etcd's WAL. */
+  /** The size of each write, about that of a WAL entry. */
   public static final int WRITE_BYTES = 2300;
 
-  /** Bytes that are written in all. */
+  /** The total number of bytes to write. */
   public static final int FILE_BYTES = 22 << 20;
 
-  /** After this long it stops, however much was written. */
+  /** The maximum duration of the probe. */
   public static final Duration LIMIT = Duration.ofSeconds(30);
 
   private static final long ALLOCATE_LIMIT_SECONDS = 30;
 
   private final Time time;
 
-  /** A probe with this clock. */
   public FsyncProbe(Time time) {
     this.time = time;
   }
 
   /**
-   * What a disk did.
+   * The measured fdatasync latencies.
    *
-   * @param fileSystem type of its file system
-   * @param writes how many were made and synced, at least 1
-   * @param p50Ns median duration of a sync (fdatasync), in nanoseconds
-   * @param p99Ns 99th percentile
-   * @param maxNs the longest
+   * @param fileSystem the file system type
+   * @param writes the number of synced writes, at least 1
    */
   public record Finding(String fileSystem, int writes, long p50Ns, long p99Ns, long maxNs) {}
 
@@ -60,7 +56,7 @@ public final class FsyncProbe {
     try {
       return measureWith(file);
     } catch (ClosedByInterruptException e) {
-      // a file channel answers an interruption so, and leaves the thread interrupted
+      // FileChannel throws this on an interrupt and leaves the interrupt flag set.
       Thread.interrupted();
       InterruptedException interruption = new InterruptedException("interrupted during fsync");
       interruption.initCause(e);
@@ -103,7 +99,7 @@ public final class FsyncProbe {
     return Arrays.copyOf(syncsNs, done);
   }
 
-  /** Not all zeros, which some disks do not write. */
+  /** Fills the block with a pattern, because some disks skip writes of zeros. */
   private static void fill(ByteBuffer block, int number) {
     block.clear();
     while (block.hasRemaining()) {
@@ -113,8 +109,8 @@ public final class FsyncProbe {
   }
 
   /**
-   * Without the space each sync would have to find some first. Java has no call for it; where the
-   * program is missing, the file only gets its length.
+   * Preallocates the file so that syncs do not allocate blocks. Java has no API for this, so it
+   * runs fallocate, or only sets the file's length if that fails.
    */
   private static void allocate(Path file) throws IOException, InterruptedException {
     try {
@@ -129,7 +125,7 @@ public final class FsyncProbe {
       }
       allocation.destroyForcibly();
     } catch (IOException e) {
-      // there is no such program: go on without
+      // fallocate is not installed; use the fallback below.
     }
     try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
       out.write(ByteBuffer.allocate(1), FILE_BYTES - 1L);

@@ -22,32 +22,27 @@ import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.core.time.Time;
 
 /**
- * How long a new member would take to get all data. A follower sends its database once, which is
- * counted and thrown away: the leader, which would send it to a new member, is spared.
+ * Estimates how long a new member would take to join, by downloading and discarding a snapshot.
+ * Prefers a follower, to avoid loading the leader.
  */
 public final class JoinCheck {
-  /** For so long kubeadm tries to make a new member a voter. */
+  /** How long kubeadm tries to promote a learner. */
   static final Duration KUBEADM = Duration.ofMinutes(2);
 
   /**
-   * Until a new member answers, etcd may wait for its first attempt to make itself known: five
-   * seconds and two election timeouts.
+   * A new member may not serve until its first attempt to publish itself times out, after five
+   * seconds plus two election timeouts.
    */
   private static final Duration ETCD_WAITS = Duration.ofSeconds(7);
 
-  /** A file is written and read once more before the member serves. */
+  /** A factor on the transfer time, because the member also writes and rereads the file. */
   private static final double TIMES = 2;
 
   private static final double MUCH_FREE = 0.3;
 
   private JoinCheck() {}
 
-  /**
-   * Makes the check; takes as long as a backup.
-   *
-   * @param urls client URLs of members
-   * @param access how they let us in
-   */
+  /** Runs the check against the given client URLs. Takes as long as a backup. */
   public static Check of(List<URI> urls, Access access, Time time) throws InterruptedException {
     List<Endpoint> endpoints = urls.stream().map(Endpoint::of).toList();
     try (GrpcControlPlane control = new GrpcControlPlane(endpoints, access, time)) {

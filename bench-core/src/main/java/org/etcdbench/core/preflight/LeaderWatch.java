@@ -15,11 +15,11 @@ import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.time.Time;
 
-/** Watches for a while whether the members agree on one leader, and go on doing so. */
+/** Checks that the members agree on a stable leader over a period of time. */
 final class LeaderWatch {
   private static final Duration POLL = Duration.ofMillis(250);
 
-  /** So many changes in this time are an alert of etcd's own monitoring mixin. */
+  /** The leader change threshold of the alert in etcd's monitoring mixin. */
   private static final int MANY = 4;
 
   private static final Duration MANY_WITHIN = Duration.ofMinutes(15);
@@ -34,11 +34,7 @@ final class LeaderWatch {
     this.time = time;
   }
 
-  /**
-   * Watches.
-   *
-   * @param lifetimes what members say of the time before, by name
-   */
+  /** Runs the check, taking earlier leader changes from the metrics, keyed by member name. */
   Check check(Map<String, Lifetime> lifetimes) throws InterruptedException {
     try {
       Leadership first = Patience.ask(time, control::leadership);
@@ -90,7 +86,7 @@ final class LeaderWatch {
     return lifetimes.values().stream().anyMatch(LeaderWatch::often);
   }
 
-  /** As many changes as the alert's, on an average of its whole life. */
+  /** Whether the average rate of leader changes since startup reaches the alert threshold. */
   private static boolean often(Lifetime lifetime) {
     double changes = lifetime.value(LifetimeChecks.LEADER_CHANGES).orElse(0);
     double spans =

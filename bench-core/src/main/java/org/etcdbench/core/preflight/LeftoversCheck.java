@@ -15,16 +15,14 @@ import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.core.time.Time;
 
-/** Whether other runs have keys in a cluster, or left some. */
+/** Checks the cluster for keys from other active or earlier runs. */
 public final class LeftoversCheck {
   private LeftoversCheck() {}
 
   /**
-   * Makes the check.
+   * Runs the check against the given client URLs.
    *
-   * @param urls client URLs of members
-   * @param access how they let us in
-   * @param leftovers looks, and removes what it may
+   * @param leftovers finds leftover keys, and removes them if permitted
    */
   public static Check of(List<URI> urls, Access access, Time time, LeftoverCheck leftovers) {
     List<Endpoint> endpoints = urls.stream().map(Endpoint::of).toList();

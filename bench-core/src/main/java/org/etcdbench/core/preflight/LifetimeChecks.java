@@ -13,11 +13,11 @@ import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
 
 /**
- * The checks of what a member says it did since it started. What is slow there is a warning: the
- * history may have had other causes, and a run measures what it costs today.
+ * Checks a member's metrics since startup. Slow values only warn, because their cause may have
+ * passed and a run measures the current cost.
  */
 final class LifetimeChecks {
-  /** With fewer observations less than ten of them make the 99th percentile. */
+  /** The minimum sample size, which puts ten observations above the 99th percentile. */
   static final long ENOUGH = 1_000;
 
   static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
@@ -28,7 +28,7 @@ final class LifetimeChecks {
 
   private LifetimeChecks() {}
 
-  /** A duration that a member observes, and what the FAQ says of it. */
+  /** A latency histogram and its limit from the etcd FAQ. */
   private enum Observed {
     WAL(Topic.WAL_FSYNC, WAL_FSYNC, 10, "syncs", "failed to send out heartbeat on time"),
     COMMIT(Topic.BACKEND_COMMIT, BACKEND_COMMIT, 25, "commits", "apply entries took too long");
@@ -87,12 +87,12 @@ final class LifetimeChecks {
     return SortedTimes.text(Math.round(sec * NS_PER_S));
   }
 
-  /** How long ago a member started, to be put behind a word; empty if it does not say. */
+  /** Formats the uptime as a suffix such as {@code " 3 h ago"}; empty if unknown. */
   static String ago(Lifetime lifetime) {
     return lifetime.age().map(age -> " " + rough(age) + " ago").orElse("");
   }
 
-  /** A duration in the largest unit of which it has at least two. */
+  /** Formats a duration in the largest unit that gives a value of at least 2. */
   static String rough(Duration duration) {
     if (duration.toDays() >= 2) {
       return duration.toDays() + " d";
@@ -119,7 +119,7 @@ final class LifetimeChecks {
     return Observed.COMMIT.check(member, Verdict.UNKNOWN, whyUnknown);
   }
 
-  /** Whether the member may open as many files as it does, and a run's connections. */
+  /** Checks that the member's open file limit leaves room for a run's connections. */
   static Check files(String member, Lifetime lifetime, int conns) {
     Optional<MemberFiles> reported = MemberFiles.of(lifetime);
     if (reported.isEmpty()) {

@@ -16,13 +16,13 @@ import org.etcdbench.core.time.Time;
 
 /** The checks of the machine that the generator, and perhaps members, run on. */
 public final class MachineChecks {
-  /** etcd's FAQ: 99 % of syncs of the WAL should take less. */
+  /** The limit on p99 WAL sync latency, from the etcd FAQ. */
   public static final long FSYNC_LIMIT_NS = 10_000_000;
 
-  /** Share of the CPUs, in percent, that others may use without being noticed in the figures. */
+  /** The percentage of CPU time that other processes may use without affecting results. */
   public static final double BUSY_LIMIT_PCT = 20;
 
-  /** Share of the CPUs' time, in percent, that the host may take away. */
+  /** The maximum acceptable CPU steal time, in percent. */
   public static final double STOLEN_LIMIT_PCT = 2;
 
   /** Files that the generator needs besides its connections. */
@@ -37,7 +37,6 @@ public final class MachineChecks {
 
   private final Time time;
 
-  /** Checks with this clock. */
   public MachineChecks(Time time) {
     this.time = time;
   }
@@ -77,8 +76,8 @@ public final class MachineChecks {
   }
 
   /**
-   * That no directory was named though members are on this machine: to measure another disk than
-   * theirs would be worse than nothing.
+   * The result when members are local but no directory was given. Measuring a disk that they may
+   * not use would be misleading.
    */
   public static Check fsyncNotMeasured() {
     return new Check(
@@ -90,7 +89,7 @@ public final class MachineChecks {
         FAQ);
   }
 
-  /** What else uses the CPUs; looks for a second in which we do nothing. */
+  /** Measures other processes' CPU use while this process sleeps for a second. */
   public Check cpu() throws InterruptedException {
     try {
       MachineProbe probe = MachineProbe.start();
@@ -123,11 +122,7 @@ public final class MachineChecks {
         OURS);
   }
 
-  /**
-   * Whether so many connections can be opened.
-   *
-   * @param conns connections that a run will open
-   */
+  /** Checks that the open file limit allows {@code conns} more connections. */
   public Check openFiles(int conns) {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
         ? openFiles(conns, unix.getMaxFileDescriptorCount(), unix.getOpenFileDescriptorCount())

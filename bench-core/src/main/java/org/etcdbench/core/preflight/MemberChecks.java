@@ -14,12 +14,12 @@ import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.core.time.Time;
 
-/** The checks of the way to a member: how far it is, and how far its clock is off. */
+/** Checks a member's round-trip time and clock offset. */
 public final class MemberChecks {
-  /** A median above this shows in every figure, so it should be meant. */
+  /** A higher median round trip affects every result, so it warrants a warning. */
   public static final long ROUND_TRIP_LIMIT_NS = 10_000_000;
 
-  /** etcd itself warns of a peer whose clock is further off. */
+  /** The clock drift above which etcd itself warns about a peer. */
   public static final Duration CLOCK_LIMIT = Duration.ofSeconds(1);
 
   /** The default of etcdctl's {@code --dial-timeout}. */
@@ -28,13 +28,13 @@ public final class MemberChecks {
   private final RoundTripProbe roundTrips;
   private final ClockProbe clocks;
 
-  /** Checks through this driver and this client, which have what it takes to get in. */
+  /** Uses a driver and an HTTP client that are already configured to access the members. */
   public MemberChecks(Driver driver, HttpClient client, Time time) {
     this.roundTrips = new RoundTripProbe(driver, time);
     this.clocks = new ClockProbe(client, time);
   }
 
-  /** How long the member's cheapest answer takes from here. */
+  /** Checks the round-trip time of a minimal read. */
   public Check roundTrip(Endpoint member) throws InterruptedException {
     try {
       return roundTrip(member, roundTrips.measure(member));
@@ -70,7 +70,7 @@ public final class MemberChecks {
         MachineChecks.OURS);
   }
 
-  /** How far the member's clock is from ours; takes a bit more than a second. */
+  /** Checks the member's clock against the local clock. Takes just over a second. */
   public Check clock(Endpoint member) throws InterruptedException {
     try {
       return clock(member, clocks.measure(member.uri()));

@@ -16,8 +16,8 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
 
 /**
- * Measures how long a member's cheapest answer takes: a serializable read of a key that is not
- * there, one at a time, over a connection as load would use. What the network takes is less.
+ * Measures the round trip of a member's cheapest request: sequential serializable reads of a
+ * missing key, through the load's driver. This is an upper bound on network latency.
  */
 public final class RoundTripProbe {
   /** The default request timeout of a run: a member that a run can use does not fail here. */
@@ -26,7 +26,7 @@ public final class RoundTripProbe {
   /** Ends the measurement of a slow member, whose batches would take minutes to fill. */
   private static final Duration LIMIT = Duration.ofSeconds(7);
 
-  /** Our own code is compiled while it runs, so what it costs falls at first. */
+  /** Time for the JIT to compile the client code. */
   private static final Duration WARM_UP = Duration.ofSeconds(1);
 
   private static final int BATCH = 500;
@@ -34,7 +34,7 @@ public final class RoundTripProbe {
   private static final int LEAST = 20;
   private static final int MOST_BATCHES = 10;
 
-  /** Medians of two batches that differ by no more show no trend. */
+  /** Batches count as steady if their medians differ by at most this fraction. */
   private static final double STEADY = 0.1;
 
   /** Twice {@link #TIMEOUT}, so that the driver's more precise failure comes first. */
@@ -45,24 +45,18 @@ public final class RoundTripProbe {
   private final Driver driver;
   private final Time time;
 
-  /** A probe that asks through this driver. */
   public RoundTripProbe(Driver driver, Time time) {
     this.driver = driver;
     this.time = time;
   }
 
-  /**
-   * What was found.
-   *
-   * @param p50Ns median in nanoseconds
-   * @param p99Ns 99th percentile
-   */
+  /** The median and 99th percentile of the round-trip time. */
   public record Finding(long p50Ns, long p99Ns) {}
 
   /** The round trip, and how long the connection and its first request took. */
   record Measured(long connectNs, Finding roundTrip) {}
 
-  /** A member that did not answer. */
+  /** Thrown when a member does not respond. */
   static final class NoAnswerException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -72,8 +66,8 @@ public final class RoundTripProbe {
   }
 
   /**
-   * Asks a member for a second, and on until the median of some hundred answers is no longer
-   * falling or rising, for a few seconds at most; what the last of them took is what is found.
+   * Warms up for a second, then measures batches until the median is steady or the time limit is
+   * reached. Returns the figures of the last batch.
    */
   Measured measure(Endpoint endpoint) throws NoAnswerException, InterruptedException {
     try (Connection connection = driver.connect(endpoint)) {
@@ -88,7 +82,7 @@ public final class RoundTripProbe {
       for (int i = 0; i < MOST_BATCHES && !overdue(startedNs); i++) {
         SortedTimes next = batch(connection, request, startedNs);
         if (overdue(startedNs) && next.count() < last.count()) {
-          // a batch that the limit cut short says less than the one before it
+          // Prefer the previous batch to one that the time limit cut short.
           break;
         }
         boolean steady = steady(last.percentileNs(50), next.percentileNs(50));
@@ -110,7 +104,7 @@ public final class RoundTripProbe {
     return time.nanoTime() - startedNs >= LIMIT.toNanos();
   }
 
-  /** At least one request, and as many more as are wanted or the time allows. */
+  /** Times at least one request, continuing until the batch is full or time runs out. */
   private SortedTimes batch(Connection connection, Request request, long measuringSinceNs)
       throws NoAnswerException, InterruptedException {
     long[] tookNs = new long[BATCH];
@@ -131,7 +125,7 @@ public final class RoundTripProbe {
     return await(took);
   }
 
-  /** From the submission to the answer, whatever that is. */
+  /** Times one request from submission to response. */
   private final class Stopwatch implements Completion {
     private final CompletableFuture<Long> took;
     private final long startNs = time.nanoTime();
@@ -147,7 +141,7 @@ public final class RoundTripProbe {
 
     @Override
     public void failed(Outcome outcome, String message) {
-      // that it is not there, or not for us to read, is an answer of the member's
+      // A missing key or a rejection is still a response from the member.
       if (outcome == Outcome.MISSING_KEY || outcome == Outcome.REJECTED) {
         took.complete(time.nanoTime() - startNs);
       } else {

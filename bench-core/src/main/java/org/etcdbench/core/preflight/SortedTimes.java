@@ -11,7 +11,7 @@ final class SortedTimes {
 
   private final long[] ns;
 
-  /** Of these durations in nanoseconds, at least one. */
+  /** Sorts a copy of a non-empty array of nanosecond durations. */
   SortedTimes(long[] ns) {
     if (ns.length == 0) {
       throw new IllegalArgumentException("durations must be >= 1, got: 0");
@@ -24,17 +24,13 @@ final class SortedTimes {
     return ns.length;
   }
 
-  /**
-   * The smallest duration that at least so many percent do not exceed (nearest rank).
-   *
-   * @param pct 0..100
-   */
+  /** Returns the nearest-rank percentile, for {@code pct} from 0 to 100. */
   long percentileNs(double pct) {
     int rank = (int) Math.ceil(pct / 100 * ns.length);
     return ns[Math.max(0, rank - 1)];
   }
 
-  /** A duration in the unit that leaves it readable. */
+  /** Formats a duration in microseconds or milliseconds. */
   static String text(long durationNs) {
     return durationNs < NS_PER_MS
         ? String.format(Locale.ROOT, "%.0f µs", durationNs / NS_PER_US)

@@ -22,9 +22,9 @@ import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHealth;
 
-/** The checks of what members said of themselves; where a run would refuse, these fail. */
+/** Checks the members' reported status, failing wherever a run would refuse to start. */
 record StateChecks(ClusterLook look) {
-  /** Says that a run does the same. */
+  /** The source cited for limits that a run also enforces. */
   static final String REFUSAL = "required by etcd-bench run";
 
   private static final double PERCENT = 100;
@@ -84,7 +84,7 @@ record StateChecks(ClusterLook look) {
     List<String> unnamed = new ArrayList<>();
     Set<String> named = look.endpoints().stream().map(Endpoint::member).collect(Collectors.toSet());
     for (MemberEntry entry : listed.orElseThrow()) {
-      // of those that are named, HEALTH tells
+      // The health check covers the members that the user specified.
       if (!named.contains(entry.name())) {
         Optional<String> missing = look.fitness().missing(entry);
         missing.ifPresent(wrong::add);
@@ -108,7 +108,7 @@ record StateChecks(ClusterLook look) {
     return ofCluster(Topic.MEMBERS, verdict, found, "each member listed once and reachable");
   }
 
-  /** Members that are no others of the same cluster. */
+  /** Describes endpoints that are duplicates or belong to another cluster. */
   private List<String> strangers(List<MemberEntry> listed) {
     Set<String> ids = listed.stream().map(MemberEntry::id).collect(Collectors.toSet());
     Map<String, MemberStatus> seen = new HashMap<>();

@@ -3,18 +3,14 @@ package org.etcdbench.core.record;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.result.Latency;
 
-/** A histogram with its exact sum, least and greatest value. Used by one thread at a time. */
+/** A histogram with an exact sum, minimum and maximum. Not thread-safe. */
 final class Distribution {
   private final Histogram histogram;
   private long sumNs;
   private long minNs = Long.MAX_VALUE;
   private long maxNs;
 
-  /**
-   * An empty one.
-   *
-   * @param expectedNs room for values up to this is made at once; for greater ones when they come
-   */
+  /** Preallocates for values up to {@code expectedNs}, and grows for larger ones. */
   Distribution(long expectedNs) {
     histogram = new Histogram(Latency.RESOLUTION_NS, expectedNs, Latency.DIGITS);
     histogram.setAutoResize(true);
@@ -35,7 +31,7 @@ final class Distribution {
   }
 
   Latency toLatency() {
-    // what was recorded must not show in how large it happened to become
+    // Copy to a standard histogram, so that the result does not depend on auto-resizing.
     Histogram whole = Latency.newHistogram();
     whole.add(histogram);
     return Latency.of(whole, sumNs, minNs, maxNs);

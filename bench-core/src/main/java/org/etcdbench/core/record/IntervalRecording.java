@@ -8,16 +8,12 @@ import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What ended, in one way, in one second of an iteration's window; under an open load, what was due
- * in it.
+ * The latencies of one outcome in one second of a window. A closed load assigns requests by
+ * completion time, and an open load by due time.
  *
- * @param second of the window, from 0
- * @param outcome how the requests ended
- * @param response their response time
- * @param service their service time
- * @param startDelay how late the generator sent them
- * @param okByTenth successful requests in each tenth of the second; null for other outcomes, or if
- *     they were not counted
+ * @param second the zero-based second within the window
+ * @param startDelay how late the generator sent the requests
+ * @param okByTenth successes in each tenth of the second; null for other outcomes or if not counted
  */
 public record IntervalRecording(
     long second,
@@ -28,7 +24,7 @@ public record IntervalRecording(
     @Nullable List<Long> okByTenth) {
   static final int TENTHS = 10;
 
-  /** Without counts for tenths of the second. */
+  /** Creates a recording without counts per tenth of a second. */
   public IntervalRecording(
       long second, Outcome outcome, Latency response, Latency service, Latency startDelay) {
     this(second, outcome, response, service, startDelay, null);
@@ -42,13 +38,13 @@ public record IntervalRecording(
     }
   }
 
-  /** The same, of a window that began so many seconds later; at most {@link #second}. */
+  /** Returns a copy shifted earlier by {@code seconds}, which must not exceed {@link #second}. */
   public IntervalRecording earlier(long seconds) {
     return new IntervalRecording(
         second - seconds, outcome, response, service, startDelay, okByTenth);
   }
 
-  /** This and more of the same second and outcome. */
+  /** Merges with another recording of the same second and outcome. */
   IntervalRecording plus(IntervalRecording more) {
     return new IntervalRecording(
         second,

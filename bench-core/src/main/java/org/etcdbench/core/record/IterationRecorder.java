@@ -11,20 +11,18 @@ import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.Outcome;
 
 /**
- * Records one iteration. Any thread may call {@link #record}: each has a part of its own, so they
- * share no lock. {@link #collect} and {@link #finish} belong to one other thread.
+ * Records one iteration. Any thread may call {@link #record}, which uses thread-local state and no
+ * locks. Only one thread may call {@link #collect} and {@link #finish}.
  *
- * <p>A second that is over is kept compressed: an hour of one outcome takes some megabytes.
+ * <p>Finished seconds are compressed, so an hour of one outcome takes a few megabytes.
  */
 public final class IterationRecorder {
-  /** An open load's requests end in another order than they were due, after a stall or timeout. */
+  /** Seconds to wait for an open load's out-of-order completions after a stall or timeout. */
   private static final int FINISHED_AFTER = 20;
 
   private static final long NS_PER_TENTH = 100_000_000L;
 
-  /**
-   * A second this old is taken to be over; a thread that was stalled for longer adds to it later.
-   */
+  /** The age at which a second is compressed. Later additions are merged at the end. */
   private static final long LATE_SECONDS = 15;
 
   private final ConcurrentLinkedQueue<Slice> finished = new ConcurrentLinkedQueue<>();
@@ -37,7 +35,7 @@ public final class IterationRecorder {
 
   private final int finishedAfter;
 
-  /** For requests that are recorded in whatever order, some seconds late. */
+  /** Creates a recorder that accepts requests out of order and several seconds late. */
   public IterationRecorder() {
     this(FINISHED_AFTER);
   }
@@ -46,7 +44,7 @@ public final class IterationRecorder {
     this.finishedAfter = finishedAfter;
   }
 
-  /** For requests that each thread records in order: it then holds one second at a time. */
+  /** Creates a recorder for threads that record in order, and so hold only one second each. */
   public static IterationRecorder inOrder() {
     return new IterationRecorder(0);
   }
@@ -60,8 +58,7 @@ public final class IterationRecorder {
   /**
    * Records one request.
    *
-   * @param outcome how it ended
-   * @param sinceOpenedNs when it ended, counted from the opening of the window, at least 0
+   * @param sinceOpenedNs the request's offset within the window; not negative
    * @param responseNs done − intended
    * @param serviceNs done − sent
    * @param startDelayNs sent − intended
@@ -71,21 +68,17 @@ public final class IterationRecorder {
     part.get().record(sinceOpenedNs / NS_PER_TENTH, outcome, responseNs, serviceNs, startDelayNs);
   }
 
-  /** Counts a failure's own words. */
+  /** Counts an error message. */
   public void errorText(String text) {
     errorText("", text);
   }
 
-  /**
-   * The same, where failures of several parts are kept apart.
-   *
-   * @param heading of the part; what is reported begins with it
-   */
+  /** Counts an error message under a heading, which prefixes the reported text. */
   public void errorText(String heading, String text) {
     part.get().errorText(heading, text);
   }
 
-  /** Takes over the seconds that are done, and compresses those that are long over. */
+  /** Merges the seconds that threads have finished, and compresses old ones. */
   public void collect() {
     for (Slice slice = finished.poll(); slice != null; slice = finished.poll()) {
       merge(slice);
@@ -119,12 +112,12 @@ public final class IterationRecorder {
             });
   }
 
-  /** How many seconds threads have not handed over yet. */
+  /** The number of one-second slices that recording threads still hold. */
   int heldByThreads() {
     return parts.stream().mapToInt(ThreadRecorder::held).sum();
   }
 
-  /** Ends the recording; no thread may record any more. */
+  /** Returns the recording. All threads must have stopped recording. */
   public IterationRecording finish() {
     parts.forEach(ThreadRecorder::flush);
     collect();
@@ -139,7 +132,7 @@ public final class IterationRecorder {
     return new IterationRecording(outcomes, texts, sorted());
   }
 
-  /** A second that a stalled thread came back to has been compressed more than once. */
+  /** Sorts the intervals, merging duplicates that stalled threads added late. */
   private List<IntervalRecording> sorted() {
     TreeMap<Long, Map<Outcome, IntervalRecording>> seconds = new TreeMap<>();
     for (IntervalRecording interval : intervals) {

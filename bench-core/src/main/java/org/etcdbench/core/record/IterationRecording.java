@@ -10,11 +10,11 @@ import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.Outcome;
 
 /**
- * What an iteration's recorder kept.
+ * The recorded data of one iteration.
  *
- * @param outcomes one per outcome that occurred
- * @param errorTexts the failures' own words and how often each occurred
- * @param intervals one per second and outcome that occurred in it, in order
+ * @param outcomes the totals for each outcome that occurred
+ * @param errorTexts counts by error message
+ * @param intervals one entry per second and outcome, in time order
  */
 public record IterationRecording(
     List<OutcomeResult> outcomes, Map<String, Long> errorTexts, List<IntervalRecording> intervals) {
@@ -24,7 +24,7 @@ public record IterationRecording(
     intervals = List.copyOf(intervals);
   }
 
-  /** The recording that these intervals make up. */
+  /** Builds a recording by totaling the intervals. */
   public static IterationRecording of(
       List<IntervalRecording> intervals, Map<String, Long> errorTexts) {
     Map<Outcome, List<IntervalRecording>> byOutcome = new EnumMap<>(Outcome.class);
@@ -35,7 +35,7 @@ public record IterationRecording(
     return new IterationRecording(outcomes, errorTexts, intervals);
   }
 
-  /** What several recorders kept of the same time. */
+  /** Merges recordings of the same period. */
   public static IterationRecording merge(List<IterationRecording> parts) {
     if (parts.size() == 1) {
       return parts.get(0);
@@ -53,7 +53,7 @@ public record IterationRecording(
     return of(seconds.values().stream().flatMap(one -> one.values().stream()).toList(), texts);
   }
 
-  /** Requests that ended, in whichever way. */
+  /** The number of completed requests, including failures. */
   public long requests() {
     return outcomes.stream().mapToLong(OutcomeResult::count).sum();
   }

@@ -2,21 +2,19 @@ package org.etcdbench.core.record;
 
 import org.etcdbench.core.scenario.Outcome;
 
-/**
- * Told of each request that an iteration counts, on the path of requests and by several threads.
- */
+/** Receives each measured request. Called on the hot path, from multiple threads. */
 public interface RequestListener {
-  /** Nobody is told. */
+  /** A listener that does nothing. */
   RequestListener NONE = (kind, outcome, responseNs) -> {};
 
   /**
-   * A request has ended.
+   * Called when a request completes.
    *
-   * @param kind its place among {@link org.etcdbench.core.scenario.Scenario#kinds}
+   * @param kind an index into {@link org.etcdbench.core.scenario.Scenario#kinds}
    */
   void recorded(int kind, Outcome outcome, long responseNs);
 
-  /** Tells this one, and then another. */
+  /** Returns a listener that calls this listener and then {@code other}. */
   default RequestListener and(RequestListener other) {
     if (this == NONE || other == NONE) {
       return this == NONE ? other : this;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.scenario.Outcome;
 
-/** What ended in one second of the window. Used by one thread at a time. */
+/** The requests recorded in one second of the window. Not thread-safe. */
 final class Slice {
   final long second;
   private final long[] okByTenth = new long[IntervalRecording.TENTHS];

@@ -10,18 +10,18 @@ import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thread's part of a recording: only that thread writes, few seconds at a time, and hands each
- * over that it takes to be finished.
+ * One thread's part of a recording. Holds a few seconds at a time, and hands finished ones to the
+ * collector.
  */
 final class ThreadRecorder {
-  /** Under each heading; more kinds of failures than this are counted as one. */
+  /** The limit on distinct error messages per heading. Further messages share one count. */
   private static final int MAX_ERROR_TEXTS = 50;
 
   private static final String OTHER_TEXTS = "(other failures)";
 
   /**
-   * Seconds that may be open at a time: requests of an open load end in another order than they
-   * were due, after a stall or a timeout many seconds later. A power of two.
+   * The ring size, a power of two. After a stall or timeout, an open load's requests can complete
+   * many seconds out of order.
    */
   private static final int OPEN_SECONDS = 32;
 
@@ -33,11 +33,11 @@ final class ThreadRecorder {
   private long newest;
 
   /**
-   * A thread's part.
+   * Creates a recorder for one thread.
    *
-   * @param finished takes the seconds that are handed over
-   * @param finishedAfter a second so much older than the newest is taken to be finished; less than
-   *     seconds may be open
+   * @param finished receives the finished seconds
+   * @param finishedAfter the age in seconds after which a slice is finished; less than the ring
+   *     size
    */
   ThreadRecorder(ConcurrentLinkedQueue<Slice> finished, int finishedAfter) {
     this.finished = finished;
@@ -85,13 +85,13 @@ final class ThreadRecorder {
     errorTexts.merge(known ? full : heading + OTHER_TEXTS, 1L, Long::sum);
   }
 
-  /** Whether a heading may have one more kind; if so, it has. */
+  /** Reserves room for another distinct message; returns false at the heading's limit. */
   private boolean isRoom(String heading) {
     return kinds.merge(heading, 1, (before, one) -> Math.min(before + one, MAX_ERROR_TEXTS + 1))
         <= MAX_ERROR_TEXTS;
   }
 
-  /** Hands over the seconds in work; called by the thread itself, or after it has stopped. */
+  /** Hands over all open seconds. Call on the recording thread, or after it has stopped. */
   void flush() {
     for (int place = 0; place < OPEN_SECONDS; place++) {
       flush(place);
@@ -106,7 +106,7 @@ final class ThreadRecorder {
     }
   }
 
-  /** How many seconds are in work. */
+  /** The number of open seconds. */
   int held() {
     return (int) Arrays.stream(open).filter(Objects::nonNull).count();
   }

@@ -4,7 +4,7 @@ package org.etcdbench.core.record;
  * Response time, service time and start delay of the same requests. Used by one thread at a time.
  */
 final class Times {
-  /** Most values are less; there are many of these, so that each has little room at first. */
+  /** The initial histogram range. It covers most values and keeps the many instances small. */
   private static final long EXPECTED_LATENCY_NS = 10_000_000;
 
   private static final long EXPECTED_DELAY_NS = 100_000;

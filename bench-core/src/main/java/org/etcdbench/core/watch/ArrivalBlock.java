@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arrivals of some writes that follow each other. Who has what is known until all have all:
- * whatever comes then has come before, and a long load so takes little memory.
+ * Tracks event delivery for a block of consecutive writes. Once every watcher has every write, any
+ * further event is a duplicate, so the bitmaps are freed to save memory.
  */
 final class ArrivalBlock {
   static final int WRITES = 1024;
@@ -15,12 +15,12 @@ final class ArrivalBlock {
 
   private final int watchers;
 
-  /** By write: how many watchers have it, and whether all must. */
+  /** Per write: the number of watchers that received it, plus the EXPECTED flag. */
   private final AtomicIntegerArray counts = new AtomicIntegerArray(WRITES);
 
   private final AtomicInteger complete = new AtomicInteger();
 
-  /** By watcher, a bit for each write; only that watcher's thread looks at it. */
+  /** Per watcher: a bitmap of received writes, accessed only by that watcher's thread. */
   private volatile long @Nullable [][] had;
 
   ArrivalBlock(int watchers) {
@@ -28,7 +28,7 @@ final class ArrivalBlock {
     this.had = new long[watchers][];
   }
 
-  /** Returns how many watchers have it now; 0 if this one had it before. */
+  /** Records an event; returns how many watchers now have the write, or 0 for a duplicate. */
   int add(int watcher, int write) {
     if (hadBefore(watcher, write)) {
       return 0;
@@ -60,7 +60,7 @@ final class ArrivalBlock {
     counts.getAndUpdate(write, count -> count | EXPECTED);
   }
 
-  /** Events that watchers must receive, and have not. */
+  /** The number of expected events that have not arrived. */
   long missing() {
     long missing = 0;
     for (int write = 0; write < WRITES && complete.get() < WRITES; write++) {

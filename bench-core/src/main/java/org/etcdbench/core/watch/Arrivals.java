@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which watchers have received which writes. Each watcher tells it by one thread at a time; several
- * may do so at once.
+ * Tracks which watchers have received which writes, numbered from 0. Calls for one watcher must be
+ * serialized; different watchers may call concurrently.
  */
 final class Arrivals {
   private static final int FIRST_BLOCKS = 16;
@@ -15,7 +15,6 @@ final class Arrivals {
   private volatile AtomicReferenceArray<@Nullable ArrivalBlock> blocks =
       new AtomicReferenceArray<>(FIRST_BLOCKS);
 
-  /** Nothing has arrived yet; writes are numbered from 0. */
   Arrivals(int watchers) {
     this.watchers = watchers;
   }
@@ -47,12 +46,14 @@ final class Arrivals {
     return (int) (write % ArrivalBlock.WRITES);
   }
 
-  /** A watcher received a write; returns how many have it now, or 0 if this one had it before. */
+  /** Records an event; returns how many watchers now have the write, or 0 for a duplicate. */
   int add(int watcher, long write) {
     return block(write).add(watcher, place(write));
   }
 
-  /** The write was carried out: all watchers must receive it, as they must if one did. */
+  /**
+   * Marks an acknowledged write as expected by all watchers. Any received event implies the same.
+   */
   void expect(long write) {
     block(write).expect(place(write));
   }

@@ -21,19 +21,15 @@ import org.etcdbench.core.workload.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out each request as a client does that comes back: it connects, watches from the revision
- * where it was, and is done when it has been told of all writes since.
+ * Executes each request as a reconnecting watcher: it connects, watches from a past revision, and
+ * completes when it has received all later writes.
  */
 public final class CatchUpDriver implements Driver {
   private final Driver driver;
   private final Duration timeout;
   private final LongAdder disordered = new LongAdder();
 
-  /**
-   * With the watches of this driver, which is closed with it.
-   *
-   * @param timeout of a whole catch-up
-   */
+  /** Wraps a driver and takes ownership of it. The timeout applies to a whole catch-up. */
   public CatchUpDriver(Driver driver, Duration timeout) {
     this.driver = driver;
     this.timeout = timeout;
@@ -49,7 +45,7 @@ public final class CatchUpDriver implements Driver {
     };
   }
 
-  // all ends are told to the completion
+  // Every outcome is reported to the completion.
   @SuppressWarnings("FutureReturnValueIgnored")
   private void catchUp(Connection connection, Request request, Completion completion) {
     Request.Page writes = Objects.requireNonNull(request.page(), "a catch-up without writes");

@@ -1,18 +1,18 @@
 package org.etcdbench.core.watch;
 
 /**
- * Told of each write when the first, the median and the last watcher have it; by several threads.
+ * Notified when the first, median and last watcher receive a write. Called from multiple threads.
  */
 public interface Events {
-  /** Nobody is told. */
+  /** A listener that does nothing. */
   Events NONE = (row, dueNs, sentNs, receivedNs) -> {};
 
   /**
-   * An event has arrived. Times are readings of the clock.
+   * Called when an event arrives. Times are clock readings.
    *
-   * @param row the watcher's place in {@link org.etcdbench.core.scenario.Watcher#among}
-   * @param dueNs when its write was due
-   * @param sentNs when that was sent
+   * @param row an index into {@link org.etcdbench.core.scenario.Watcher#among}
+   * @param dueNs when the write was due
+   * @param sentNs when the write was sent
    */
   void arrived(int row, long dueNs, long sentNs, long receivedNs);
 }

@@ -10,8 +10,8 @@ import org.etcdbench.core.driver.WatchedKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watchers that share one connection for each set of keys. Only those connections take its lock,
- * apart from another thread between loads and when they reconnect.
+ * Watchers that share one connection per key set. During a load, only those connections contend for
+ * the group's lock, except when reconnecting.
  */
 final class WatcherGroup {
   private final Watchers all;
@@ -21,10 +21,10 @@ final class WatcherGroup {
   private Events events = Events.NONE;
 
   /**
-   * Watchers that are not connected yet.
+   * Creates an unconnected group.
    *
-   * @param first number of the first of them among all
-   * @param revision before all writes of the load
+   * @param first the global index of the group's first watcher
+   * @param revision a revision before any write of the load
    */
   WatcherGroup(
       Watchers all,
@@ -40,15 +40,12 @@ final class WatcherGroup {
         sets.stream().map(keys -> new Subscription(keys, count, revision)).toList();
   }
 
-  /**
-   * Connects. From the second time on, each watcher resumes, and the earlier connections are
-   * ignored.
-   */
+  /** Opens the connections. Later calls resume each watcher and ignore the old connections. */
   List<WatchConnection> connect(Driver driver) {
     return subscriptions.stream().map(one -> one.connect(driver)).toList();
   }
 
-  /** When this returns, those before are told nothing more. */
+  /** Replaces the listener. The old listener is not called after this returns. */
   synchronized void tell(Events others) {
     events = others;
   }
@@ -81,7 +78,9 @@ final class WatcherGroup {
     }
 
     private final class Listener implements WatchListener {
-      /** By watcher: all begin behind the one that had least, so others are told some again. */
+      /**
+       * Each watcher's revision at reconnect. All resume from the lowest, so replays are skipped.
+       */
       private final long[] known;
 
       Listener(long[] known) {

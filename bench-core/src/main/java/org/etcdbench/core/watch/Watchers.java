@@ -25,8 +25,8 @@ import org.etcdbench.core.workload.WriteMark;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of a run, each of which must be told of every write once, and in order. Writes may
- * be marked by several threads; all else is for one at a time.
+ * The watchers of a run, each of which must receive every write exactly once and in order. Writes
+ * may be marked concurrently; other methods must not be called concurrently.
  */
 public final class Watchers implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(2);
@@ -47,14 +47,14 @@ public final class Watchers implements AutoCloseable {
   private long missing;
 
   /**
-   * Watchers of all keys of a load; not connected yet. Those of a worker get the writes of all, and
-   * look at its own: only these were timed by its clock.
+   * Creates unconnected watchers for all keys of a load. They ignore other workers' writes, which
+   * were timed by different clocks.
    */
   public Watchers(Time time, Driver driver, Watching watching, Workload load) {
     this(time, driver, watching, load, List.of(load.keys()));
   }
 
-  /** The same, where each watcher has a separate stream for each of these sets of keys. */
+  /** Creates watchers with a separate stream for each of the given key sets. */
   public Watchers(Time time, Driver driver, Watching watching, Workload load, List<Keys> written) {
     this.worker = load.share();
     this.time = time;
@@ -75,10 +75,10 @@ public final class Watchers implements AutoCloseable {
   }
 
   /**
-   * Shares them out over connections to these members, at most one for each watcher.
+   * Distributes the watchers over connections to these members, at most one per watcher.
    *
-   * @param revision the cluster's present one
-   * @return done when members have confirmed all, or one has failed
+   * @param revision the cluster's current revision
+   * @return completes when all watches are confirmed; fails if any cannot be created
    */
   public CompletableFuture<Void> connect(List<Endpoint> pinned, long revision) {
     int conns = Math.min(count, pinned.size());
@@ -99,10 +99,7 @@ public final class Watchers implements AutoCloseable {
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  /**
-   * Has all connect anew and go on from the revision where they were, as clients do after a
-   * restart.
-   */
+  /** Reconnects all watchers and resumes from their last revisions, as after a client restart. */
   public void rewatch() {
     close();
     var unused =
@@ -117,12 +114,12 @@ public final class Watchers implements AutoCloseable {
                 });
   }
 
-  /** How many rows of events there are. */
+  /** The number of result rows for event latency. */
   public int rows() {
     return ranks.length;
   }
 
-  /** From now on these are told; when it returns, those before are told nothing more. */
+  /** Replaces the listener. The old listener is not called after this returns. */
   public void tell(Events events) {
     groups.forEach(group -> group.tell(events));
   }
@@ -134,7 +131,7 @@ public final class Watchers implements AutoCloseable {
     return write;
   }
 
-  /** A member has acknowledged this write. */
+  /** Records that a member acknowledged the write. */
   public void written(long write) {
     arrivals.expect(write);
   }
@@ -143,7 +140,7 @@ public final class Watchers implements AutoCloseable {
     long amongAll = WriteMark.index(mark);
     long write = amongAll / worker.workers();
     if (amongAll < 0 || worker.amongAll(write) != amongAll || write >= marked.get()) {
-      // somebody else's value
+      // Another worker or client wrote this value.
       return;
     }
     int rank = arrivals.add(watcher, write);
@@ -163,17 +160,17 @@ public final class Watchers implements AutoCloseable {
     lost.compareAndSet(null, why);
   }
 
-  /** Why some get no more events; empty if all do. */
+  /** The reason why watchers were lost, if any were. */
   public Optional<String> lost() {
     return Optional.ofNullable(lost.get());
   }
 
   /**
-   * Waits until all have all events, for as long as they keep coming.
+   * Waits until every watcher has received every event, as long as events keep arriving.
    *
-   * @param silence after so long without an event, those that are left count as missing
-   * @param giveUp whether there is a reason not to wait any longer; nothing counts as missing then
-   * @return false if it gave up, or watchers were lost
+   * @param silence the idle time after which outstanding events count as missing
+   * @param giveUp aborts the wait without counting events as missing
+   * @return false if the wait was aborted or watchers were lost
    */
   public boolean awaitEvents(Duration silence, BooleanSupplier giveUp) throws InterruptedException {
     long heardNs = time.nanoTime();
@@ -191,9 +188,7 @@ public final class Watchers implements AutoCloseable {
     return true;
   }
 
-  /**
-   * What etcd promises of watches and was seen not to keep, as a sentence; empty if it kept all.
-   */
+  /** Describes any missing, duplicated or out-of-order events. */
   public Optional<String> brokenPromises() {
     if (missing + doubled.sum() + disordered.sum() == 0) {
       return Optional.empty();

@@ -15,9 +15,9 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.WorkerShare;
 import org.jspecify.annotations.Nullable;
 
-/** All workers of a run, as one of them sees them. Safe for use by several threads. */
+/** One worker's view of all workers in a distributed run. Thread-safe. */
 public final class Crew implements AutoCloseable {
-  /** Each sees the notices of all others. */
+  /** The maximum number of workers, limited because each receives all others' notices. */
   public static final int MOST = 100;
 
   private static final String CLASH = "clash";
@@ -39,12 +39,12 @@ public final class Crew implements AutoCloseable {
   }
 
   /**
-   * Waits until all have come.
+   * Joins the run and waits for all other workers.
    *
-   * @param board closed with this, or if that fails
-   * @param index which of them this one is, from 0
-   * @throws IllegalArgumentException if they do not belong together, as each of them finds
-   * @throws ClusterException naming those that did not come in time
+   * @param board closed with the crew, or immediately on failure
+   * @param index this worker's zero-based index
+   * @throws IllegalArgumentException on every worker, if their settings conflict
+   * @throws ClusterException if some workers do not join in time
    */
   public static Crew gather(Board board, int index, Hello hello, Duration patience, Time time)
       throws ClusterException, InterruptedException {
@@ -63,7 +63,7 @@ public final class Crew implements AutoCloseable {
       board.post(CLASH, "");
       throw clash();
     }
-    // one that does not fit stays, so that those who come later refuse as well
+    // An incompatible worker also waits, so that later workers see the mismatch too.
     notices.await(
         () ->
             notices.came(CLASH)
@@ -134,12 +134,12 @@ public final class Crew implements AutoCloseable {
     return "worker " + (index + 1) + " on " + host(index);
   }
 
-  /** Which of how many this one is. */
+  /** This worker's index and the total number of workers. */
   public WorkerShare seat() {
     return seat;
   }
 
-  /** Why the run must end, as a sentence; empty while all are there. */
+  /** The reason why the run must stop; empty unless a worker failed or was lost. */
   public Optional<String> lost() {
     if (lost.get() == null) {
       notices.get(FAILED).ifPresent(failed -> lose(failed.text()));
@@ -164,18 +164,18 @@ public final class Crew implements AutoCloseable {
     return notices.gone(hello(index)) || (index == seat.index() && board.cutOff());
   }
 
-  /** This one cannot go on, and so none will. */
+  /** Announces this worker's failure, which stops all workers. */
   public void fail(String why) {
     String sentence = name(seat.index()) + " failed: " + why;
     try {
       board.post(FAILED, sentence);
     } catch (ClusterException e) {
-      // the others see its lease end
+      // The other workers will see this worker's lease expire.
     }
     lose(sentence);
   }
 
-  /** Has the calling thread interrupted when a worker is lost, until it runs what is returned. */
+  /** Interrupts the calling thread if a worker is lost. Run the returned action to cancel. */
   public Runnable interruptWhenLost() {
     Thread caller = Thread.currentThread();
     Thread alarm =
@@ -200,22 +200,22 @@ public final class Crew implements AutoCloseable {
     };
   }
 
-  /** The load that comes next, which all count alike. */
+  /** Starts the next round. All workers number rounds identically. */
   public Round nextRound() {
     return new Round(this, board, rounds.incrementAndGet(), time);
   }
 
-  /** Whether the first has said that there is nothing more to do. */
+  /** Whether the first worker has ended the run. */
   private boolean dismissed() {
     return notices.came(END);
   }
 
-  /** Whether this one will hear no more of the first. */
+  /** Whether no more orders can arrive from the first worker. */
   boolean over() {
     return dismissed() || gone(0) || gone(seat.index());
   }
 
-  /** Why the run failed, when it is over; empty if it came to its end. */
+  /** The reason why the finished run failed; empty if it completed. */
   public Optional<String> failure() {
     return dismissed()
         ? notices.get(END).map(Notices.Notice::text).filter(why -> !why.isEmpty())
@@ -223,9 +223,10 @@ public final class Crew implements AutoCloseable {
   }
 
   /**
-   * By the first, when its result is safe: an engine may end all when one ends.
+   * Tells the other workers to exit. The first worker calls this only after saving its result,
+   * because a job scheduler may kill all workers when one exits.
    *
-   * @param failure why the run did not come to its end; empty if it did
+   * @param failure why the run failed; empty if it completed
    */
   public void dismiss(Optional<String> failure) {
     try {
@@ -233,7 +234,7 @@ public final class Crew implements AutoCloseable {
       notices.await(
           () -> IntStream.range(1, seat.workers()).allMatch(this::gone), Board.TTL.dividedBy(2));
     } catch (ClusterException e) {
-      // the others see its lease end
+      // The other workers will see this worker's lease expire.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -4,12 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a worker says of itself when it comes; in lines, which any version can read.
+ * The handshake that a worker posts on joining, in a line format that any version can read.
  *
- * @param workers how many it takes them to be
- * @param version of etcd-bench
- * @param work a digest of command, profile and endpoints
- * @param host name of its machine
+ * @param workers the expected number of workers
+ * @param version the etcd-bench version
+ * @param work a digest of the command, profile and endpoints
  */
 public record Hello(int workers, String version, String work, String host) {
   String text() {
@@ -23,7 +22,7 @@ public record Hello(int workers, String version, String work, String host) {
         : new Hello(Integer.parseInt(lines.get(0)), lines.get(1), lines.get(2), lines.get(3));
   }
 
-  /** Why another cannot work with this one, as what is said of the other; empty if it can. */
+  /** Describes how the other worker is incompatible; empty if it is compatible. */
   Optional<String> objection(Hello other) {
     if (!version.equals(other.version)) {
       return Optional.of("runs " + other.version + ", not " + version);

@@ -14,20 +14,17 @@ import org.etcdbench.core.result.InFlight;
 import org.etcdbench.core.result.ScheduleResult;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes one load of what several workers measured: histograms and counts are added, second by
- * second.
- */
+/** Merges workers' results by summing their histograms and counts for each second. */
 final class Merge {
   private Merge() {}
 
   /**
-   * The windows that the first worker has.
+   * Merges each window that the first worker measured.
    *
-   * @param first why it ended, whatever the workers say; empty to ask them
+   * @param first if present, overrides the workers' stop reasons
    */
   static List<LoopResult> of(List<List<LoopResult>> workers, Optional<StopReason> first) {
-    // one that was told to stop knows no reason
+    // Rank DECIDED last: a worker that was stopped by another does not know the cause.
     StopReason stopped =
         first
             .or(
@@ -62,7 +59,7 @@ final class Merge {
             .toList());
   }
 
-  /** Windows of closed loads differ a little: over this one the rate is the sum of theirs. */
+  /** Closed-load windows differ slightly. Returns the length that preserves the summed rate. */
   private static long windowNs(List<LoopResult> all) {
     List<LoopResult> opened = all.stream().filter(one -> one.windowNs() > 0).toList();
     double perNs =
@@ -95,7 +92,7 @@ final class Merge {
         schedules.isEmpty() ? null : schedule(schedules));
   }
 
-  /** All wait for the same stalls, so their errors add up. */
+  /** Standard errors add linearly, because all workers see the same stalls. */
   private static InFlight inFlight(List<InFlight> all) {
     return new InFlight(
         all.stream().mapToLong(InFlight::samples).min().orElseThrow(),

@@ -10,11 +10,11 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.scenario.IterationLength;
 
 /**
- * One iteration that workers are to send together.
+ * An instruction to all workers to run one iteration.
  *
- * @param load what stays the same in all iterations of a run
- * @param pinned the member of each connection of all workers
- * @param index within its kind, from 1
+ * @param load the settings common to all iterations of the run
+ * @param pinned the member for each connection, across all workers
+ * @param index the one-based index among iterations of this kind
  */
 public record Order(
     SharedLoad load,
@@ -22,12 +22,12 @@ public record Order(
     IterationResult.Kind kind,
     int index,
     IterationLength length) {
-  /** The names of the members that are asked. */
+  /** The names of the members that receive load. */
   public List<String> members() {
     return pinned.stream().map(Endpoint::member).distinct().toList();
   }
 
-  /** The loop of one worker, over its own connections. */
+  /** Creates one worker's load loop on its own connections. */
   public LoadLoop loop(Loops loops, List<Connection> connections, Limits limits) {
     return kind == IterationResult.Kind.WARMUP
         ? loops.warmup(connections, length, index, limits)

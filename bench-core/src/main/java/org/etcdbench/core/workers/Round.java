@@ -14,15 +14,16 @@ import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.time.Time;
 
 /**
- * How workers carry out one {@link Order}: the first sends it; each connects and is ready; the
- * first posts the start, and each begins a fixed time after it has seen that, so that no clocks are
- * compared; whoever takes the start away stops all; each reports.
+ * The protocol for executing one {@link Order}. The first worker sends the order, and the others
+ * connect and signal readiness. The first then posts a start notice. Each worker begins a fixed
+ * delay after seeing it, so clocks need not agree. Removing the notice stops all workers. Finally,
+ * each reports its results.
  */
 public final class Round {
-  /** For what they tell each other of the start to be over before the load. */
+  /** The start delay, which lets coordination traffic finish before the load. */
   private static final Duration RUN_UP = Duration.ofMillis(250);
 
-  /** Of a worker that holds its lease: longer than it warms up, connects or waits for answers. */
+  /** The timeout for a live worker; longer than any warm-up, connect or response wait. */
   private static final Duration PATIENCE = Duration.ofMinutes(15);
 
   private final Crew crew;
@@ -47,7 +48,7 @@ public final class Round {
     return prefix + what + "/" + (index + 1);
   }
 
-  /** By the first; returns when all are ready, or one is lost. */
+  /** Sends the order and waits until all workers are ready or one is lost. First worker only. */
   void order(Order order) throws ClusterException, InterruptedException {
     board.send(prefix + "order", PackedJson.pack(order));
     for (int i = 1; i < crew.seat().workers(); i++) {
@@ -58,7 +59,7 @@ public final class Round {
     }
   }
 
-  /** By the others; empty if there will be none. */
+  /** Waits for the first worker's order; empty if the run is over. */
   public Optional<Order> awaitOrder() throws ClusterException, InterruptedException {
     notices.await(() -> notices.came(prefix + "order") || crew.over(), Durations.LONGEST);
     return crew.over()
@@ -66,12 +67,12 @@ public final class Round {
         : Optional.of(PackedJson.unpack(board.read(prefix + "order"), Order.class));
   }
 
-  /** By the others, also those that have no part in it. */
+  /** Signals readiness. Every worker but the first must call this, even if it sends no load. */
   public void ready() throws ClusterException {
     board.post(of("ready", crew.seat().index()), "");
   }
 
-  /** By all that send; returns when the load is to begin, and how much later that is than meant. */
+  /** Waits for the start time, and returns the nanoseconds by which this worker overshot it. */
   public long begin() throws ClusterException, InterruptedException {
     boolean first = crew.seat().index() == 0;
     if (first) {
@@ -94,7 +95,7 @@ public final class Round {
     return time.nanoTime() - atNs;
   }
 
-  /** By the first: a worker saw the start after it was posted, and before it said so. */
+  /** An upper bound on how long a worker took to see the start notice. First worker only. */
   long sawStartWithinNs(int index) {
     return notices
         .get(index == 0 ? start : of("seen", index))
@@ -102,7 +103,7 @@ public final class Round {
         .orElse(0L);
   }
 
-  /** Why the load of this worker must end, given its own reason; does not block. */
+  /** Combines this worker's stop reason with the other workers' state. Does not block. */
   public Optional<StopReason> agreed(Optional<StopReason> own) {
     if (own.isPresent()) {
       stop();
@@ -118,7 +119,7 @@ public final class Round {
                     : Optional.empty());
   }
 
-  /** Has all stop; does not block. */
+  /** Signals all workers to stop. Does not block. */
   void stop() {
     if (stopping.compareAndSet(false, true)) {
       var unused =
@@ -133,17 +134,17 @@ public final class Round {
     }
   }
 
-  /** By the others, when their load is over. */
+  /** Sends this worker's results to the first worker. */
   public void report(WorkerReport report) throws ClusterException {
     board.send(of("report", crew.seat().index()), PackedJson.pack(report));
   }
 
-  /** By the first; empty of a worker that is lost. */
+  /** Waits for a worker's report; empty if that worker is lost. First worker only. */
   Optional<WorkerReport> awaitReport(int index) throws ClusterException, InterruptedException {
     String report = of("report", index);
     BooleanSupplier settled = () -> notices.came(report) || crew.gone(index) || crew.gone(0);
     notices.await(() -> settled.getAsBoolean() || crew.lost().isPresent(), PATIENCE);
-    // those that are left have yet to stop
+    // After a loss, give the surviving workers time to stop.
     notices.await(settled, Board.TTL);
     if (notices.came(report) && !notices.gone(report)) {
       return Optional.of(PackedJson.unpack(board.read(report), WorkerReport.class));
@@ -152,7 +153,7 @@ public final class Round {
     return Optional.empty();
   }
 
-  /** By the first, when all is said. */
+  /** Deletes the finished round's notices. First worker only. */
   void clear() throws ClusterException {
     board.clear(prefix);
   }

@@ -7,15 +7,14 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 
 /**
- * What a worker must know to take part in a run.
+ * The settings that a worker needs to take part in a run.
  *
- * @param position tells the run from those before; loads that run at once have the same
- * @param run number of the repetition, which arrivals depend on
- * @param keyPrefix stands before every key
+ * @param position distinguishes this run from earlier ones; equal for concurrent loads
+ * @param run the repetition number, which seeds arrivals
  * @param pastRevision see {@link org.etcdbench.core.workload.Workload#past}
- * @param iterationLimit after which an iteration is cut off
- * @param tallied targets by which late requests are counted, for a trial; else empty
- * @param logged whether each request is remembered, for a cluster that is disturbed
+ * @param iterationLimit the maximum length of an iteration
+ * @param tallied the SLOs for counting late requests in a capacity trial; otherwise empty
+ * @param logged whether to log each request, for a disturb run
  */
 public record SharedLoad(
     int position,
@@ -27,8 +26,8 @@ public record SharedLoad(
     List<Slo> tallied,
     boolean logged) {
   /**
-   * How many of these workers send a scenario: each needs one of all that is shared out, and what
-   * passes from client to client is timed by one clock.
+   * The number of workers that can share a scenario. Each needs at least one of the connections,
+   * clients, watchers and consumable keys. Operations timed across clients need a single clock.
    */
   public static int senders(Scenario scenario, int workers) {
     if (scenario.operation().takesTurns() || scenario.operation().endsLeasesAtOnce()) {

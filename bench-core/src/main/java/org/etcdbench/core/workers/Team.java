@@ -23,8 +23,8 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.workload.WorkerShare;
 
 /**
- * Those that send the load of one run, as the first of them sees them; or one process alone. For
- * one thread at a time.
+ * Coordinates the workers of one run from the first worker, or runs the load in a single process.
+ * Not thread-safe.
  */
 public final class Team {
   private final Optional<Crew> crew;
@@ -33,7 +33,7 @@ public final class Team {
   private final Map<Integer, WorkerResults.Worker> measured = new TreeMap<>();
   private long spreadNs;
 
-  /** As many of a crew as a scenario has work for. */
+  /** Uses as many of the crew's workers as the scenario can occupy. */
   public Team(Optional<Crew> crew, Scenario scenario) {
     this.crew = crew;
     this.share =
@@ -41,17 +41,17 @@ public final class Team {
             0, SharedLoad.senders(scenario, crew.map(all -> all.seat().workers()).orElse(1)));
   }
 
-  /** What falls to this process. */
+  /** This process's share of the load. */
   public WorkerShare share() {
     return share;
   }
 
   /**
-   * Returns when all are ready for an iteration.
+   * Waits until all workers are ready for an iteration.
    *
-   * @param own makes the loop of this process
-   * @param followed gets what each of the others saw of single requests
-   * @return runs the load of all, and has what all measured
+   * @param own creates this process's loop
+   * @param followed receives each other worker's per-request observations
+   * @return a loop that runs all workers and merges their results
    * @throws ClusterException if a worker is lost
    */
   public LoadLoop prepare(
@@ -75,14 +75,14 @@ public final class Team {
     return () -> run(round, order, limits, own, followed);
   }
 
-  /** A call that was interrupted fails like any other. */
+  /** Fails the run, unless the exception was caused by an interrupt. */
   private void failed(ClusterException e) {
     if (!Thread.currentThread().isInterrupted()) {
       crew.orElseThrow().fail(String.valueOf(e.getMessage()));
     }
   }
 
-  /** What goes wrong before the loop has it end at once, with its reason. */
+  /** Runs the round. After a failed start, the loop stops immediately with the reason. */
   private List<LoopResult> run(
       Round round,
       Order order,
@@ -150,17 +150,17 @@ public final class Team {
     }
   }
 
-  /** That a worker is lost; empty while all are there. */
+  /** A finding if a worker was lost. */
   public Optional<Finding> lost() {
     return crew.flatMap(Crew::lost).map(why -> new Finding(Finding.Code.WORKER_LOST, why));
   }
 
-  /** Requests that the others have reported. */
+  /** The number of requests that the other workers reported sending. */
   public long sentByOthers() {
     return last.values().stream().mapToLong(WorkerReport::sent).sum();
   }
 
-  /** What the others have found. */
+  /** The other workers' findings, prefixed with their names. */
   public List<Finding> findings() {
     List<Finding> all = new ArrayList<>();
     last.forEach(
@@ -176,7 +176,7 @@ public final class Team {
     return all;
   }
 
-  /** What each has measured; empty of one process alone. */
+  /** The results per worker; empty for a single process. */
   public Optional<WorkerResults> results() {
     return crew.map(
         all -> new WorkerResults(all.seat().workers(), spreadNs, List.copyOf(measured.values())));

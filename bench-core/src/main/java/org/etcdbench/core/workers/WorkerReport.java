@@ -6,13 +6,13 @@ import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.result.Finding;
 
 /**
- * What a worker measured of an {@link Order}.
+ * A worker's results for one {@link Order}.
  *
- * @param lateNs how much later it began than it was to
- * @param sent its requests of the run so far
- * @param lateWrites whether members may still apply writes of it
- * @param findings of the run so far
- * @param followed what was tallied or logged of single requests
+ * @param lateNs how late the worker started
+ * @param sent the number of requests sent in the run so far
+ * @param lateWrites whether members may still apply some of the worker's writes
+ * @param findings the worker's findings in the run so far
+ * @param followed serialized per-request observations
  */
 public record WorkerReport(
     List<LoopResult> windows,

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /**
- * Real members under a load whose requests are counted. The load begins when clients are watched,
- * and ends the watch when it is over, so that no figure depends on how fast the machine is.
+ * Captures a known load on real members. The load starts with the capture and ends it, so that no
+ * figure depends on the machine's speed.
  */
 @Timeout(120)
 @SystemTest
@@ -65,7 +65,7 @@ class CaptureIT {
         progress);
   }
 
-  /** Looks at members while this load runs, and until it is over. */
+  /** Captures the members' activity for the duration of the load. */
   private static Seen look(List<Endpoint> members, Access access, Runnable load) throws Exception {
     Thread looking = Thread.currentThread();
     CompletableFuture<Void> done = new CompletableFuture<>();

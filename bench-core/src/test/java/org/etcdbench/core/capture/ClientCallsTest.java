@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ClientCallsTest {
   private static final Instant FROM = Instant.parse("2026-12-24T10:00:00Z");
 
-  /** A member that sent this much in ten seconds. */
+  /** Creates metrics with these counter increases over ten seconds. */
   private static MemberMetrics member(String name, Map<String, Integer> counts) {
     Map<String, MetricReading> metrics = new HashMap<>();
     counts.forEach((key, count) -> metrics.put(key, new MetricReading.Counter(count)));
@@ -84,7 +84,7 @@ class ClientCallsTest {
     assertThat(ClientCalls.of(List.of(silent), 1)).isEmpty();
   }
 
-  /** 100 writes are answered with 35 bytes each, and 55 kB are changes that were sent to us. */
+  /** Excludes 100 write responses of 35 bytes each, and 55 kB sent to the capture's own watch. */
   @Test
   void findsHowLargeAnswersToReadsAre() {
     ClientCalls calls = ClientCalls.of(List.of(busy("m1", 100)), 1).orElseThrow();

@@ -67,7 +67,7 @@ class KeySetsTest {
         .isNotEqualTo(KeyLevel.last(key.replace("SECRET", "SACRED"), new byte[1]));
   }
 
-  /** So that a profile, run and captured, comes back as it was. */
+  /** Capturing a running profile should reproduce its key set names. */
   @ParameterizedTest
   @CsvSource({
     "/etcd-bench/20261224T100000Z-mine-3fa2/leases/00000042, /etcd-bench/*/leases",
@@ -113,7 +113,7 @@ class KeySetsTest {
     assertThat(sets.all().get(0).keys()).isEqualTo(100);
   }
 
-  /** As where the second level is that of customers. */
+  /** For example, when the second key segment is a customer name. */
   @Test
   void showsNoKindsWhereThereAreTooManyToBeKinds() {
     List<String> names =

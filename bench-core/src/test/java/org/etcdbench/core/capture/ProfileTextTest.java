@@ -14,7 +14,7 @@ import org.etcdbench.core.cluster.reading.KeyChange;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a profile says of a minute in the life of a cluster. */
+/** Tests the profile generated from a one-minute capture. */
 class ProfileTextTest {
   private static final Writes WRITES = new Writes(1980, 40, 900_000, 1980);
 
@@ -123,7 +123,7 @@ class ProfileTextTest {
     List<String> calls = calls(profile(text));
 
     assertThat(calls).hasSize(LoadShares.MOST_SETS + 1);
-    // 6 to 21 writes each, a minute
+    // Each merged set has 6 to 21 writes per minute.
     assertThat(calls.get(LoadShares.MOST_SETS))
         .contains("\"keys\":\"others-16-prefixes\"", "\"rate\":3.6", "\"key-space\":160");
     assertThat(text).doesNotContain("Omitted");

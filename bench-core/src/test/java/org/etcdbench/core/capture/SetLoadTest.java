@@ -6,7 +6,7 @@ import java.util.Map;
 import org.etcdbench.core.scenario.Operation;
 import org.junit.jupiter.api.Test;
 
-/** A minute of changes, as a load can make them. */
+/** Tests the operation rates derived from one minute of changes. */
 class SetLoadTest {
   private static final Writers CREATED_BY_PUT = new Writers(1, false);
 
@@ -40,7 +40,7 @@ class SetLoadTest {
         .isEqualTo(Map.of(Operation.TXN, 15.0, Operation.CREATE, 1.0, Operation.REMOVE, 1.0));
   }
 
-  /** Puts that make the keys which are deleted cannot change others too. */
+  /** Puts that create keys for deletion cannot also update other keys. */
   @Test
   void leavesPutsToTheUpdatesWhereTheyDoBoth() {
     assertThat(perSec(Writers.PUT, 60, 600, 60))

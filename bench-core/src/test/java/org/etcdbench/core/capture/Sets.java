@@ -9,7 +9,7 @@ import org.etcdbench.core.cluster.reading.KeyChange.Kind;
 final class Sets {
   private Sets() {}
 
-  /** Keys whose changes are still to come. */
+  /** Creates a set with no changes. */
   static KeySet of(String path, int keys) {
     KeySet set = new KeySet(path);
     for (int i = 0; i < keys; i++) {
@@ -18,7 +18,7 @@ final class Sets {
     return set;
   }
 
-  /** The same with changes, each of a value of this size, and with sizes of values. */
+  /** Creates a set with the given changes and value size. */
   static KeySet of(String path, int keys, int created, int updated, int deleted, int valueBytes) {
     KeySet set = of(path, keys);
     change(set, Kind.CREATED, created, valueBytes);

@@ -34,7 +34,7 @@ class WriteWaysTest {
         .containsEntry(pods, new Writers(1, false));
   }
 
-  /** As when a member is slow to tell its counters. */
+  /** Counters run ahead when a member is slow to serve its metrics. */
   @Test
   void findsThemWhereCountersSawSomeMore() {
     assertThat(WriteWays.of(List.of(leases, users), 1270))

@@ -16,9 +16,9 @@ import org.etcdbench.core.tier.TimingTest;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each client that waits for a lock watches only the one before it, so a handover costs a commit
- * and some reads however many wait: the rate of one lock follows from that. That holds of a line
- * that takes longer than the 100 ms after which members turn to a new watcher of a past revision.
+ * Each lock waiter watches only its predecessor, so a handover costs one commit and a few reads
+ * regardless of queue length. This holds if the queue wait exceeds the 100 ms interval at which
+ * members sync new watchers of past revisions.
  */
 @SystemTest
 class ContendedLockIT {
@@ -59,7 +59,7 @@ class ContendedLockIT {
       Measured many = load.run(Operation.LOCK, 300, 1, LENGTH);
 
       assertThat(many.perSecond() / few.perSecond()).isBetween(0.6, 1.7);
-      // the lock is nearly always on its way from one client to the next
+      // Handovers take up nearly all of the time.
       assertThat(few.perSecond() * few.meanMs() / 1000).isBetween(0.6, 1.01);
       assertThat(many.perSecond() * many.meanMs() / 1000).isBetween(0.6, 1.01);
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What clients of real members do with leases, over both drivers. */
+/** Tests lease, lock and election operations on real members, with both drivers. */
 class CoordinatedDriverIT {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration SHORTEST = Duration.ofSeconds(2);
@@ -101,7 +101,7 @@ class CoordinatedDriverIT {
   @ParameterizedTest
   @EnumSource(names = {"LEAN", "JETCD"})
   void takesOverSoonAfterTheLeaseHasEnded(DriverKind driver) throws Exception {
-    // etcd looks for leases that have ended every half second
+    // etcd checks for expired leases every 500 ms.
     assertThat(takeoverMs(driver)).isBetween(2000.0, 4500.0);
   }
 

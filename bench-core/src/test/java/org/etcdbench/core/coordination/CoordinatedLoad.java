@@ -24,11 +24,11 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
-/** Clients of real members that hold leases, and what they measure. */
+/** Runs a lease-based load against real members. */
 record CoordinatedLoad(Cluster cluster, DriverKind driver, Duration ttl) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** What came of it, and what etcd has not kept. */
+  /** The load's result and any guarantee violations. */
   record Measured(LoopResult result, Optional<String> broken) {
     double perSecond() {
       return result.recording().outcomes().get(0).count() * 1e9 / result.windowNs();
@@ -43,7 +43,7 @@ record CoordinatedLoad(Cluster cluster, DriverKind driver, Duration ttl) {
     }
   }
 
-  /** Has so many clients at the leader do it for so long. */
+  /** Runs the operation against the leader as a closed load. */
   Measured run(Operation operation, int clients, int names, IterationLength length)
       throws Exception {
     Iterations once = new Iterations(1, length);

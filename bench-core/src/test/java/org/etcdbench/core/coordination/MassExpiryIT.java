@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Many leases that end at once. etcd ends up to 500 of them every half second. */
+/** Tests simultaneous lease expiry. etcd expires up to 500 leases every 500 ms. */
 @SystemTest
 class MassExpiryIT {
   private static final Duration TTL = Duration.ofSeconds(3);
@@ -63,7 +63,7 @@ class MassExpiryIT {
     }
   }
 
-  /** When each ended, and how late it was. */
+  /** Collects each lease's expiry time and delay. */
   private static final class Seen implements MassExpiry.Ends {
     final Queue<Long> atNs = new ConcurrentLinkedQueue<>();
     final Queue<Long> lateNs = new ConcurrentLinkedQueue<>();
@@ -93,7 +93,7 @@ class MassExpiryIT {
       try (MassExpiry expiry =
           new MassExpiry(connection.coordinator(), TTL, "/expiry/", seen, broken, Time.SYSTEM)) {
         while (!expiry.holdMore(count)) {
-          // there are more to be had
+          // Keep granting until the target is reached.
         }
         expiry.letGo();
         Await.until("the end of all leases", () -> expiry.left() == 0);
@@ -172,7 +172,7 @@ class MassExpiryIT {
     List<Long> atNs = new ArrayList<>(end(2500, DriverKind.LEAN).atNs);
 
     double seconds = (atNs.get(atNs.size() - 1) - atNs.get(0)) / 1e9;
-    // five steps, the first of which takes no time; the rest is for a busy machine
+    // Five batches, the first at time zero. The upper bound allows for a busy machine.
     assertThat(seconds).isBetween(1.7, 6.0);
   }
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Who is let into real members, who is not, and what those are told who are not. */
+/** Tests TLS and authentication against real members, including the error messages. */
 @ParameterizedClass(name = "etcd {0}")
 @EachEtcdVersion
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

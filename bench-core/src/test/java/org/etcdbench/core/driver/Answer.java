@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
 
-/** Submits one request and keeps all that the driver says of it. */
+/** Submits one request and records the driver's callbacks. */
 final class Answer implements Completion {
   private static final long LIMIT_SECONDS = 30;
   private static final ThreadLocal<Boolean> SUBMITTING = ThreadLocal.withInitial(() -> false);
@@ -23,12 +23,12 @@ final class Answer implements Completion {
 
   private Answer() {}
 
-  /** Submits where the connection wants it. */
+  /** Submits the request on the connection's executor. */
   static Answer to(Connection connection, Request request) {
     return toAll(connection, List.of(request)).get(0);
   }
 
-  /** Submits all at once, before any can be answered as far as the connection allows. */
+  /** Submits all requests in one task, before any response if the driver allows. */
   static List<Answer> toAll(Connection connection, List<Request> requests) {
     List<Answer> answers = Stream.generate(Answer::new).limit(requests.size()).toList();
     connection
@@ -63,22 +63,22 @@ final class Answer implements Completion {
     outcome.complete(how);
   }
 
-  /** How the request ended; waits for that, and fails if it takes far too long. */
+  /** Waits for the outcome, with a generous timeout. */
   Outcome outcome() throws InterruptedException, ExecutionException, TimeoutException {
     return outcome.get(LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** The failure's words; empty for a success. */
+  /** The error message; empty on success. */
   String message() {
     return message;
   }
 
-  /** How often it was said to have ended. */
+  /** The number of completion callbacks. */
   int times() {
     return times.get();
   }
 
-  /** Whether the success was told before the call to submit returned, by the same thread. */
+  /** Whether success was reported synchronously from within submit. */
   boolean successWithinSubmit() {
     return successWithinSubmit;
   }

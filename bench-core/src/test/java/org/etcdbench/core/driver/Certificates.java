@@ -26,7 +26,7 @@ final class Certificates {
 
   private final KeyStore store;
 
-  /** Creates it on first use, because keytool takes a second. */
+  /** Creates the certificate once, on first use, because keytool takes a second. */
   static synchronized Certificates shared() throws Exception {
     if (shared == null) {
       Path dir = Files.createTempDirectory("certificates");
@@ -69,7 +69,7 @@ final class Certificates {
     }
   }
 
-  /** For a server that has the certificate. */
+  /** A server context that presents the certificate. */
   SslContext server(ApplicationProtocolConfig protocols) throws Exception {
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(store, PASSWORD.toCharArray());
@@ -79,13 +79,13 @@ final class Certificates {
         .build();
   }
 
-  /** For a client that trusts it. */
+  /** Client TLS material that trusts the certificate. */
   TlsMaterial client() throws Exception {
     X509Certificate own = (X509Certificate) store.getCertificate("server");
     return new TlsMaterial(Tls.DEFAULT, List.of(own), List.of(), null);
   }
 
-  /** Offers or selects this one by ALPN. */
+  /** An ALPN configuration with a single protocol. */
   static ApplicationProtocolConfig protocols(String name) {
     return new ApplicationProtocolConfig(
         ApplicationProtocolConfig.Protocol.ALPN,

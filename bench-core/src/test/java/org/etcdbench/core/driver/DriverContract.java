@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What every driver promises, whatever it sends its requests to. */
+/** The contract of every driver, including those that use no network. */
 abstract class DriverContract {
   private static final int FIRST_CONNECTIONS = 10;
   private static final int MORE_CONNECTIONS = 50;
@@ -29,10 +29,9 @@ abstract class DriverContract {
   static final Request PUT = RequestSamples.put(KEY, new byte[10]);
   static final Request RANGE = RequestSamples.range(KEY, Consistency.SERIALIZABLE);
 
-  /** A new driver. */
   abstract Driver driver(Duration timeout);
 
-  /** Where its connections are to go. */
+  /** The endpoint that the tests connect to. */
   abstract Endpoint endpoint();
 
   static Connection ready(Driver driver, Endpoint endpoint) throws Exception {
@@ -78,7 +77,7 @@ abstract class DriverContract {
       for (Answer answer : answers) {
         assertThat(answer.outcome()).isEqualTo(Outcome.OK);
       }
-      // what it would say twice it would have said by now
+      // After another round trip, any duplicate callback would have arrived.
       assertThat(Answer.to(connection, PUT).outcome()).isEqualTo(Outcome.OK);
       assertThat(answers).allMatch(answer -> answer.times() == 1);
     }

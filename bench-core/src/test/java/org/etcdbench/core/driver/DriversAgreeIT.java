@@ -21,13 +21,13 @@ import org.etcdbench.core.workload.RequestSamples;
 import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.Test;
 
-/** The same workload through either driver that reaches members does the same to them. */
+/** Checks that the lean and jetcd drivers leave the same data for the same workload. */
 class DriversAgreeIT {
   private static final int KEYS = 250;
   private static final int ROUNDS = 4;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** What a driver left behind, and what it found in doing so. */
+  /** The resulting cluster state and request outcomes for one driver. */
   private record Trace(List<Pair> pairs, long revisions, List<String> outcomes) {}
 
   private record Pair(ByteString key, ByteString value, long writes) {}
@@ -79,7 +79,7 @@ class DriversAgreeIT {
     }
   }
 
-  /** Of reads of keys that are there, and of some that are not. */
+  /** Returns the outcomes of reading both existing and missing keys. */
   private static List<String> outcomes(Connection connection, Workload workload) throws Exception {
     List<Request> requests = new ArrayList<>();
     for (int i = 0; i < KEYS; i++) {

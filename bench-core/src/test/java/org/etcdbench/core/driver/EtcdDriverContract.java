@@ -43,10 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * What every driver that reaches members promises, seen with three real ones: of the etcd that
- * distributions have, and of a newer one.
- */
+/** The contract of drivers that connect to etcd, tested on three real members of each version. */
 @ParameterizedClass(name = "etcd {0}")
 @MethodSource("versions")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -54,10 +51,10 @@ abstract class EtcdDriverContract extends DriverContract {
   private static final Duration SHORT = Duration.ofSeconds(2);
   private static final byte[] WATCHED = "watched".getBytes(StandardCharsets.UTF_8);
 
-  /** For a member that was paused to come back, and for a machine that is busy. */
+  /** Allows for a paused member to recover on a busy machine. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** Filled by JUnit; the two methods below get it as their argument. */
+  /** Injected by JUnit, which also passes it to the lifecycle methods. */
   @Parameter String ofEtcd;
 
   private Path workRoot;
@@ -65,7 +62,7 @@ abstract class EtcdDriverContract extends DriverContract {
   private Cluster cluster;
   private Endpoint follower;
 
-  /** A contract below this one may have its own. */
+  /** Subclasses may declare their own version list. */
   static List<String> versions() {
     return EtcdVersions.ofThisTier();
   }
@@ -97,7 +94,7 @@ abstract class EtcdDriverContract extends DriverContract {
   /** The driver that is tested. */
   abstract DriverKind kind();
 
-  /** What the members are made of: those of most tests let everybody in. */
+  /** The cluster settings; by default without TLS or authentication. */
   LocalSettings settings(EtcdBinary etcd, Path root) {
     return EtcdForTests.settings(etcd, root);
   }
@@ -228,7 +225,7 @@ abstract class EtcdDriverContract extends DriverContract {
         Connection connection = ready(driver, follower);
         WatchConnection watch = driver.watch(follower, watched(0), 3, received)) {
       watch.ready().toCompletableFuture().get(30, TimeUnit.SECONDS);
-      // none of these is to be told: another key, and no room for a mark
+      // Neither write is delivered: one is unwatched, and the other too short for a mark.
       Answer.to(connection, PUT).outcome();
       Answer.to(connection, RequestSamples.put(WATCHED, new byte[23])).outcome();
       write(connection, 200, valueSize);

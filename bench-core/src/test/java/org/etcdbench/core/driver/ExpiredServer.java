@@ -8,11 +8,11 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 
-/** A server that has let its certificate expire. */
+/** A server with an expired certificate. */
 final class ExpiredServer implements AutoCloseable {
   private final Server server;
 
-  /** With {@code expired.crt} and {@code expired.key} in this directory. */
+  /** Loads {@code expired.crt} and {@code expired.key} from the directory. */
   ExpiredServer(Path directory) throws Exception {
     this.server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))

@@ -20,7 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A server that knows nothing newer than HTTP/1.1, as that of metrics, or a proxy. */
+/** A server that supports only HTTP/1.1, like a metrics endpoint or some proxies. */
 final class Http1Server implements AutoCloseable {
   private static final byte[] ANSWER =
       "HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n400 Bad Request"
@@ -30,7 +30,7 @@ final class Http1Server implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final Channel listening;
 
-  /** Listens on a free port of loopback, over TLS if there is any. */
+  /** Listens on a free loopback port, with TLS unless {@code tls} is null. */
   Http1Server(@Nullable SslContext tls) {
     this.listening =
         new ServerBootstrap()
@@ -52,7 +52,7 @@ final class Http1Server implements AutoCloseable {
   }
 
   private static final class BadRequest extends ChannelInboundHandlerAdapter {
-    // what becomes of it is the client's business
+    // Write failures do not matter to this server.
     @SuppressWarnings("FutureReturnValueIgnored")
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {

@@ -3,7 +3,7 @@ package org.etcdbench.core.driver;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.tier.SystemTest;
 
-/** jetcd keeps all that over TLS, and as a user. */
+/** Runs the driver contract for jetcd with TLS and authentication. */
 @SystemTest
 class JetcdDriverSecuredIT extends SecuredEtcdDriverContract {
 

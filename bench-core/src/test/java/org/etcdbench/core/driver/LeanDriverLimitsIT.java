@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** How much the lean driver carries, and how little it needs for that, with one real member. */
+/** Tests the lean driver's concurrency and resource use against one real member. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SystemTest
 class LeanDriverLimitsIT {
@@ -38,13 +38,13 @@ class LeanDriverLimitsIT {
   private static final Request RANGE = RequestSamples.range(KEY, Consistency.SERIALIZABLE);
   private static final int SLOTS = 10;
 
-  /** Enough for the code to be compiled. */
+  /** Enough requests to trigger JIT compilation. */
   private static final int MANY = 2_000;
 
-  /** Then these, each of which waits for a disk, may be fewer. */
+  /** A smaller count for requests that wait for the disk. */
   private static final int SOME = 400;
 
-  /** On each of a thousand connections: etcd rejects puts when 5000 are not applied yet. */
+  /** Puts in flight on each of 1,000 connections. etcd rejects puts at 5,000 unapplied. */
   private static final int PUTS_AT_ONCE = 4;
 
   private LocalClusters clusters;
@@ -79,7 +79,7 @@ class LeanDriverLimitsIT {
 
       assertThat(bytesPerRequest(connection, RANGE, SLOTS, MANY, loop.get())).isLessThan(32);
       assertThat(bytesPerRequest(connection, PUT, SLOTS, SOME, loop.get())).isLessThan(32);
-      // alone, a request has a read and a write of its own
+      // Without concurrency, each request needs its own socket read and write.
       assertThat(bytesPerRequest(connection, RANGE, 1, MANY, loop.get())).isLessThan(96);
     }
   }
@@ -87,7 +87,7 @@ class LeanDriverLimitsIT {
   private static long bytesPerRequest(
       Connection connection, Request request, int slots, int times, Thread loop)
       throws InterruptedException {
-    // the code must have been compiled: what the interpreter does may allocate more
+    // Warm up first, because interpreted code may allocate more.
     for (int i = 0; i < 5; i++) {
       send(connection, request, slots, times);
     }

@@ -3,7 +3,7 @@ package org.etcdbench.core.driver;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.tier.SystemTest;
 
-/** The lean driver keeps all that over TLS, and as a user. */
+/** Runs the driver contract for the lean driver with TLS and authentication. */
 @SystemTest
 class LeanDriverSecuredIT extends SecuredEtcdDriverContract {
 

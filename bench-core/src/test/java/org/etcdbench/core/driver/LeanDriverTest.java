@@ -30,7 +30,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 
-/** What the lean driver does beside what all drivers do, with servers that no etcd can be. */
+/** Tests behavior specific to the lean driver, against servers other than etcd. */
 class LeanDriverTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -51,7 +51,7 @@ class LeanDriverTest {
         new DriverSettings(TIMEOUT, new Access(tls, null), Tokens.NONE), Peer.ALL_STREAMS);
   }
 
-  /** A server of grpc-java that keeps pairs in memory. */
+  /** An in-memory KV service on grpc-java. */
   private static final class Store extends KVGrpc.KVImplBase {
     private final Map<ByteString, ByteString> pairs = new ConcurrentHashMap<>();
 

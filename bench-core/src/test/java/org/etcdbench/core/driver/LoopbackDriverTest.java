@@ -52,7 +52,7 @@ class LoopbackDriverTest extends DriverContract {
     }
   }
 
-  /** Sends its next request from the end of the last one, a million times. */
+  /** Sends a million requests, each from the previous one's completion callback. */
   private static final class Again implements Completion {
     private final Connection connection;
     private final CompletableFuture<String> ended;

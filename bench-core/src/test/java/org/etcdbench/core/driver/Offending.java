@@ -2,7 +2,7 @@ package org.etcdbench.core.driver;
 
 import org.etcdbench.core.time.Time;
 
-/** Breaks a rule of the architecture, so that it can be seen to find that. */
+/** Deliberately violates an architecture rule, to test that the violation is detected. */
 public final class Offending {
   private Offending() {}
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is the same with and without TLS, and so seen without. */
+/** Contract tests that do not depend on TLS, and so run only without it. */
 @Tag(EachEtcdVersion.TAG)
 abstract class OpenEtcdDriverContract extends EtcdDriverContract {
   @Test

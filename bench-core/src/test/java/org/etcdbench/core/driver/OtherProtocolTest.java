@@ -7,7 +7,7 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 
-/** What drivers and the control plane say of servers that speak no HTTP/2. */
+/** Tests driver and control plane error messages for servers without HTTP/2. */
 class OtherProtocolTest {
 
   @Test
@@ -38,7 +38,7 @@ class OtherProtocolTest {
     }
   }
 
-  /** Whether a client still hears why is a matter of microseconds. */
+  /** Timing decides whether the client receives the TLS alert. */
   @Test
   void mayBeOfAProxyWhereTheTlsHandshakeIsBrokenOff() throws Exception {
     Certificates certificates = Certificates.shared();
@@ -54,7 +54,7 @@ class OtherProtocolTest {
     }
   }
 
-  /** Whoever is reached through a proxy that is not there is not reached. */
+  /** The configured proxy does not exist, so any response proves a direct connection. */
   @Test
   void isReachedDirectlyWhateverJavaIsToldOfProxies() throws Exception {
     try (Http1Server server = new Http1Server(null);
@@ -67,7 +67,7 @@ class OtherProtocolTest {
     }
   }
 
-  /** Java's properties for the time of a test. */
+  /** Sets system properties and restores them on close. */
   private static final class Proxies implements AutoCloseable {
     private final Properties before = (Properties) System.getProperties().clone();
 

@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.WriteMark;
 
-/** Keeps all that watchers are told. */
+/** Records all watch events. */
 final class Received implements WatchListener {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** A write as it was told. */
+  /** One received put event. */
   record Write(long revision, long index, long dueNs, long sentNs) {}
 
   private final List<List<Write>> writes;
@@ -39,9 +39,7 @@ final class Received implements WatchListener {
     ends.add(watchers + ": " + why);
   }
 
-  /**
-   * Waits until each watcher has received so many, and then checks that these were all, in order.
-   */
+  /** Waits for {@code count} events per watcher, and asserts their order and that no more came. */
   synchronized void assertReceives(int count) throws InterruptedException {
     long deadlineNs = Time.SYSTEM.nanoTime() + PATIENCE.toNanos();
     while (writes.stream().anyMatch(of -> of.size() < count)) {

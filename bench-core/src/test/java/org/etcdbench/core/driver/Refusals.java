@@ -15,13 +15,13 @@ import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 
-/** What those are told whom a member does not let in. */
+/** Assertions on the error messages for refused connections. */
 final class Refusals {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private Refusals() {}
 
-  /** Both drivers and the control plane say it. */
+  /** Asserts that both drivers and the control plane fail with these phrases. */
   static void letsNobodyIn(Endpoint member, Access access, String... words) throws Exception {
     for (DriverKind kind : List.of(DriverKind.LEAN, DriverKind.JETCD)) {
       try (Driver driver = Drivers.open(kind, new DriverSettings(TIMEOUT, access, Tokens.NONE));

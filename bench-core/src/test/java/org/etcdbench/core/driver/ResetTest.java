@@ -4,7 +4,7 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.TlsMaterial;
 import org.junit.jupiter.api.Test;
 
-/** What drivers and the control plane say of a reset: the same as of a close. */
+/** Tests that drivers and the control plane explain a TCP reset like a normal close. */
 class ResetTest {
   @Test
   void inPlaceOfTheTlsHandshakeIsOfAMemberWithoutTls() throws Exception {

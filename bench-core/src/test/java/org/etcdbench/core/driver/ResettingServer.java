@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server that sends everybody away by a TCP reset, as a member may, in a race that a test cannot
- * decide on a real one.
+ * A server that resets every connection. Real members do so only in a race that tests cannot
+ * control.
  */
 final class ResettingServer implements AutoCloseable {
   private final EventLoopGroup loops =
@@ -28,9 +28,9 @@ final class ResettingServer implements AutoCloseable {
   private final Channel listening;
 
   /**
-   * Listens on a free port of loopback.
+   * Listens on a free loopback port.
    *
-   * @param tls what to agree on first; with {@code null} the first bytes are answered by the reset
+   * @param tls the handshake to complete first; null to reset as soon as data arrives
    */
   ResettingServer(@Nullable SslContext tls) {
     this.listening =
@@ -57,7 +57,7 @@ final class ResettingServer implements AutoCloseable {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
       ReferenceCountUtil.release(message);
-      // past TLS, which would say goodbye
+      // Bypass the TLS handler, which would send close_notify.
       ctx.channel().unsafe().closeForcibly();
     }
   }

@@ -8,7 +8,7 @@ import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.tier.EtcdVersions;
 
-/** What TLS, tokens and their loss can change; who is let into which version is seen elsewhere. */
+/** The driver contract with TLS and tokens. {@link AccessIT} covers other etcd versions. */
 abstract class SecuredEtcdDriverContract extends EtcdDriverContract {
 
   static List<String> versions() {

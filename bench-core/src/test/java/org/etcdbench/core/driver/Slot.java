@@ -5,9 +5,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends one request again and again, each when the last one is done, as a client of a load does.
- */
+/** Repeats one request sequentially, like a closed-load client. */
 final class Slot implements Completion {
   private final Connection connection;
   private final Request request;
@@ -15,12 +13,7 @@ final class Slot implements Completion {
   private int left;
   private volatile @Nullable String failure;
 
-  /**
-   * A slot that has not begun.
-   *
-   * @param times how often to send
-   * @param done counted down at the end
-   */
+  /** Creates a slot that sends the request {@code times} times, then counts down {@code done}. */
   Slot(Connection connection, Request request, int times, CountDownLatch done) {
     this.connection = connection;
     this.request = request;
@@ -47,7 +40,7 @@ final class Slot implements Completion {
     done.countDown();
   }
 
-  /** Why it stopped early; null if it did not. */
+  /** The failure that stopped the slot early, or null. */
   @Nullable String failure() {
     return failure;
   }

@@ -37,7 +37,7 @@ class SlowConnectionIT {
       link.delayConnections(SLOW);
 
       try (Connection connection = DriverContract.ready(driver, Endpoint.of(link.url()))) {
-        // within the time that opening may take, so only the request timeout can end it
+        // The delay is below the connect timeout, so only the request timeout can fire.
         server.use(Programs.constant(Duration.ofSeconds(5)));
 
         assertThat(Answer.to(connection, DriverContract.PUT).outcome()).isEqualTo(Outcome.TIMEOUT);

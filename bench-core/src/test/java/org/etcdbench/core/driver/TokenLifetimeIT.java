@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** What becomes of requests when the tokens of their user grow old. */
+/** Tests requests while auth tokens age and expire. */
 @SystemTest
 class TokenLifetimeIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -31,7 +31,7 @@ class TokenLifetimeIT {
 
   private static final Duration BETWEEN = Duration.ofMillis(20);
 
-  /** A third of it is left when a token is renewed: more than a busy machine stands still. */
+  /** Renewal leaves a third of this, which exceeds any pause on a busy machine. */
   private static final Duration TTL = Duration.ofSeconds(6);
 
   private static final Duration SERVED = TTL.plusSeconds(3);
@@ -53,7 +53,7 @@ class TokenLifetimeIT {
     return Duration.ofNanos(Time.SYSTEM.nanoTime() - startNs);
   }
 
-  /** Waiting is most of it, so both drivers wait at the same time. */
+  /** Tests both drivers concurrently, because the checks mostly wait. */
   private static void withBothDrivers(OfDriver check) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(DRIVERS.size());
     try {

@@ -75,12 +75,12 @@ class RequestShapesIT {
       revision = client.update(key, key, revision, lease).join().revision();
       client.delete(key, revision).join();
       client.create(key, key, lease).join();
-      // this follows the server's watches on their connection
+      // A barrier: this request follows the watch requests on the same connection.
       server.compact(revision).join();
     }
   }
 
-  /** Starts it, and creates, changes and deletes an object. */
+  /** Starts kube-apiserver, then creates, updates and deletes an object. */
   private void useRealServer(Endpoint etcd) throws Exception {
     Path program = Components.program("kube-apiserver");
     Path key = directory.resolve("account.key");
@@ -168,7 +168,7 @@ class RequestShapesIT {
     return watch.toBuilder().clearKey().clearRangeEnd().clearStartRevision().toString();
   }
 
-  /** Everything but keys, values and numbers. */
+  /** Describes a transaction's structure, ignoring keys, values and revisions. */
   private static String shape(TxnRequest txn) {
     Compare compare = txn.getCompare(0);
     return List.of(

@@ -72,7 +72,7 @@ class ClosedLoopTest {
 
   @Test
   void opensItsWindowOnlyWhenAllClientsHaveBegun() {
-    // the second connection's thread is late: it takes up nothing for a while
+    // Delay the start of the second connection's thread.
     AtomicInteger tasks = new AtomicInteger();
     FakeDriver driver =
         new FakeDriver(
@@ -102,14 +102,14 @@ class ClosedLoopTest {
             FakeDriver.answeringAfter(time, LATENCY),
             new IterationLength.Time(Duration.ofMillis(200)));
 
-    // the first to end at 200 ms closes it
+    // The first completion at 200 ms closes the window.
     assertThat(ok(result).count()).isEqualTo(CLIENTS * 39L + 1);
     assertThat(result.windowNs()).isEqualTo(200_000_000);
   }
 
   @Test
   void countsFromTheEndOfARequestToTheEndOfTheNext() {
-    // every second request of all takes thrice as long
+    // Every second request takes three times as long.
     AtomicInteger sent = new AtomicInteger();
     FakeDriver uneven =
         new FakeDriver(
@@ -132,7 +132,7 @@ class ClosedLoopTest {
 
     assertThat(result.recording().intervals())
         .extracting(i -> i.second() + ": " + i.response().count())
-        // four end every 5 ms of 2500 ms; those at the very second belong to the next
+        // Four complete every 5 ms for 2500 ms. A boundary belongs to the next second.
         .containsExactly("0: 796", "1: 800", "2: 404");
   }
 
@@ -147,7 +147,7 @@ class ClosedLoopTest {
     assertThat(result.recording().outcomes()).isEmpty();
     assertThat(result.windowNs()).isZero();
     assertThat(result.startedAt()).isEqualTo(new SimulatedTime().now());
-    // the limit, the deadline and what a driver may need to notice it
+    // The iteration limit, plus the request timeout and the grace period.
     assertThat(time.passed()).isBetween(Duration.ofSeconds(13), Duration.ofMillis(13_100));
   }
 

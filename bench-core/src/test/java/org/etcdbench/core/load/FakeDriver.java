@@ -14,10 +14,10 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.SimulatedTime;
 import org.etcdbench.core.workload.Request;
 
-/** Answers requests as a test wants, in simulated time. */
+/** A driver with scripted responses in simulated time. */
 public final class FakeDriver implements Driver {
 
-  /** What becomes of a request. */
+  /** Decides the outcome of a request. */
   public interface Answer {
     void to(Request request, Completion completion);
   }
@@ -26,7 +26,7 @@ public final class FakeDriver implements Driver {
   private final Answer answer;
   private final List<String> events = new ArrayList<>();
 
-  /** Runs what it is given wherever the executor does. */
+  /** Creates a driver whose connections use the given executor as their loop. */
   public FakeDriver(Executor loop, Answer answer) {
     this.loop = loop;
     this.answer = answer;
@@ -47,7 +47,7 @@ public final class FakeDriver implements Driver {
     return new FakeDriver(loopOf(time), (request, completion) -> {});
   }
 
-  /** Every request fails before it is sent, in the thread that sends it. */
+  /** Every request fails synchronously, on the submitting thread. */
   static FakeDriver refusing(Executor loop, int most) {
     int[] refused = {0};
     return new FakeDriver(
@@ -60,12 +60,12 @@ public final class FakeDriver implements Driver {
         });
   }
 
-  /** Members that were connected to and from, in order: {@code +m1}, {@code -m1}. */
+  /** Connects and disconnects in order, such as {@code +m1} and {@code -m1}. */
   public List<String> events() {
     return events;
   }
 
-  /** A number of its connections, to one member. */
+  /** Opens {@code number} connections to one member. */
   public List<Connection> connections(int number, Endpoint endpoint) {
     List<Connection> opened = new ArrayList<>();
     for (int i = 0; i < number; i++) {

@@ -18,7 +18,7 @@ class InFlightSamplerTest {
   @Test
   void seesTheMeanOverTimeWhateverTheRhythm() {
     InFlightSampler sampler = new InFlightSampler(START_NS, MEAN_INTERVAL);
-    // 10 under way for 3 ms of every 4, in step with anything that looks at even times
+    // 10 in flight for 3 ms of every 4, which would bias a fixed-interval sampler.
     long nowNs = START_NS;
     for (int i = 0; i < 20_000; i++) {
       nowNs = sampler.nextNs();

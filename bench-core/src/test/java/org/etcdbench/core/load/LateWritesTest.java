@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whether a load tells of writes that members may still apply when it is over. */
+/** Tests that a load reports writes that members may still apply after it ends. */
 class LateWritesTest {
   private static final Duration LENGTH = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofSeconds(1);

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A stall of the server is seen as long as it is, by each driver over a real network. {@link
- * OpenLoopTest} checks the same in simulated time.
+ * Tests that each driver measures a server stall at its full length over real sockets. {@link
+ * OpenLoopTest} covers this in simulated time.
  */
 @TimingTest
 class OpenLoadTruthIT {
@@ -47,7 +47,7 @@ class OpenLoadTruthIT {
 
     OutcomeResult ok = assertNothingIsLost(measured);
     assertThat(ok.response().percentileNs(99)).isBetween(p99(server, 0.9), p99(server, 1.1));
-    // from the moment of sending, as most tools measure, only those in the slots saw the stall
+    // Service time, which most tools report, shows the stall only for requests in flight.
     assertThat(ok.service().percentileNs(99)).isLessThan(p99(server, 0.5));
     assertThat(measured.result().generator().openSchedule().orElseThrow().waited())
         .isGreaterThan(PER_SEC / 2);
@@ -67,7 +67,7 @@ class OpenLoadTruthIT {
     OutcomeResult ok = result.recording().outcomes().get(0);
     assertThat(ok.count()).isEqualTo(PER_SEC * LENGTH.toSeconds());
     assertThat(ok.count()).isEqualTo(measured.truth().requests());
-    // no request can be faster than the server was with any
+    // No request can be faster than the server's fastest response.
     Latency service = ok.service();
     assertThat(service.minNs()).isGreaterThanOrEqualTo(measured.truth().held().getMinValue());
     return ok;

@@ -42,7 +42,7 @@ class OpenLoopTest {
     return run(driver, THOUSAND, Arrival.CONSTANT, maxInFlight, List.of(length)).get(0);
   }
 
-  /** Windows that follow each other. */
+  /** Runs a load with consecutive windows of the given lengths. */
   private List<LoopResult> run(
       FakeDriver driver, Rate rate, Arrival arrival, int maxInFlight, List<Duration> lengths) {
     return run(driver, rate, arrival, maxInFlight, lengths, Optional::empty);
@@ -117,7 +117,7 @@ class OpenLoopTest {
   void tellsWhichSucceededAfterTheWindow() {
     LoopResult result = run(FakeDriver.answeringAfter(time, LATENCY), 100, SECOND);
 
-    // those of the last 5 ms
+    // Requests due in the last 5 ms complete after the window.
     assertThat(schedule(result)).isEqualTo(new ScheduleResult(1000, 1000, 5, 5, 0, 0));
     assertThat(only(result, Outcome.OK).count()).isEqualTo(1000);
   }
@@ -130,7 +130,7 @@ class OpenLoopTest {
     OutcomeResult ok = only(result, Outcome.OK);
     assertThat(ok.count()).isEqualTo(500);
     assertThat(ok.service().maxNs()).isEqualTo(LATENCY.toNanos());
-    // the last is due after 499 ms and is the 250th of its connection, each of which takes 5 ms
+    // The last request is due at 499 ms and is the 250th on its connection, at 5 ms each.
     assertThat(ok.response().maxNs()).isEqualTo(Duration.ofMillis(250 * 5 + 1 - 499).toNanos());
     assertThat(ok.recordedStartDelay().orElseThrow().maxNs())
         .isEqualTo(ok.response().maxNs() - LATENCY.toNanos());
@@ -230,7 +230,7 @@ class OpenLoopTest {
                   .matches(
                       "\\d+ scheduled requests were still unsent, the oldest for .*s, because .*");
             });
-    // the first that found no slot was due after 10 ms
+    // The first request without a free slot was due at 10 ms.
     assertThat(result.windowNs()).isBetween(1_010_000_000L, 1_040_000_000L);
     assertThat(schedule(result).due()).isGreaterThan(1000);
     assertThat(result.unanswered()).isEqualTo(10);

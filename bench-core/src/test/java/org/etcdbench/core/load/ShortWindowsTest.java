@@ -43,9 +43,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What chance alone does to the checks of a window of 1.5 s, by simulation: a generator and a
- * cluster that are as they should be, with the stalls that every machine has, are hardly ever
- * blamed, and what is wrong by much is found all the same.
+ * Simulates the validity checks on 1.5 s windows. A healthy generator and cluster with ordinary
+ * stalls must rarely be flagged, while large faults must still be detected.
  */
 @SystemTest
 class ShortWindowsTest {
@@ -59,9 +58,7 @@ class ShortWindowsTest {
     return -Math.log(1 - random.nextDouble()) * mean;
   }
 
-  /**
-   * A machine on which everything stands still now and then: once a second, for 30 ms on average.
-   */
+  /** Simulates machine-wide stalls, averaging one per second and 30 ms each. */
   private final class Stalls {
     private final List<Double> from = new ArrayList<>();
     private final List<Double> lengths = new ArrayList<>();
@@ -75,7 +72,7 @@ class ShortWindowsTest {
       }
     }
 
-    /** The moment at which this much has been worked. */
+    /** Converts running time to elapsed time, including stalls. */
     double after(double workedNs) {
       double at = workedNs;
       for (int i = 0; i < from.size() && from.get(i) < workedNs; i++) {
@@ -84,7 +81,7 @@ class ShortWindowsTest {
       return at;
     }
 
-    /** How much has been worked at this moment. */
+    /** Converts elapsed time to running time, excluding stalls. */
     double workedAt(double atNs) {
       double stalled = 0;
       for (int i = 0; i < from.size(); i++) {
@@ -165,7 +162,7 @@ class ShortWindowsTest {
     return new ScenarioResult(scenario, List.of(run), new Verdict(List.of()));
   }
 
-  /** Clients that each send their next request when their last one is done. */
+  /** Simulates a closed load. */
   private ScenarioResult closed(int clients, double lostShare) {
     Stalls stalls = new Stalls(2 * WINDOW_NS);
     List<Request> all = new ArrayList<>();
@@ -192,13 +189,13 @@ class ShortWindowsTest {
     return row(new ClosedLoad(clients, clients), closed - opened, counted, null);
   }
 
-  /** How many of these moments, in order, are past. */
+  /** Counts the sorted times that are not after {@code now}. */
   private static int until(double now, double[] moments) {
     int place = Arrays.binarySearch(moments, now);
     return place < 0 ? -place - 1 : place + 1;
   }
 
-  /** Requests that are due at a rate, whatever became of the others. */
+  /** Simulates an open load at a fixed rate. */
   private ScenarioResult open(double perSec, double lostShare) {
     Stalls stalls = new Stalls(2 * WINDOW_NS);
     double everyNs = 1e9 / perSec;
@@ -228,7 +225,7 @@ class ShortWindowsTest {
         generator);
   }
 
-  /** A generator that stands still for this share of the time, for 3 ms each. */
+  /** Simulates a generator that spends this fraction of its time in 3 ms pauses. */
   private ScenarioResult pausing(double share) {
     double pauseNs = 3 * MS;
     List<Double> pauses = new ArrayList<>();

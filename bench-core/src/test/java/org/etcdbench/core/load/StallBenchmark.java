@@ -8,8 +8,8 @@ import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.DriverKind;
 
 /**
- * Prints what drivers record of a minute at 1000 requests a second in which the server stalls for 5
- * s, against what is true. {@code bench-jmh/truth stall} runs it; it takes some minutes.
+ * Compares measured and true latencies for one minute at 1000 requests/s with a 5 s server stall.
+ * Run it with {@code bench-jmh/truth stall}; it takes a few minutes.
  */
 final class StallBenchmark {
   private static final double[] QUANTILES = {0.5, 0.9, 0.95, 0.99, 0.999};
@@ -17,7 +17,6 @@ final class StallBenchmark {
 
   private StallBenchmark() {}
 
-  /** Runs it. */
   public static void main(String[] args) throws Exception {
     PrintStream out = System.out;
     out.printf(

@@ -22,26 +22,21 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
 /**
- * An open load against a server that stalls once, with a driver over a real network.
+ * An open load over real sockets against a server that stalls once.
  *
- * @param perSec requests per second
- * @param length of the load
+ * @param length the duration of the load
  * @param from when the stall begins
- * @param stall how long it lasts
- * @param maxInFlight the most requests under way
+ * @param stall the duration of the stall
  */
 record StalledServer(int perSec, Duration length, Duration from, Duration stall, int maxInFlight) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration DELAY = Duration.ofMillis(1);
   private static final int CONNS = 4;
 
-  /** What was measured, and what the server did. */
+  /** The client's measurements and the server's record. */
   record Measured(LoopResult result, Truth truth) {}
 
-  /**
-   * The response time below which this share of all requests is, were there nothing but the stall:
-   * those that are due in it wait for its end.
-   */
+  /** The theoretical response time quantile if the stall were the only source of latency. */
   Duration trueResponse(double quantile) {
     double waiting = (1 - quantile) * length.toNanos();
     return Duration.ofNanos(Math.round(stall.toNanos() - waiting));

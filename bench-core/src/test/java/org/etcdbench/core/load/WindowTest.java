@@ -17,7 +17,7 @@ import org.etcdbench.core.time.ManualTime;
 import org.junit.jupiter.api.Test;
 
 class WindowTest {
-  /** Just below the largest number, which readings may well pass. */
+  /** A clock reading that is about to overflow. */
   private static final long START_NS = new ManualTime().nanoTime() + 999_999_500;
 
   private static Window byNumber(int clients, long count) {
@@ -28,7 +28,7 @@ class WindowTest {
     return new Window(clients, new IterationLength.Time(Duration.ofMillis(10)));
   }
 
-  /** Which of so many requests that end 100 ns apart count. */
+  /** Completes requests 100 ns apart, and returns whether each was counted. */
   private static List<Boolean> counted(Window window, int requests) {
     List<Boolean> counted = new ArrayList<>();
     for (int i = 1; i <= requests; i++) {
@@ -70,7 +70,7 @@ class WindowTest {
 
     window.close(START_NS + 350);
 
-    // the third of these would have been the last that counts
+    // Without the cut-off, the first three of these would count.
     assertThat(counted(window, 4)).containsOnly(false);
     assertThat(window.lengthNs()).isEqualTo(250);
   }
@@ -133,7 +133,7 @@ class WindowTest {
         () -> {
           long counted = 0;
           for (int w = 0; w < windows.size(); w++) {
-            // both begin each window together, so that they overtake each other at its end
+            // Start both threads together, so that they race at the end of each window.
             arrived.incrementAndGet();
             while (arrived.get() < threads * (w + 1)) {
               Thread.onSpinWait();

@@ -22,7 +22,7 @@ class ClusterWatchTest {
     watch.close();
   }
 
-  /** Has the watch look once more, and waits until it has. */
+  /** Triggers one poll and waits for it to finish. */
   private void look() {
     time.letAnotherThreadGoOn();
   }

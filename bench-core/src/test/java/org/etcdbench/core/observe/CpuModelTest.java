@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** On lines of {@code /proc/cpuinfo} of several architectures. */
+/** Uses {@code /proc/cpuinfo} excerpts from several architectures. */
 class CpuModelTest {
 
   @Test

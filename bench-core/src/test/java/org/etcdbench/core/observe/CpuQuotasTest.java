@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On files as the kernel lays them out. */
+/** Uses fake {@code /proc} and cgroup files in the kernel's layout. */
 class CpuQuotasTest {
   private static final String V2 =
       "30 23 0:26 / /sys/fs/cgroup rw,nosuid shared:9 - cgroup2 cgroup2 rw,nsdelegate\n";

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On files as the kernel lays them out. */
+/** Uses fake {@code /proc} files in the kernel's layout. */
 class CpuWaitsTest {
   @TempDir private Path processes;
 

@@ -20,7 +20,7 @@ class GcWatchTest {
     CountDownLatch told = new CountDownLatch(1);
     NotificationListener after = (notification, handback) -> told.countDown();
     try (GcWatch watch = GcWatch.start()) {
-      // listeners are told in the order in which they came: when this one is, the watch has been
+      // Listeners run in registration order, so this one runs after the watch's.
       ManagementFactory.getGarbageCollectorMXBeans().stream()
           .filter(bean -> GcWatch.pauses(bean.getName()))
           .forEach(bean -> ((NotificationEmitter) bean).addNotificationListener(after, null, null));

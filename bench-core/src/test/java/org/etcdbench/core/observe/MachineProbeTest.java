@@ -26,7 +26,7 @@ class MachineProbeTest {
 
     MachineUse use = probe.since();
 
-    // of 200 ticks 155 idle or waiting, 10 stolen, 35 at work
+    // Of 200 ticks, 155 are idle or iowait, 10 stolen and 35 busy.
     assertThat(use.busyPct()).isCloseTo(17.5, within(1e-9));
     assertThat(use.stolenPct()).isCloseTo(5, within(1e-9));
     assertThat(use.cpus()).isEqualTo(2);

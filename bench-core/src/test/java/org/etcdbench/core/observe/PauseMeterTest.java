@@ -14,7 +14,7 @@ class PauseMeterTest {
   private static final long US = 1_000;
   private static final long MS = 1_000_000;
 
-  /** Wakes the meter as late as it is told, once each, and then interrupts it. */
+  /** A clock that oversleeps by each given delay in turn, and then interrupts the meter. */
   private static final class Wakes implements Time {
     private final ManualTime clock = new ManualTime();
     private final long[] lateNs;
@@ -28,7 +28,7 @@ class PauseMeterTest {
 
     static PauseMeter meter(long... lateNs) {
       PauseMeter meter = PauseMeter.start(new Wakes(lateNs));
-      // waits for the thread, which does not look for interruptions while there are wakes left
+      // Joins the thread, which ignores interrupts until all delays are used.
       meter.close();
       return meter;
     }
@@ -61,7 +61,7 @@ class PauseMeterTest {
   void countsEachLookThatAPauseHeldUpWithItsOwnDelay() {
     PauseMeter meter = Wakes.meter(0, 500 * US, 35 * MS, 0, 20 * US);
 
-    // the look that was 35 ms late, and those due 10, 20 and 30 ms after it
+    // One sample was 35 ms late, which also delayed those due 10, 20 and 30 ms later.
     assertThat(meter.hiccups()).isEqualTo(new Hiccups(8, 35 * MS, 35 * MS, 35 * MS, 4, 3, 0));
   }
 
@@ -69,7 +69,7 @@ class PauseMeterTest {
   void keepsTheScheduleWhateverTheDelays() {
     PauseMeter meter = Wakes.meter(9 * MS, 9 * MS, 9 * MS, 9 * MS);
 
-    // were the next look due 10 ms after a late one, there would be no delay to see in a slow drift
+    // Scheduling each sample relative to the previous wake-up would hide a slow drift.
     assertThat(meter.hiccups()).isEqualTo(new Hiccups(4, 9 * MS, 9 * MS, 9 * MS, 4, 0, 0));
   }
 
@@ -80,7 +80,7 @@ class PauseMeterTest {
       late[i] = (i + 1) * US;
     }
 
-    // looks that were exactly a millisecond late count as such
+    // The 1 ms threshold is inclusive.
     assertThat(Wakes.meter(late).hiccups())
         .isEqualTo(new Hiccups(2000, 2000 * US, 1980 * US, 1998 * US, 1001, 0, 0));
   }

@@ -23,7 +23,7 @@ import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.cluster.binary.PackagesForTests;
 import org.etcdbench.core.time.Time;
 
-/** A real Prometheus that reads the pages of some members each second, to be compared with. */
+/** A real Prometheus server that scrapes members every second, as a reference. */
 public final class Prometheus implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -39,9 +39,9 @@ public final class Prometheus implements AutoCloseable {
   }
 
   /**
-   * Starts one; a test is skipped where none can be had.
+   * Starts Prometheus, or skips the test if it is unavailable.
    *
-   * @param members where each of them has its page
+   * @param members metrics URLs by member name
    */
   public static Prometheus start(Path directory, Map<String, URI> members)
       throws IOException, InterruptedException {
@@ -96,10 +96,10 @@ public final class Prometheus implements AutoCloseable {
   }
 
   /**
-   * By how much a counter grew between the readings that are nearest to two moments, all of its
-   * series together. A series that was not there at the first moment counts from 0.
+   * A counter's increase over all series, between the scrapes nearest to the two times. A series
+   * that is initially absent counts from 0.
    *
-   * @param selector in Prometheus' language, such as {@code a_total{member="m1"}}
+   * @param selector a PromQL selector, such as {@code a_total{member="m1"}}
    */
   public double increase(String selector, Instant from, Instant to)
       throws IOException, InterruptedException {
@@ -132,7 +132,7 @@ public final class Prometheus implements AutoCloseable {
     return query(selector + "[1h]");
   }
 
-  /** The series that a query has now; none if it is wrong. */
+  /** Runs an instant query; returns no series if it is invalid. */
   public JsonNode query(String query) throws IOException, InterruptedException {
     URI ask =
         url.resolve("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8));
@@ -141,12 +141,11 @@ public final class Prometheus implements AutoCloseable {
       HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
       return new ObjectMapper().readTree(answer.body()).at("/data/result");
     } catch (ConnectException | JsonParseException e) {
-      // it has only just been started
+      // Prometheus is still starting.
       return new ObjectMapper().createArrayNode();
     }
   }
 
-  /** Ends it. */
   @Override
   public void close() {
     process.destroy();

@@ -53,7 +53,7 @@ class RunObserverIT {
       RunObserver observer =
           RunObserver.start(targets, Access.OPEN.tls().sslContext(), cluster.logs(), Time.SYSTEM);
       cluster.control().prefill(PUTS, i -> ("k" + i).getBytes(UTF_8), i -> new byte[256]);
-      // a majority is enough for a put to be answered
+      // A put needs only a quorum, so wait for the remaining members.
       assertThat(CaughtUp.await(cluster.control(), Time.SYSTEM)).isEmpty();
       Observed observed = observer.end();
 
@@ -107,7 +107,7 @@ class RunObserverIT {
           .allSatisfy(
               log -> {
                 LogEvents compactions = log.of(LogEvents.Kind.COMPACTION).orElseThrow();
-                // the one before it was observed is not among them
+                // The compaction before the observation started is excluded.
                 assertThat(compactions.count()).isEqualTo(1);
                 assertThat(compactions.longest().at()).isBetween(from, to);
                 assertThat(compactions.longest().tookNs()).isPositive();
@@ -115,7 +115,7 @@ class RunObserverIT {
     }
   }
 
-  /** The member that is asked waits for its own compaction; the others are on their own. */
+  /** Waits for all members, because the call waits only for the member that received it. */
   private static void awaitCompaction(Cluster cluster, int times) throws Exception {
     for (Path log : cluster.logs().values()) {
       while (Files.readString(log).split("finished scheduled compaction", -1).length <= times) {

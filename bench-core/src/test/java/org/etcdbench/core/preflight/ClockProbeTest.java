@@ -22,7 +22,7 @@ class ClockProbeTest {
 
   @Test
   void boundsItCloselyByTheAnswersAroundTheTurnOfASecond() throws IOException {
-    // the member's clock is 250 ms ahead: its noon is 250 ms before ours
+    // The member's clock is 250 ms ahead of the local clock.
     Offset before =
         ClockProbe.offset(
             NOON.minusMillis(262), NOON.minusMillis(260), "Sat, 31 Jan 2026 11:59:59 GMT");

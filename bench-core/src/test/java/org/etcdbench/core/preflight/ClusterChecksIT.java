@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** Real members, well and unwell. */
+/** Runs the checks against healthy and unhealthy real members. */
 @SystemTest
 class ClusterChecksIT {
   private static final Duration WATCH = Duration.ofSeconds(1);
@@ -118,7 +118,7 @@ class ClusterChecksIT {
         .contains("leader changes since startup: m1 ");
   }
 
-  /** One version will do: who is let into which is seen elsewhere. */
+  /** One version suffices, because AccessIT covers access control on each version. */
   @Test
   void looksIntoASecuredClusterAndNamesWhatAUserMayNot() throws Exception {
     LocalSecurity security = new LocalSecurity(true, true, workRoot.resolve("tls"));
@@ -148,7 +148,7 @@ class ClusterChecksIT {
     }
   }
 
-  /** One version will do: that no answer comes does not depend on it, and waiting takes long. */
+  /** One version suffices, because timeouts are slow and do not depend on the version. */
   @Test
   void isNotHinderedByAMemberThatWasKilledOrStopped() throws Exception {
     try (LocalClusters clusters = clusters("3.4");

@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Flexible I/O tester, where it is installed: what etcd's documents measure disks with. */
+/** Runs fio, the disk benchmark that the etcd documentation recommends. */
 record Fio(Path program) {
 
-  /** What it says of syncs. */
+  /** The sync statistics that fio reports. */
   record Syncs(int count, long p50Ns, long p99Ns) {}
 
-  /** Runs it as etcd's documents do. */
+  /** Runs fio with the options recommended for etcd. */
   Syncs measure(Path directory) throws IOException, InterruptedException {
     Path output = directory.resolve("fio.json");
     Process process =

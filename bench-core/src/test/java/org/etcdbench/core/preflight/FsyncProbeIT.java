@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FsyncProbeIT {
-  /** The disk is shared with whatever else runs: the same thing measured twice differs by this. */
+  /** The factor by which repeated measurements may differ on a shared disk. */
   private static final double TWICE_MEASURED = 3;
 
   @TempDir(factory = EtcdForTests.TempDirs.class)

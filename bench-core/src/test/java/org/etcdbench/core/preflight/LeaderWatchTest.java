@@ -75,7 +75,7 @@ class LeaderWatchTest {
     assertThat(check.found()).isEqualTo("no leader");
   }
 
-  /** Members that know no leader, and are asked nothing else. */
+  /** A control plane whose members report no leader. */
   private record Leaderless(FakeCluster of) implements ControlPlane {
     @Override
     public List<MemberStatus> statuses() {

@@ -54,7 +54,7 @@ class LifetimeChecksTest {
 
   @Test
   void holdsTheWalToTheFaqsTenMilliseconds() {
-    // the 99th percentile lies in the middle of the bucket from 8 to 16 ms, or below its quarter
+    // p99 falls mid-way in the 8 to 16 ms bucket (slow), or in its lowest quarter (fast).
     Check slow =
         LifetimeChecks.walFsync(
             "m1", wal(10_000, new Bucket(0.008, 9_800), new Bucket(0.016, 10_000)));

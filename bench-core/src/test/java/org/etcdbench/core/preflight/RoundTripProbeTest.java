@@ -71,7 +71,7 @@ class RoundTripProbeTest {
 
     @Override
     public void close() {
-      // it holds nothing
+      // Nothing to release.
     }
   }
 }

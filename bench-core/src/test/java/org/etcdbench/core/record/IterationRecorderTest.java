@@ -161,7 +161,7 @@ class IterationRecorderTest {
         10_000_000_000L
       })
   void keepsQuantilesToATenthOfAPercent(long latencyNs) {
-    // the values around it must stay apart from it
+    // Neighboring values must land in other buckets.
     recorder.record(Outcome.OK, 0, latencyNs / 2, 1, 0);
     recorder.record(Outcome.OK, 0, latencyNs, 1, 0);
     recorder.record(Outcome.OK, 0, latencyNs * 2, 1, 0);
@@ -269,7 +269,7 @@ class IterationRecorderTest {
     for (int second = 0; second < 200; second++) {
       recorder.record(Outcome.OK, second * NS_PER_S, NS_PER_MS, NS_PER_MS, 0);
       recorder.collect();
-      // one that was due 10 s before and timed out
+      // A request that was due 10 s earlier times out.
       if (second >= 10) {
         recorder.record(Outcome.TIMEOUT, (second - 10) * NS_PER_S, 10 * NS_PER_S, 10 * NS_PER_S, 0);
       }

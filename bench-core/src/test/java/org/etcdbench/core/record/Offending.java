@@ -2,7 +2,7 @@ package org.etcdbench.core.record;
 
 import org.etcdbench.core.driver.Drivers;
 
-/** Breaks rules of the architecture, so that they can be seen to find that. */
+/** Deliberately violates architecture rules, to test that the violations are detected. */
 public final class Offending {
   private Offending() {}
 

@@ -6,68 +6,64 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leases, locks and elections over one connection to one member. Safe for use by several threads;
- * nothing blocks, and answers come on whichever thread brings them. What fails does so with the
- * failure of the client library.
+ * A lease, lock and election client for one member. Thread-safe and non-blocking. Futures complete
+ * on the I/O thread, and fail with the client library's exceptions.
  */
 public interface Coordinator extends AutoCloseable {
 
   /**
-   * A lease that was granted.
+   * A granted lease.
    *
-   * @param ttlSeconds what etcd made of the time that was asked for: never less than one and a half
-   *     election timeouts
+   * @param ttlSeconds the actual TTL, which etcd raises to at least 1.5 election timeouts
    */
   record Granted(long id, long ttlSeconds) {}
 
   /**
-   * The first place in a line.
+   * A held lock or election leadership.
    *
-   * @param name of the lock or election
-   * @param key stands for whoever has the place
-   * @param lease with which the key ends
-   * @param revision at which the key was made; null if the answer does not tell, see {@link
-   *     #revision}
+   * @param name the name of the lock or election
+   * @param key the holder's ownership key
+   * @param lease the lease attached to the key
+   * @param revision the key's create revision; null if not in the response, see {@link #revision}
    */
   record Place(String name, String key, long lease, @Nullable Long revision) {}
 
-  /** Has a lease granted. */
+  /** Requests a new lease. */
   CompletableFuture<Granted> grant(long ttlSeconds);
 
-  /** Renews a lease; fails if it has ended. */
+  /** Renews a lease; fails if it has expired or was revoked. */
   CompletableFuture<Void> keepAlive(long lease);
 
-  /** Ends a lease, and deletes its keys. */
+  /** Revokes a lease, which deletes its keys. */
   CompletableFuture<Void> revoke(long lease);
 
-  /** Gets in line for a lock; done when it is held. */
+  /** Requests a lock; completes when the lock is acquired. */
   CompletableFuture<Place> lock(String name, long lease);
 
-  /** Lets go of a lock. */
+  /** Releases a lock. */
   CompletableFuture<Void> unlock(Place held);
 
-  /** Gets in line for an election; done when it is won. */
+  /** Campaigns in an election; completes when elected. */
   CompletableFuture<Place> campaign(String name, long lease);
 
-  /** Gives up what was won. */
+  /** Resigns the leadership of an election. */
   CompletableFuture<Void> resign(Place held);
 
   /**
-   * The revision at which the key of a place was made: whoever came later has a greater one, so it
-   * tells a holder from one that does not know yet that it has lost its place.
+   * Returns the create revision of the holder's key. Later holders have higher revisions, so it
+   * serves as a fencing token.
    */
   CompletableFuture<Long> revision(Place held);
 
-  /** Writes keys, each of which ends with the lease at the same place; at most 100. */
+  /** Writes up to 100 keys, attaching each to the lease at the same index. */
   CompletableFuture<Void> attach(List<String> keys, List<Long> leases);
 
   /**
-   * Is told of keys that are deleted.
+   * Watches for deletions under a prefix.
    *
-   * @param prefix of these keys
-   * @param deleted gets each key
-   * @param failed is told why there will be no more
-   * @return done when it has begun; closes the watch
+   * @param deleted receives each deleted key
+   * @param failed receives the error that ends the watch
+   * @return a handle that closes the watch, available once the watch is created
    */
   CompletableFuture<AutoCloseable> deletions(
       String prefix, Consumer<String> deleted, Consumer<Throwable> failed);

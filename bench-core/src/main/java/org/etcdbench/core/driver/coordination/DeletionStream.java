@@ -12,7 +12,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A watch of the keys under a prefix, for their deletions alone. */
+/** Watches a prefix for delete events only. */
 final class DeletionStream implements StreamObserver<WatchResponse> {
   private final Consumer<String> deleted;
   private final Consumer<Throwable> failed;

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * jetcd's own Lease, Lock and Election clients. Its only way to renew a lease when one wants to
- * opens a stream each time.
+ * A coordinator on jetcd's Lease, Lock and Election clients. jetcd opens a new stream for each
+ * on-demand lease renewal.
  */
 public final class JetcdCoordinator implements Coordinator {
   private static final GetOption SERIALIZABLE = GetOption.builder().withSerializable(true).build();
@@ -34,7 +34,7 @@ public final class JetcdCoordinator implements Coordinator {
   private final Election elections;
   private final Watch watches;
 
-  /** With a client that others close. */
+  /** Uses the client without taking ownership of it. */
   public JetcdCoordinator(Client client) {
     this.kv = client.getKVClient();
     this.leases = client.getLeaseClient();
@@ -150,6 +150,6 @@ public final class JetcdCoordinator implements Coordinator {
 
   @Override
   public void close() {
-    // the client ends with its connection
+    // The connection owns and closes the client.
   }
 }

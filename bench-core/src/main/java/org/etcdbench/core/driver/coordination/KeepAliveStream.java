@@ -16,8 +16,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews all leases of a connection over one stream, as clients do. A stream that fails is replaced
- * when a lease is to be renewed again.
+ * Renews all leases of a connection over one stream, as etcd's clients do. A failed stream is
+ * reopened on the next renewal.
  */
 final class KeepAliveStream {
   private final Channel channel;
@@ -30,7 +30,7 @@ final class KeepAliveStream {
     this.timeout = timeout;
   }
 
-  /** Done when the lease is renewed; a renewal that is under way already will do. */
+  /** Renews a lease, or joins a renewal that is already in flight. */
   CompletableFuture<Void> renew(long lease) {
     CompletableFuture<Void> renewal = new CompletableFuture<>();
     CompletableFuture<Void> earlier = underWay.putIfAbsent(lease, renewal);
@@ -63,16 +63,15 @@ final class KeepAliveStream {
     requests = null;
   }
 
-  /** What the member says of each lease. */
   private final class Answers implements StreamObserver<LeaseKeepAliveResponse> {
     @Override
     public void onNext(LeaseKeepAliveResponse response) {
-      // it must be gone before it is done: whoever waits may renew the lease again at once
+      // Remove before completing, because a callback may renew the lease again.
       CompletableFuture<Void> renewal = underWay.remove(response.getID());
       if (renewal == null) {
         return;
       }
-      // 0 is how etcd says that there is no such lease
+      // etcd reports an unknown lease with a TTL of 0.
       if (response.getTTL() > 0) {
         renewal.complete(null);
       } else {

@@ -29,16 +29,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of etcd's own API, with no client library between them and gRPC. */
+/** A coordinator that calls etcd's gRPC API directly. */
 public final class StubCoordinator implements Coordinator {
   private final ManagedChannel channel;
   private final Duration timeout;
   private final KeepAliveStream keepAlives;
 
   /**
-   * Over this channel, which is closed with it.
+   * Takes ownership of the channel.
    *
-   * @param timeout deadline of every call, so of the wait for a lock as well
+   * @param timeout the deadline of each call, including the wait for a lock
    */
   public StubCoordinator(ManagedChannel channel, Duration timeout) {
     this.channel = channel;
@@ -129,7 +129,7 @@ public final class StubCoordinator implements Coordinator {
     }
     return call(
         KVGrpc.getRangeMethod(),
-        // this member has told that the place is ours, so it has the key
+        // A serializable read suffices, because this member granted the lock.
         RangeRequest.newBuilder()
             .setKey(ByteString.copyFromUtf8(held.key()))
             .setSerializable(true)

@@ -7,11 +7,10 @@ import java.util.function.Consumer;
 /** Opens TCP connections to one server. */
 public interface Dialer {
   /**
-   * Opens one.
+   * Opens a connection. Must be called on {@code loop}, which then serves the connection.
    *
-   * @param loop what it is to run on; called there
-   * @param handler gets the connection as the last handler of its pipeline
-   * @param failed told on the loop why there is no connection
+   * @param handler becomes the last handler in the pipeline
+   * @param failed receives a connection failure, on the loop
    */
   void dial(EventLoop loop, ChannelHandler handler, Consumer<Throwable> failed);
 }

@@ -9,11 +9,11 @@ import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 
 /**
- * Takes frames out of the input. The four that each request draws are read where they lie, in their
- * plain form; everything else is left to Netty's frame reader, one whole frame at a time.
+ * Parses inbound frames. Plain DATA, HEADERS, PING and WINDOW_UPDATE frames, which accompany every
+ * request, are read in place. All others go to Netty's reader, one whole frame at a time.
  */
 final class FrameReader {
-  /** What we announce, by not announcing anything else. */
+  /** The HTTP/2 default, which this client does not override. */
   private static final int MAX_FRAME_BYTES = 16_384;
 
   private static final int HEADER_BYTES = FrameWriter.HEADER_BYTES;
@@ -34,9 +34,9 @@ final class FrameReader {
   }
 
   /**
-   * Reads all whole frames; the rest stays in the buffer.
+   * Reads all complete frames, leaving the remainder in the buffer.
    *
-   * @throws Http2Exception for what ends the connection; what ends a stream goes to the frames
+   * @throws Http2Exception on a connection error; stream errors go to {@link InboundFrames}
    */
   void read(ChannelHandlerContext ctx, ByteBuf in) throws Http2Exception {
     while (in.readableBytes() >= HEADER_BYTES && !frames.over()) {
@@ -81,7 +81,7 @@ final class FrameReader {
     }
   }
 
-  /** Returns whether it was a frame that is read here. */
+  /** Returns whether the fast path handled the frame. */
   private boolean readPlain(ByteBuf in, int at, int length) throws Http2Exception {
     int flags = in.getByte(at + FLAGS_AT);
     int streamId = in.getInt(at + FrameWriter.STREAM_ID_AT) & Integer.MAX_VALUE;
@@ -146,7 +146,7 @@ final class FrameReader {
     others.readFrame(ctx, in.slice(at, HEADER_BYTES + length), frames);
   }
 
-  /** Frees what a block of headers that has not ended holds. */
+  /** Releases any incomplete header block. */
   void close() {
     others.close();
   }

@@ -8,7 +8,7 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 final class FrameWriter {
   static final int HEADER_BYTES = 9;
 
-  /** Where the number of the stream stands in a frame's header. */
+  /** The offset of the stream ID in a frame header. */
   static final int STREAM_ID_AT = 5;
 
   private FrameWriter() {}
@@ -25,11 +25,7 @@ final class FrameWriter {
     bytes[at + 3] = (byte) value;
   }
 
-  /**
-   * A SETTINGS frame.
-   *
-   * @param settings identifiers and values in turn
-   */
+  /** Writes a SETTINGS frame from alternating identifiers and values. */
   static void settings(ByteBuf out, int... settings) {
     header(out, settings.length / 2 * 6, Http2FrameTypes.SETTINGS, 0, 0);
     for (int i = 0; i < settings.length; i += 2) {
@@ -56,7 +52,7 @@ final class FrameWriter {
     out.writeInt((int) errorCode);
   }
 
-  /** Says that no stream of the server was seen: it may open none. */
+  /** Writes GOAWAY with a last stream ID of 0, because the server may not open streams. */
   static void goAway(ByteBuf out, long errorCode, byte[] debugData) {
     header(out, 2 * Integer.BYTES + debugData.length, Http2FrameTypes.GO_AWAY, 0, 0);
     out.writeInt(0).writeInt((int) errorCode).writeBytes(debugData);

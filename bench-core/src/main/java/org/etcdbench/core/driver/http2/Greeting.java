@@ -14,7 +14,7 @@ final class Greeting {
 
   private Greeting() {}
 
-  /** Whether this is the header of a SETTINGS frame; needs all of its bytes. */
+  /** Whether the input starts with a SETTINGS frame. Requires a complete frame header. */
   static boolean isSettings(ByteBuf in) {
     int at = in.readerIndex();
     return in.getByte(at + 3) == Http2FrameTypes.SETTINGS
@@ -22,7 +22,7 @@ final class Greeting {
         && in.getInt(at + 5) == 0;
   }
 
-  /** What a server seems to speak that began with something else. */
+  /** Describes the likely protocol of a server that did not start with SETTINGS. */
   static String complaint(ByteBuf in) {
     int at = in.readerIndex();
     if (in.readableBytes() >= 2

@@ -10,10 +10,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the header blocks of responses. The peer has its dynamic table, as with any gRPC client:
- * without one it would spell out each header of each response, and work more for us than for
- * others. Blocks that only refer to the tables mean the same until these change, and the last few
- * are remembered.
+ * Decodes response header blocks. The dynamic table stays enabled, so that the server does no more
+ * encoding work than for other gRPC clients. Recent blocks that contain only indexed fields are
+ * cached until the table changes.
  */
 final class HeaderBlocks {
   static final int MAX_LIST_BYTES = 16 << 10;
@@ -27,12 +26,12 @@ final class HeaderBlocks {
   private final @Nullable Known[] known = new Known[REMEMBERED];
   private int next;
 
-  /** For Netty's frame reader, which must share the state of the decompression. */
+  /** The HPACK decoder, whose state Netty's frame reader must share. */
   Http2HeadersDecoder decoder() {
     return decoder;
   }
 
-  /** The table may have changed. */
+  /** Clears the cache, because the dynamic table may have changed. */
   void forget() {
     Arrays.fill(known, null);
   }
@@ -58,7 +57,7 @@ final class HeaderBlocks {
     return head;
   }
 
-  /** Whether it consists of indexed fields (RFC 7541 §6.1), which leave the table as it is. */
+  /** Whether the block has only indexed fields (RFC 7541 §6.1), which leave the table unchanged. */
   private static boolean onlyRefers(ByteBuf in, int at, int length) {
     boolean withinIndex = false;
     for (int i = at; i < at + length; i++) {
@@ -66,7 +65,7 @@ final class HeaderBlocks {
       if (!withinIndex && one >= 0) {
         return false;
       }
-      // an index of 127 and more goes on up to a byte without its first bit (§5.1)
+      // An index of 127 or more continues until a byte whose high bit is clear (§5.1).
       withinIndex = withinIndex ? one < 0 : one == (byte) 0xff;
     }
     return true;

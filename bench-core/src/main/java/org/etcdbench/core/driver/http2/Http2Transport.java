@@ -19,19 +19,18 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection that speaks HTTP/2 as a client: from the preface to its end, with every call
- * on it. It is established when the server's SETTINGS have come; retired when it takes no more
- * calls but finishes those it has; and lost at its end.
+ * One HTTP/2 client connection and its calls. It is established when the server's SETTINGS arrive,
+ * retired when it only finishes existing calls, and lost when it closes.
  */
-// what becomes of a write or a close is told by the channel itself
+// The channel reports write and close failures.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Http2Transport extends ChannelInboundHandlerAdapter {
   private static final byte[] NO_DEBUG_DATA = {};
 
-  /** At least what the preface and the frames that go with it need. */
+  /** An upper bound for the preface and its accompanying frames. */
   private static final int PREFACE_BYTES = 128;
 
-  /** At least what a GOAWAY needs beside its text. */
+  /** An upper bound for a GOAWAY frame without its debug data. */
   private static final int GO_AWAY_BYTES = 32;
 
   private static final String CLOSED_WITHOUT_A_WORD =
@@ -39,21 +38,21 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
   private static final String RESET_IN_HANDSHAKE =
       "the server reset the connection during the TLS handshake";
 
-  /** Told what becomes of it. */
+  /** Receives the transport's lifecycle events. */
   interface Owner {
-    /** Calls may be sent. */
+    /** Called when the transport is ready for calls. */
     void established(Http2Transport transport);
 
-    /** It takes no more calls; called before any of those ends that the server will not answer. */
+    /** Called when the transport stops accepting calls, before unprocessed calls fail. */
     void retired(Http2Transport transport, Status why);
 
-    /** It is at its end; called before its calls end. */
+    /** Called when the transport closes, before its calls fail. */
     void lost(Http2Transport transport, Status why);
 
-    /** There may be room for a call again. */
+    /** Called when a stream or flow-control window may have become available. */
     void roomMade();
 
-    /** The call has ended and is on no stream any more; it is still to be reported. */
+    /** Called when a finished call has left its stream. The owner must report its outcome. */
     void ended(UnaryCall call);
   }
 
@@ -70,7 +69,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
   private boolean closed;
   private @Nullable Status goAway;
 
-  /** What exists once the handler has its channel. */
+  /** State that is created when the handler is added to a channel. */
   private record Wiring(
       ChannelHandlerContext ctx, Outbox outbox, RequestSender sender, FrameReader reader) {}
 
@@ -104,7 +103,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     begin(ctx);
   }
 
-  /** Says what we are, unless TLS is to be agreed on before. */
+  /** Sends the preface, unless a TLS handshake must complete first. */
   private void begin(ChannelHandlerContext ctx) {
     if (begun || ctx.pipeline().get(SslHandler.class) != null) {
       return;
@@ -149,17 +148,17 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     return !retired && !closed && wired().sender.hasRoom();
   }
 
-  /** How many streams the server allows, if all of them are open; else null. */
+  /** The server's stream limit if it is currently reached, otherwise null. */
   @Nullable Integer reachedStreamLimit() {
     return wired().sender.reachedStreamLimit();
   }
 
-  /** Whether it answered a call, or took as many as it may. */
+  /** Whether the transport received a response or used up its stream IDs. */
   boolean wasOfUse() {
     return answered || streams.opened() >= peer.maxStreams();
   }
 
-  /** The server has answered a call, with whatever status. */
+  /** Records that the server responded to a call, with any status. */
   void answered() {
     answered = true;
   }
@@ -176,16 +175,16 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Ends a call whose answer is not waited for any more. */
+  /** Fails a call and resets its stream. */
   void cancel(UnaryCall call, Status why) {
     call.end(why);
     release(call, true);
   }
 
   /**
-   * Takes a call that has ended from its stream.
+   * Detaches a finished call from its stream.
    *
-   * @param tellServer whether it thinks that the stream is still open
+   * @param tellServer whether to send RST_STREAM because the server considers the stream open
    */
   void release(UnaryCall call, boolean tellServer) {
     streams.remove(call.streamId);
@@ -211,7 +210,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** The server takes no more streams and has not looked at those above the last. */
+  /** Retires the transport and fails the streams that the server did not process. */
   void goAway(int lastStreamId, Status why) {
     goAway = why;
     retire(why);
@@ -237,7 +236,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Ends the connection, and with it the calls that are on it. */
+  /** Closes the connection and fails its calls. */
   void close(Status why) {
     if (begun && !closed) {
       FrameWriter.goAway(wired().outbox.open(), Http2Error.NO_ERROR.code(), NO_DEBUG_DATA);
@@ -287,14 +286,14 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
       breakOff(e);
     } finally {
       if (keep) {
-        // less than a frame, and what it lies in is wanted by the next connection
+        // Copy the partial frame, because the next connection needs the shared buffer.
         unread = ctx.alloc().buffer(in.readableBytes()).writeBytes(in);
       }
       in.release();
     }
   }
 
-  /** The server broke the rules in a way that ends the connection. */
+  /** Closes the connection after a protocol violation by the server. */
   private void breakOff(Http2Exception e) {
     String text = String.valueOf(e.getMessage());
     byte[] debugData = text.getBytes(StandardCharsets.UTF_8);
@@ -339,7 +338,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     fail(reset && !established ? whyReset().withCause(cause) : Status.UNAVAILABLE.withCause(cause));
   }
 
-  /** Whether a server that sends us away closes or resets is a matter of microseconds. */
+  /** Treats a reset like a close, because timing decides which one a rejection causes. */
   private Status whyReset() {
     return begun ? whyClosed() : Status.UNAVAILABLE.withDescription(RESET_IN_HANDSHAKE);
   }

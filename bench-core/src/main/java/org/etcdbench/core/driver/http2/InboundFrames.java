@@ -10,9 +10,9 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import java.nio.charset.StandardCharsets;
 
-/** What each frame of the server means (RFC 9113 §6); those without a method mean nothing to us. */
+/** Handles frames from the server (RFC 9113 §6). Frame types without a handler are ignored. */
 final class InboundFrames extends Http2FrameAdapter {
-  /** What grpc-go sends when data comes, to size its windows (bdp_estimator.go). */
+  /** The payload of the PING that grpc-go uses to size its windows (bdp_estimator.go). */
   static final long BANDWIDTH_PING = 0x02041010090e0707L;
 
   private final Http2Transport transport;
@@ -32,7 +32,7 @@ final class InboundFrames extends Http2FrameAdapter {
     this.window = new ReceiveWindow(outbox);
   }
 
-  /** Whether frames are not wanted any more. */
+  /** Whether the transport is closed, so that further frames should be ignored. */
   boolean over() {
     return transport.closed();
   }
@@ -75,8 +75,8 @@ final class InboundFrames extends Http2FrameAdapter {
   }
 
   /**
-   * A write of its own would cost as much as the request. The server has its answer before the next
-   * request, and so sends as many PINGs as to any client.
+   * Sends the ACK of a bandwidth PING with the next request, because a separate write costs as much
+   * as a request. The ACK comes first, so the server pings as often as with other clients.
    */
   void ping(long data) {
     if (data == BANDWIDTH_PING) {
@@ -100,7 +100,7 @@ final class InboundFrames extends Http2FrameAdapter {
     transport.roomMade();
   }
 
-  /** One stream is broken, the connection is not; unless there never was that stream. */
+  /** Resets one stream. An error on a stream that was never opened is a connection error. */
   void streamError(int streamId, Http2Error error, String text) throws Http2Exception {
     refuseIdle(streamId, "a malformed frame");
     FrameWriter.rstStream(outbox.open(), streamId, error.code());

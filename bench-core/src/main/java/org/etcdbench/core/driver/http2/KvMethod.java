@@ -1,16 +1,16 @@
 package org.etcdbench.core.driver.http2;
 
-/** The methods of etcd's that calls are made to: those of its KV service, and its watch. */
+/** The methods of etcd's KV and Watch services that the lean driver calls. */
 public enum KvMethod {
-  /** Writes a pair. */
+  /** Writes a key. */
   PUT("Put"),
   /** Reads a key. */
   RANGE("Range"),
   /** Deletes a key. */
   DELETE_RANGE("DeleteRange"),
-  /** Compares, and then does the one or the other. */
+  /** Runs a conditional transaction. */
   TXN("Txn"),
-  /** Tells of writes as they happen. */
+  /** Streams change events. */
   WATCH("Watch", "Watch");
 
   private final String path;

@@ -8,12 +8,12 @@ import io.netty.channel.RecvByteBufAllocator;
 import java.nio.ByteBuffer;
 
 /**
- * The memory that the connections of one event loop read into and write from, one after the other:
- * it so stays in the CPU's cache. Whoever comes while it is in use, because a socket takes no more
- * or a handler keeps what it read, gets memory of Netty's. For the thread of that loop.
+ * Read and write buffers shared by the connections of one event loop, so that they stay in the CPU
+ * cache. Falls back to Netty's allocator while a full socket or a handler retains a buffer.
+ * Confined to the loop's thread.
  */
 public final class LoopBuffers {
-  /** More than a hundred answers, or requests of a usual size. */
+  /** Holds more than a hundred typical requests or responses. */
   static final int BYTES = 64 << 10;
 
   private static final int MIN_OTHER_BYTES = 2 << 10;
@@ -22,17 +22,17 @@ public final class LoopBuffers {
   private final ByteBuf toWrite = memory();
   private final RecvByteBufAllocator receiver = new Receiver();
 
-  /** Java's own memory, which goes when this object does: nobody has to give it back. */
+  /** Allocates a garbage-collected buffer that needs no explicit release. */
   private static ByteBuf memory() {
     return Unpooled.wrappedBuffer(ByteBuffer.allocateDirect(BYTES));
   }
 
-  /** Gives channels what to read into. */
+  /** The allocator of read buffers for this loop's channels. */
   RecvByteBufAllocator receiver() {
     return receiver;
   }
 
-  /** An empty buffer that takes at least so many bytes; whoever has it releases it. */
+  /** Returns an empty buffer of at least the given size. The caller must release it. */
   ByteBuf toWrite(ByteBufAllocator other, int bytes) {
     return bytes <= BYTES && free(toWrite)
         ? toWrite.clear().retain()
@@ -44,7 +44,7 @@ public final class LoopBuffers {
   }
 
   private final class Receiver extends DefaultMaxMessagesRecvByteBufAllocator {
-    // Netty still calls it by the older name
+    // Netty's API still returns the deprecated Handle type.
     @SuppressWarnings("deprecation")
     @Override
     public Handle newHandle() {

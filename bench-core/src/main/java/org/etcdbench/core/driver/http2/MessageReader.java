@@ -3,10 +3,7 @@ package org.etcdbench.core.driver.http2;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-/**
- * Walks over the fields of a protobuf message that lies whole in a buffer. Used again for the next
- * message, so that reading one allocates nothing.
- */
+/** Iterates over the fields of a fully buffered protobuf message. Reusable, to avoid allocation. */
 final class MessageReader {
   private static final int VARINT = 0;
   private static final int FIXED64 = 1;
@@ -22,7 +19,7 @@ final class MessageReader {
   private int contentAt;
   private boolean malformed;
 
-  /** Begins to read the message that has so many bytes there. */
+  /** Resets the reader to the message in the given buffer range. */
   MessageReader over(ByteBuf buffer, int from, int length) {
     in = buffer;
     at = from;
@@ -31,7 +28,7 @@ final class MessageReader {
     return this;
   }
 
-  /** Goes to the next field; returns false if there is none, or if it is none. */
+  /** Advances to the next field; returns false at the end or on malformed input. */
   boolean next() {
     if (at >= end) {
       return false;
@@ -71,27 +68,25 @@ final class MessageReader {
     return 0;
   }
 
-  /** Number of the field. */
   int field() {
     return field;
   }
 
-  /** Its value if it is a number; its length if it has a content. */
+  /** The value of a varint field, or the length of a length-delimited field. */
   long number() {
     return number;
   }
 
-  /** Where its content begins. */
+  /** The offset of the current field's content. */
   int contentAt() {
     return contentAt;
   }
 
-  /** Length of its content. */
   int length() {
     return (int) number;
   }
 
-  /** Whether the bytes were no message. */
+  /** Whether the input was not valid protobuf. */
   boolean malformed() {
     return malformed;
   }

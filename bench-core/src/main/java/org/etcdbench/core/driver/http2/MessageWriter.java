@@ -9,28 +9,28 @@ final class MessageWriter {
 
   private MessageWriter() {}
 
-  /** A key that is yet to be written; returns where. */
+  /** Writes a zero-filled placeholder for a key and returns its offset. */
   static int emptyKey(ByteBuf out, int number, int length) {
     int at = field(out, number, length);
     out.writeZero(length);
     return at;
   }
 
-  /** A message of which so many bytes are missing at its end; returns where it begins. */
+  /** Embeds a message whose last {@code missing} bytes follow later, and returns its offset. */
   static int nested(ByteBuf out, int number, ByteBuf message, int missing) {
     int at = field(out, number, message.readableBytes() + missing);
     out.writeBytes(message);
     return at;
   }
 
-  /** The same within a message that holds nothing else. */
+  /** Embeds a message as field {@code inner} of a wrapper message, and returns its offset. */
   static int nested(ByteBuf out, int number, int inner, ByteBuf message, int missing) {
     ByteBuf around = Unpooled.buffer();
     int within = nested(around, inner, message, missing);
     return nested(out, number, around, missing) + within;
   }
 
-  /** Begins a field of bytes, unless it is empty; returns where its content is to stand. */
+  /** Writes the tag and length of a non-empty bytes field, and returns the content's offset. */
   static int field(ByteBuf out, int number, int length) {
     if (length > 0) {
       varint(out.writeByte((number << 3) | LENGTH_DELIMITED), length);

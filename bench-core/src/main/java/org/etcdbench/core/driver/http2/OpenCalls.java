@@ -2,7 +2,7 @@ package org.etcdbench.core.driver.http2;
 
 import org.jspecify.annotations.Nullable;
 
-/** All calls of a channel that have not ended, in the order of their deadlines. */
+/** A linked list of a channel's unfinished calls, ordered by deadline. */
 final class OpenCalls {
   private @Nullable UnaryCall oldest;
   private @Nullable UnaryCall newest;
@@ -11,7 +11,7 @@ final class OpenCalls {
     return oldest;
   }
 
-  /** Adds one whose deadline is not before that of any other. */
+  /** Appends a call, which must have the latest deadline. */
   void add(UnaryCall call) {
     call.older = newest;
     call.newer = null;

@@ -5,27 +5,27 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The channels of one event loop that have lost the same server. The first of them tries again
- * every tenth of a second, and the others as soon as it comes through: all are back at once, and
- * still a server that is down is not dialled ten times a second by each of a thousand channels.
+ * Coordinates reconnection among one event loop's channels to the same server. The first channel
+ * retries every 100 ms, and the others reconnect as soon as it succeeds. Recovery is thus fast
+ * without every channel polling at that rate.
  */
 public final class Outage {
   private final Set<PinnedChannel> channels = new LinkedHashSet<>();
 
-  /** A channel has lost the server, or still cannot reach it; returns whether it is the first. */
+  /** Registers a disconnected channel, and returns whether it is the first. */
   boolean goesOnFor(PinnedChannel channel) {
     channels.add(channel);
     return channels.iterator().next() == channel;
   }
 
-  /** A channel has reached the server. */
+  /** Records that a channel reconnected, and makes the others redial immediately. */
   void isOverFor(PinnedChannel channel) {
     if (channels.remove(channel)) {
       List.copyOf(channels).forEach(PinnedChannel::dialAtOnce);
     }
   }
 
-  /** A channel is given up. */
+  /** Removes a closed channel. */
   void forget(PinnedChannel channel) {
     channels.remove(channel);
   }

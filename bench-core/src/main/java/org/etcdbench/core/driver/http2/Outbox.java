@@ -4,17 +4,14 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gathers what is to be sent and sends it at once: when a batch of input has been read, or at the
- * end of the event loop's turn.
- */
-// what becomes of a write or a close is told by the channel itself
+/** Coalesces outbound frames, flushing after each read batch or event loop iteration. */
+// The channel reports write and close failures.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Outbox {
-  /** Enough for any frame that is no request and carries no text. */
+  /** Enough for any control frame without debug data. */
   private static final int SMALL_FRAME_BYTES = 64;
 
-  /** Far below any window: how soon it is acknowledged changes none. */
+  /** Far below any window size, so a delayed PING ACK cannot affect the server's windows. */
   private static final int SMALL_WRITE_BYTES = 8 << 10;
 
   private final ChannelHandlerContext ctx;
@@ -33,12 +30,12 @@ final class Outbox {
     this.buffers = buffers;
   }
 
-  /** Where to append a small frame; that it will be sent is taken care of. */
+  /** Returns the buffer for appending a small frame, which is flushed automatically. */
   ByteBuf open() {
     return open(SMALL_FRAME_BYTES);
   }
 
-  /** Where to append so many bytes. */
+  /** Returns the buffer for appending up to {@code bytes} bytes. */
   ByteBuf open(int bytes) {
     ackNow();
     if (gathered != null && gathered.maxWritableBytes() < bytes) {
@@ -58,7 +55,7 @@ final class Outbox {
     return out;
   }
 
-  /** Answers a PING before whatever is sent next, and at the latest when more has been read. */
+  /** Defers a PING ACK until the next write, or at most until the end of the next read batch. */
   void ackWithNext(long data) {
     ackNow();
     ackDue = true;
@@ -80,15 +77,15 @@ final class Outbox {
     }
   }
 
-  /** Input is being read, and what is sent because of it belongs together. */
+  /** Starts a read batch, during which flushes are deferred. */
   void beginBatch() {
     reading = true;
   }
 
   /**
-   * Sends what belongs together.
+   * Ends a read batch and flushes.
    *
-   * @param answerAwaited whether one call is open, whose answer will come with the next batch
+   * @param answerAwaited whether exactly one call is open, whose response will start another batch
    */
   void endBatch(boolean answerAwaited) {
     if (!ackMayWait || !answerAwaited || gathered != null) {

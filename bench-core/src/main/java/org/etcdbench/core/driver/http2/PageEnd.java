@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What the answer to a range says of the next page: whether there is one, behind which key, and at
- * which revision. Values are passed over, so that a page of any size takes no memory.
+ * Extracts pagination state from a range response: the more flag, the last key and the revision.
+ * Skips values, so memory use is independent of page size.
  */
 public final class PageEnd {
-  // RangeResponse
+  // Field numbers in RangeResponse and its nested messages
   private static final int HEADER = 1;
   private static final int KVS = 2;
   private static final int MORE = 3;
@@ -20,14 +20,14 @@ public final class PageEnd {
   private static final int HEADER_REVISION = 3;
   private static final int PAIR_KEY = 1;
 
-  /** More than a header has, or a pair before its key and of the longest prefix. */
+  /** Enough for a response header, or for a key's field header and the longest prefix. */
   private static final int SPARE_BYTES = 256;
 
   private final ByteBuf header = Unpooled.buffer(SPARE_BYTES, SPARE_BYTES);
   private final ByteBuf lastPair;
   private boolean more;
 
-  /** For one answer, with keys of about this length. */
+  /** Creates the state for one response whose keys have about this length. */
   public PageEnd(int keyBytes) {
     this.lastPair = Unpooled.buffer(keyBytes + SPARE_BYTES, keyBytes + SPARE_BYTES);
   }
@@ -49,17 +49,17 @@ public final class PageEnd {
     more |= field == MORE && value != 0;
   }
 
-  /** Whether keys were left out. */
+  /** Whether another page follows. */
   public boolean more() {
     return more;
   }
 
-  /** The member's revision when it answered; empty if it does not say. */
+  /** The revision in the response header, if present. */
   public OptionalLong revision() {
     return find(header, HEADER_REVISION).stream().mapToLong(MessageReader::number).findFirst();
   }
 
-  /** The first key that can follow the last one of this page; empty if it has none. */
+  /** The start key of the next page; empty if this page has no keys. */
   public Optional<byte[]> nextKey() {
     return find(lastPair, PAIR_KEY)
         .map(

@@ -4,20 +4,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server and how its calls are made.
+ * The settings for calls to one server.
  *
- * @param authority its host and port
- * @param tls whether connections to it are secured
- * @param maxStreams after how many calls a connection is replaced
- * @param token what tells the server who calls, asked for each call; the same object until it is
- *     another one, null if there is none
+ * @param authority the host and port
+ * @param maxStreams the number of calls after which a connection is replaced
+ * @param token supplies each call's auth token, or null; the same instance until it changes
  */
 public record Peer(
     String authority, boolean tls, int maxStreams, Supplier<@Nullable String> token) {
-  /** As many as a connection has numbers for. */
+  /** The number of client stream IDs on an HTTP/2 connection. */
   public static final int ALL_STREAMS = 1 << 30;
 
-  /** A server that does not want to know who calls. */
+  /** Creates a peer without authentication. */
   public Peer(String authority, boolean tls, int maxStreams) {
     this(authority, tls, maxStreams, () -> null);
   }

@@ -12,13 +12,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls to one server over one connection at a time. A connection that is used up, or that the
- * server wants to end, is replaced while calls wait; one that is lost is tried again while calls
- * fail at once. No call is ever sent twice, and each ends by its deadline.
+ * Sends calls to one server over one connection at a time. Calls wait while a connection is
+ * replaced after GOAWAY or stream ID exhaustion, and fail fast while a lost one is redialed. No
+ * call is sent twice, and each ends by its deadline.
  *
- * <p>All methods but one must be called on the event loop; calls end there.
+ * <p>All methods except {@link #reachedStreamLimit()} must be called on the event loop, where calls
+ * also complete.
  */
-// what becomes of a write or a close is told by the channel itself
+// The channel reports write and close failures.
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class PinnedChannel implements Http2Transport.Owner {
   private static final Status OVERDUE =
@@ -40,32 +41,31 @@ public final class PinnedChannel implements Http2Transport.Owner {
   private final ArrayDeque<UnaryCall> waiting = new ArrayDeque<>();
   private final List<Http2Transport> retired = new ArrayList<>();
 
-  /** Established, and in use. */
+  /** The established transport that takes new calls. */
   private @Nullable Http2Transport current;
 
-  /** On its way to be established. */
+  /** The transport that is still connecting. */
   private @Nullable Http2Transport coming;
 
   private long comingDeadlineNs;
 
-  /** Null until a call had to wait for it. */
+  /** Null until the server's stream limit has delayed a call. */
   private volatile @Nullable Integer reachedStreamLimit;
 
-  /** Why calls fail at once; null as long as they may be sent or may wait. */
+  /** The status with which new calls fail; null while they may be sent or queued. */
   private @Nullable Status down;
 
   private @Nullable Future<?> redial;
   private boolean closed;
 
-  /** No deadline takes effect before this, in the loop's time; null once the channel is in use. */
+  /** Deadlines are suspended until this ticker reading; null once the channel is in use. */
   private @Nullable Long openingUntilNs;
 
   /**
-   * A channel, not connected yet.
+   * Creates an unconnected channel.
    *
-   * @param buffers of the loop
-   * @param outage of this server, for all channels of the loop
-   * @param seed of the scatter of its pauses, so another for each channel
+   * @param outage shared by all of the loop's channels to this server
+   * @param seed seeds the backoff jitter; should differ between channels
    */
   public PinnedChannel(
       EventLoop loop,
@@ -84,7 +84,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
     this.pause = new RedialPause(seed);
   }
 
-  /** A channel that no other has to do with. */
+  /** Creates a channel that reconnects independently of others. */
   public PinnedChannel(
       EventLoop loop, Ticks ticks, LoopBuffers buffers, Dialer dialer, Peer peer, long seed) {
     this(loop, ticks, buffers, dialer, peer, new Outage(), seed);
@@ -110,7 +110,9 @@ public final class PinnedChannel implements Http2Transport.Owner {
     openingUntilNs = null;
   }
 
-  /** Sends the call as soon as there is room for it; its end is told to the call itself. */
+  /**
+   * Sends the call, or queues it until a stream is available. The call receives its own outcome.
+   */
   public void submit(UnaryCall call) {
     Status why = down;
     if (why != null) {
@@ -131,10 +133,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
     }
   }
 
-  /**
-   * How many calls the server lets be under way at a time, if that ever made one wait; empty if
-   * not. The one method that any thread may call.
-   */
+  /** The server's limit on concurrent streams, if it ever delayed a call. Thread-safe. */
   public OptionalInt reachedStreamLimit() {
     Integer limit = reachedStreamLimit;
     return limit == null ? OptionalInt.empty() : OptionalInt.of(limit);
@@ -150,7 +149,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
     dialer.dial(loop, transport, cause -> transport.close(Status.UNAVAILABLE.withCause(cause)));
   }
 
-  /** Tries again now, as the server is there for others. */
+  /** Skips the remaining backoff, because another channel has reached the server. */
   void dialAtOnce() {
     if (redial != null && redial.cancel(false)) {
       dial();
@@ -158,9 +157,9 @@ public final class PinnedChannel implements Http2Transport.Owner {
   }
 
   /**
-   * Fails calls until there is another connection.
+   * Schedules a redial and fails calls until it succeeds.
    *
-   * @param reached whether the server took this one, to send it away
+   * @param reached whether the server accepted the connection and then dropped it unused
    */
   private void goDown(Status why, boolean reached) {
     down = why;
@@ -199,7 +198,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
       pause.beginAgain();
       dial();
     } else {
-      // one that sends each connection away must not make us run in circles
+      // Back off, or a server that rejects every connection would cause a busy loop.
       goDown(why, true);
     }
   }
@@ -256,7 +255,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
     }
   }
 
-  /** Closes the connection and fails what has not ended, and what is submitted later. */
+  /** Closes the connection and fails all pending and future calls. */
   public void close() {
     if (closed) {
       return;

@@ -4,8 +4,8 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 
 /**
- * What the peer may still send us. The windows are fixed and large: what is given back when half of
- * one is used up arrives long before the other half is.
+ * Inbound flow control. The windows are fixed and large, so the update sent when half is consumed
+ * arrives long before the rest is used.
  */
 final class ReceiveWindow {
   static final int STREAM_BYTES = 1 << 20;
@@ -18,7 +18,7 @@ final class ReceiveWindow {
     this.outbox = outbox;
   }
 
-  /** Data came, on whichever stream. */
+  /** Counts received data against the connection window. */
   void received(int bytes) throws Http2Exception {
     connectionReceived += bytes;
     if (connectionReceived > CONNECTION_BYTES) {
@@ -32,7 +32,7 @@ final class ReceiveWindow {
     }
   }
 
-  /** Of that, this much was for a stream which more may come on. */
+  /** Counts received data against a stream's window. */
   void received(UnaryCall call, int bytes, boolean endOfStream) throws Http2Exception {
     call.receivedBytes += bytes;
     if (call.receivedBytes > STREAM_BYTES) {

@@ -4,9 +4,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a channel waits before it dials again: a tenth of a second at first, half as long again
- * each time, and a second at most. Each pause is up to a fifth shorter or longer than that, so that
- * channels that were lost together do not come back together.
+ * Reconnect backoff that grows by 50% from 100 ms to at most 1 s. Jitter of 20% keeps channels that
+ * failed together from reconnecting together.
  */
 final class RedialPause {
   private static final double FIRST_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -21,7 +20,7 @@ final class RedialPause {
     this.random = new SplittableRandom(seed);
   }
 
-  /** One as short as the first, however many there were. */
+  /** The initial delay with jitter, regardless of earlier attempts. */
   long shortestNs() {
     return scattered(FIRST_NS);
   }
@@ -30,15 +29,14 @@ final class RedialPause {
     return (long) (mean * (1 - JITTER + 2 * JITTER * random.nextDouble()));
   }
 
-  /** The next pause. */
   long nextNs() {
     long next = scattered(meanNs);
-    // the longest one is a second with its jitter
+    // Cap the delay at one second including jitter.
     meanNs = Math.min(meanNs * GROWTH, MAX_NS / (1 + JITTER));
     return next;
   }
 
-  /** The connection was of use: the next pause is a first one. */
+  /** Resets the backoff after a working connection. */
   void beginAgain() {
     meanNs = FIRST_NS;
   }

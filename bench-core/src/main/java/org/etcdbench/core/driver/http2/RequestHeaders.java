@@ -13,15 +13,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HEADERS frames of one connection's requests, HPACK-encoded (RFC 7541). Each field enters the
- * peer's dynamic table with its first request and is one byte from then on; what does not fit is
- * sent as a literal each time. Nothing is ever evicted, so a frame is made once for each method.
+ * The HPACK-encoded HEADERS frames of one connection's requests (RFC 7541). A field enters the
+ * dynamic table on first use and then takes one byte; fields that do not fit remain literals.
+ * Nothing is evicted, so each method's frame is cached.
  *
- * <p>There is no {@code grpc-timeout} among them: a server that is told one keeps a timer for each
- * call. Deadlines are kept here, and the server hears of one that passes by RST_STREAM.
+ * <p>{@code grpc-timeout} is omitted, because it makes the server keep a timer for each call. The
+ * client enforces deadlines with RST_STREAM.
  */
 final class RequestHeaders {
-  /** More than all our fields need, and what a peer has before it says otherwise (RFC 7541). */
+  /** The default dynamic table size (RFC 7541), which fits all request fields. */
   private static final int MAX_TABLE_BYTES = 4096;
 
   private static final int ENTRY_OVERHEAD_BYTES = 32;
@@ -34,9 +34,7 @@ final class RequestHeaders {
   private static final int TABLE_SIZE_UPDATE = 0x20;
   private static final int LITERAL = 0x00;
 
-  /**
-   * A header field; its name is that of an entry of the static table, or 0 if it has none there.
-   */
+  /** A header field; {@code staticName} is its name's static table index, or 0 if it has none. */
   private record Field(int staticName, String name, String value) {
     int bytes() {
       return name.length() + value.length() + ENTRY_OVERHEAD_BYTES;
@@ -52,12 +50,7 @@ final class RequestHeaders {
   private int limitBytes = MAX_TABLE_BYTES;
   private boolean limitChanged;
 
-  /**
-   * Headers of requests to one server.
-   *
-   * @param authority host and port
-   * @param https whether the connection is secured by TLS
-   */
+  /** Creates the headers for the server at {@code authority} (host and port). */
   RequestHeaders(String authority, boolean https) {
     this.scheme = https ? SCHEME_HTTPS : SCHEME_HTTP;
     this.common =
@@ -68,7 +61,7 @@ final class RequestHeaders {
             new Field(58, "user-agent", "etcd-bench"));
   }
 
-  /** The peer allows this much for the dynamic table from now on. */
+  /** Applies the peer's new limit on the dynamic table size. */
   void tableLimit(long bytes) {
     int limit = (int) Math.min(bytes, MAX_TABLE_BYTES);
     if (limit != limitBytes) {
@@ -85,16 +78,16 @@ final class RequestHeaders {
   }
 
   /**
-   * The frame of the next request; its stream is still to be written where it has its place.
+   * Returns the next request's frame, in which the caller must set the stream ID.
    *
-   * @param current who calls; the same object until it is another one
+   * @param current the auth token; the same instance until it changes
    */
-  // it is asked for each request, and another object is no more than made anew
+  // Hot path; an equal but distinct token only causes the frame to be rebuilt.
   @SuppressWarnings("ReferenceEquality")
   byte[] frame(KvMethod method, @Nullable String current) {
     if (current != token) {
       token = current;
-      // in an emptied table the new one has its place, however many there were before
+      // Clear the table, so that old tokens never crowd out the new one.
       limitChanged |= !table.isEmpty();
       forgetAll();
     }
@@ -106,7 +99,7 @@ final class RequestHeaders {
     ByteBuf block = Unpooled.buffer();
     boolean lasting = !limitChanged;
     if (limitChanged) {
-      // the smallest size in between must be told too: it empties the peer's table
+      // Signal size 0 first, which clears the peer's table.
       integer(block, TABLE_SIZE_UPDATE, 5, 0);
       integer(block, TABLE_SIZE_UPDATE, 5, limitBytes);
       limitChanged = false;
@@ -129,7 +122,7 @@ final class RequestHeaders {
     return bytes;
   }
 
-  /** Returns whether it would be written the same way again. */
+  /** Encodes a field, and returns whether its encoding will be the same next time. */
   private boolean write(ByteBuf out, Field field) {
     int at = table.indexOf(field);
     if (at >= 0) {
@@ -145,7 +138,7 @@ final class RequestHeaders {
     if (fits) {
       table.add(field);
       tableBytes += field.bytes();
-      // a new entry moves all others by one
+      // A new entry shifts the indexes in cached frames.
       frames.clear();
     }
     return !fits;
@@ -157,7 +150,7 @@ final class RequestHeaders {
     out.writeBytes(bytes);
   }
 
-  /** RFC 7541 §5.1. */
+  /** Encodes a prefixed integer (RFC 7541 §5.1). */
   private static void integer(ByteBuf out, int pattern, int prefixBits, int value) {
     int most = (1 << prefixBits) - 1;
     if (value < most) {

@@ -41,12 +41,12 @@ final class RequestSender {
     return streams.open() < maxStreams && connectionWindow > 0;
   }
 
-  /** How many streams the peer allows, if all of them are open; else null. */
+  /** The peer's stream limit if it is currently reached, otherwise null. */
   @Nullable Integer reachedStreamLimit() {
     return streams.open() < maxStreams ? null : Math.toIntExact(maxStreams);
   }
 
-  /** Opens a stream for the call and sends of it what may be sent. */
+  /** Opens a stream and sends as much of the request as flow control allows. */
   void send(UnaryCall call) {
     RequestShape shape = call.shape();
     int streamId = streams.add(call);
@@ -73,7 +73,7 @@ final class RequestSender {
     connectionWindow -= bytes;
   }
 
-  /** Returns whether it is now sent completely. */
+  /** Continues a request, and returns whether it is now fully sent. */
   private boolean sendMore(UnaryCall call) {
     while (call.unsentBytes() > 0) {
       int window = Math.min(connectionWindow, call.sendWindow);
@@ -91,7 +91,7 @@ final class RequestSender {
   }
 
   private void sendBlocked() {
-    // most updates find nothing that waits for them
+    // The common case: no request is blocked.
     if (blocked.isEmpty()) {
       return;
     }
@@ -103,14 +103,13 @@ final class RequestSender {
     }
   }
 
-  /** The call's stream is no more. */
+  /** Stops sending a call whose stream has closed. */
   void forget(UnaryCall call) {
     if (call.unsentBytes() > 0) {
       blocked.remove(call);
     }
   }
 
-  /** The peer has made room for more of this stream. */
   void streamWindowUpdate(UnaryCall call, int increment) throws Http2Exception {
     if (call.sendWindow + (long) increment > Integer.MAX_VALUE) {
       throw Http2Exception.streamError(
@@ -124,7 +123,6 @@ final class RequestSender {
     }
   }
 
-  /** The peer has made room for more of all streams together. */
   void connectionWindowUpdate(int increment) throws Http2Exception {
     if (connectionWindow + (long) increment > Integer.MAX_VALUE) {
       throw Http2Exception.connectionError(

@@ -8,8 +8,8 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.util.Arrays;
 
 /**
- * All requests of one method and one size: they differ in nothing but stream, key and value. Keeps
- * the DATA frame of such a request, up to its value, as bytes to be patched. Used by one thread.
+ * A pre-encoded template for requests that differ only in stream ID, key and value. Holds the DATA
+ * frame up to the value, and patches it for each request. Not thread-safe.
  */
 public final class RequestShape {
   private static final int GRPC_PREFIX_BYTES = 5;
@@ -67,7 +67,7 @@ public final class RequestShape {
     this.frame = ByteBufUtil.getBytes(all);
   }
 
-  /** Messages that are always the same, on a stream on which more could follow. */
+  /** Creates a shape for fixed messages that leave the stream open. */
   private RequestShape(KvMethod method, ByteBuf messages) {
     this.method = method;
     this.lastFlags = 0;
@@ -100,32 +100,32 @@ public final class RequestShape {
   }
 
   /**
-   * A {@code RangeRequest} for so many keys at the most.
+   * A {@code RangeRequest} for at most {@code limit} keys.
    *
-   * @param end the first key that is none of them; a byte of 0 for no end
+   * @param end the exclusive range end; a single zero byte for no upper bound
    */
   public static RequestShape list(int keyLength, byte[] end, int limit, boolean serializable) {
     return range(keyLength, end, limit, serializable, NOTHING_LEFT_OUT);
   }
 
   /**
-   * A {@code RangeRequest} for keys as they were at a revision.
+   * A {@code RangeRequest} at a given revision.
    *
-   * @param end the first key that is none of them; empty for one key
-   * @param limit 0 for none
-   * @param revision 0 for the present one
+   * @param end the exclusive range end; empty for a single key
+   * @param limit 0 for no limit
+   * @param revision 0 for the current revision
    */
   public static RequestShape past(
       int keyLength, byte[] end, int limit, boolean serializable, long revision) {
     return range(keyLength, end, limit, serializable, NOTHING_LEFT_OUT, revision);
   }
 
-  /** A {@code RangeRequest} for so many keys at the most, answered without values. */
+  /** A keys-only {@code RangeRequest} for at most {@code limit} keys. */
   public static RequestShape keys(int keyLength, byte[] end, int limit, boolean serializable) {
     return range(keyLength, end, limit, serializable, RANGE_KEYS_ONLY);
   }
 
-  /** A {@code RangeRequest} for the number of keys from one on, up to the end. */
+  /** A count-only {@code RangeRequest}. */
   public static RequestShape count(int keyLength, byte[] end, boolean serializable) {
     return range(keyLength, end, 0, serializable, RANGE_COUNT_ONLY);
   }
@@ -157,8 +157,8 @@ public final class RequestShape {
   }
 
   /**
-   * A {@code TxnRequest} that writes a key of this size if it exists, that is, if it was ever
-   * changed, and reads it otherwise. The branch that writes comes last, as the value does.
+   * A {@code TxnRequest} that writes a key if it exists (nonzero mod revision), and reads it
+   * otherwise. The write branch is encoded last, because the value ends the message.
    */
   public static RequestShape update(int keyLength, int valueLength) {
     return change(keyLength, valueLength, NOT_EQUAL);
@@ -180,7 +180,7 @@ public final class RequestShape {
     return new RequestShape(KvMethod.TXN, fields, keysAt, keyLength, 0);
   }
 
-  /** Compares the revision of a key's last change with 0; returns where the key begins. */
+  /** Encodes a comparison of the key's mod revision with 0, and returns the key's offset. */
   private static int compare(ByteBuf out, int keyLength, int result) {
     if (result != EQUAL) {
       out.writeByte(COMPARE_RESULT << 3).writeByte(result);
@@ -191,7 +191,7 @@ public final class RequestShape {
     return keyAt;
   }
 
-  /** The same, but writes the key if it does not exist. */
+  /** A {@code TxnRequest} that writes a key if it does not exist, and reads it otherwise. */
   public static RequestShape create(int keyLength, int valueLength) {
     return change(keyLength, valueLength, EQUAL);
   }
@@ -214,12 +214,12 @@ public final class RequestShape {
   }
 
   /**
-   * As many {@code WatchRequest}s as there are to be watchers, of the same keys. What would make a
-   * response larger than a request may be comes in several.
+   * One {@code WatchRequest} per watcher, all for the same keys, with fragmentation of large
+   * responses enabled.
    *
-   * @param end the first key that is not watched; a byte of 0 for no end
-   * @param revision of the first write to be told; 0 for the next one
-   * @param prevKv whether events carry the value before, too
+   * @param end the exclusive range end; a single zero byte for no upper bound
+   * @param revision the start revision; 0 for the next write
+   * @param prevKv whether events include the previous value
    */
   public static RequestShape watch(
       int watchers, byte[] from, byte[] end, long revision, boolean prevKv) {
@@ -248,12 +248,12 @@ public final class RequestShape {
     return method;
   }
 
-  /** Flags of the DATA frame with which the request is complete. */
+  /** The flags of the request's last DATA frame. */
   int lastFlags() {
     return lastFlags;
   }
 
-  /** Bytes of the gRPC message with its prefix, so of all DATA frames together. */
+  /** The size of the gRPC message with its prefix, which is the total DATA payload. */
   int messageBytes() {
     return frame.length - MESSAGE_AT + valueLength;
   }
@@ -264,7 +264,7 @@ public final class RequestShape {
     }
   }
 
-  /** Writes the request as one DATA frame, its last. */
+  /** Writes the whole request as a single DATA frame. */
   void writeFrame(ByteBuf out, int streamId, byte[] key, byte[] value) {
     FrameWriter.patchInt(frame, FrameWriter.STREAM_ID_AT, streamId);
     writeKey(key);

@@ -6,12 +6,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A header block of a response, judged once: the same bytes mean the same for every call.
+ * A response header block, interpreted once so that identical blocks can share the result.
  *
- * @param informational whether it is an interim answer (1xx), to be ignored
- * @param asStart what is wrong with it as the beginning of a response; null if nothing is
- * @param asTrailers how it ends a response that had begun
- * @param asWhole how it ends a response that consists of it alone
+ * @param informational whether it is an interim (1xx) response, to be ignored
+ * @param asStart the error if used as initial headers; null if valid
+ * @param asTrailers the call's status if used as trailers
+ * @param asWhole the call's status if used as a trailers-only response
  */
 record ResponseHead(
     boolean informational, @Nullable Status asStart, Status asTrailers, Status asWhole) {
@@ -44,11 +44,11 @@ record ResponseHead(
     if (!isGrpc(contentType)) {
       return Statuses.ofHttp(httpStatus).augmentDescription("invalid content-type: " + contentType);
     }
-    // with another HTTP status the trailers still say how the call ended
+    // Even if the HTTP status is not 200, the trailers determine the outcome.
     return null;
   }
 
-  /** {@code application/grpc}, and the same with a subtype or parameters. */
+  /** Matches {@code application/grpc}, with an optional subtype or parameters. */
   private static boolean isGrpc(@Nullable String contentType) {
     if (contentType == null || !contentType.toLowerCase(Locale.ROOT).startsWith(GRPC)) {
       return false;
@@ -77,7 +77,7 @@ record ResponseHead(
     return value == null ? null : value.toString();
   }
 
-  /** A number of up to four digits; -1 if it is none. */
+  /** Parses up to four digits; returns -1 for other input. */
   private static int number(@Nullable CharSequence digits) {
     String text = text(digits);
     return text != null && text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : -1;

@@ -5,8 +5,8 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the one message of a response as it comes, in pieces of any size, and keeps nothing of it
- * but whether it is well-formed and whether a key was found.
+ * Scans a unary response incrementally, recording only whether it is well-formed and whether a key
+ * was found.
  */
 final class ResponseScanner {
   static final int MAX_MESSAGE_BYTES = 128 << 20;
@@ -17,7 +17,7 @@ final class ResponseScanner {
   /** {@code RangeResponse.count}. */
   private static final int COUNT = 4;
 
-  /** {@code TxnResponse.succeeded}; other responses have no number there. */
+  /** {@code TxnResponse.succeeded} and {@code DeleteRangeResponse.deleted}. */
   private static final int SUCCEEDED = 2;
 
   private static final int MAX_VARINT_BITS = 63;
@@ -29,7 +29,7 @@ final class ResponseScanner {
   private static final int LENGTH_DELIMITED = 2;
   private static final int FIXED32 = 5;
 
-  /** What the next byte belongs to. */
+  /** Parser states, named after the element that the next byte belongs to. */
   private static final int IN_PREFIX = 0;
 
   private static final int IN_TAG = 1;
@@ -48,12 +48,12 @@ final class ResponseScanner {
   private boolean found;
   private @Nullable PageEnd page;
 
-  /** Has it tell of this response what a next page needs. */
+  /** Also extracts this response's pagination state into {@code end}. */
   void tell(PageEnd end) {
     page = end;
   }
 
-  /** Ready for another response. */
+  /** Resets the scanner for the next response. */
   void restart() {
     state = IN_PREFIX;
     prefixBytes = 0;
@@ -70,17 +70,17 @@ final class ResponseScanner {
     return complete;
   }
 
-  /** Whether a message was begun and has not come to its end. */
+  /** Whether only part of a message was read. */
   boolean cutOff() {
     return !complete && prefixBytes > 0;
   }
 
-  /** Whether the message holds a pair, or says that there is one, or that a comparison held. */
+  /** Whether the response has a key-value pair, a nonzero count or a successful comparison. */
   boolean found() {
     return found;
   }
 
-  /** Reads on; returns what is wrong, or null if nothing is. */
+  /** Consumes more input; returns an error status, or null if valid so far. */
   @Nullable Status read(ByteBuf in, int from, int length) {
     int at = from;
     int end = from + length;
@@ -148,7 +148,7 @@ final class ResponseScanner {
             : "gRPC frame header malformed: reserved bits not zero");
   }
 
-  /** A byte of a prefix that does not come in one piece. */
+  /** Consumes one byte of a gRPC prefix that is split across frames. */
   private @Nullable Status prefix(byte b) {
     if (complete) {
       return Status.INTERNAL.withDescription("More than one value received for unary call");
@@ -171,7 +171,7 @@ final class ResponseScanner {
     return null;
   }
 
-  /** The next byte begins a field, if there is one. */
+  /** Advances to the next field or the end of the message. */
   private void fieldEnds() {
     complete = messageBytes == 0;
     state = complete ? IN_PREFIX : IN_TAG;

@@ -5,7 +5,7 @@ import io.netty.handler.codec.http2.Http2Error;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Statuses of calls that ended otherwise than by a {@code grpc-status}, as gRPC maps them. */
+/** Maps HTTP and HTTP/2 errors to gRPC statuses, for calls without a {@code grpc-status}. */
 final class Statuses {
   private Statuses() {}
 
@@ -28,7 +28,7 @@ final class Statuses {
     };
   }
 
-  /** "Errors" of gRPC over HTTP/2: what a stream's end with this HTTP/2 error code means. */
+  /** Maps an RST_STREAM error code as in the "Errors" section of gRPC over HTTP/2. */
   static Status ofReset(long errorCode) {
     return codeOfReset(errorCode)
         .toStatus()
@@ -71,7 +71,7 @@ final class Statuses {
     return bytes.toString(StandardCharsets.UTF_8);
   }
 
-  /** Two hexadecimal digits, or -1: gRPC wants what is malformed to be taken as it stands. */
+  /** Parses two hex digits, or returns -1: gRPC requires malformed escapes to pass through. */
   private static int hexByte(String text, int at) {
     if (at + 2 > text.length()) {
       return -1;

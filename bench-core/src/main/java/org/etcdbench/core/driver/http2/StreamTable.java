@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open streams of a connection. Their numbers are 1, 3, 5…, so the table is a ring from the
- * oldest open one to the newest; it grows when that span does.
+ * The open streams of a connection. Stream IDs are 1, 3, 5…, so the table is a growable ring buffer
+ * from the oldest open stream to the newest.
  */
 final class StreamTable {
   private static final int FIRST_SIZE = 16;
@@ -15,7 +15,7 @@ final class StreamTable {
   private int next;
   private int open;
 
-  /** Gives the call the next stream; returns the stream's number. */
+  /** Assigns the next stream to the call and returns its ID. */
   int add(UnaryCall call) {
     if (next - oldest == ring.length) {
       grow();
@@ -33,7 +33,7 @@ final class StreamTable {
     ring = larger;
   }
 
-  /** The call on this stream; null if there never was one, or none is left. */
+  /** The call on this stream; null if the stream is not open. */
   @Nullable UnaryCall get(int streamId) {
     int index = streamId >>> 1;
     return (streamId & 1) == 0 || index < oldest || index >= next
@@ -49,22 +49,21 @@ final class StreamTable {
     }
   }
 
-  /** Whether no stream of this number was opened yet, or can ever be by us. */
+  /** Whether this client has never opened the stream. */
   boolean idle(int streamId) {
     return (streamId & 1) == 0 || (streamId >>> 1) >= next;
   }
 
-  /** How many are open. */
   int open() {
     return open;
   }
 
-  /** How many were ever opened. */
+  /** The total number of streams opened, including closed ones. */
   int opened() {
     return next;
   }
 
-  /** Calls with streams above this number, the oldest first; they may be removed meanwhile. */
+  /** Visits calls with higher stream IDs, oldest first. The action may remove calls. */
   void forEachAbove(int streamId, Consumer<UnaryCall> action) {
     int end = next;
     for (int i = Math.max(oldest, (streamId + 1) >>> 1); i < end; i++) {

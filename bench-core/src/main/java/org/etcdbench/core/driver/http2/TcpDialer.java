@@ -21,8 +21,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Dials a host by name or number; of several addresses it takes the first that answers. */
-// what becomes of a write or a close is told by the channel itself
+/** Connects to a host name or IP address, trying each resolved address in turn. */
+// The channel reports write and close failures.
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class TcpDialer implements Dialer {
   private static final int MIN_CONNECT_TIMEOUT_MS = 100;
@@ -33,14 +33,14 @@ public final class TcpDialer implements Dialer {
   private final Means means;
 
   /**
-   * What dialling needs.
+   * The settings and resources of a dialer.
    *
-   * @param channel the type of channel that the event loop can drive
-   * @param resolver runs look-ups of names, which block
-   * @param timeout of one attempt, shared by all addresses of the host; and how long what was sent
-   *     may stay without the peer's acknowledgement, where the kernel can be told
-   * @param buffers of the event loop
-   * @param secured by TLS; null if it is not
+   * @param channel a channel type that is compatible with the event loop
+   * @param resolver runs blocking DNS lookups
+   * @param timeout the connect timeout, divided among the host's addresses; also used as {@code
+   *     TCP_USER_TIMEOUT} where supported
+   * @param buffers the event loop's buffers
+   * @param secured the TLS settings; null for plaintext
    */
   public record Means(
       Class<? extends Channel> channel,
@@ -50,14 +50,13 @@ public final class TcpDialer implements Dialer {
       @Nullable Secured secured) {}
 
   /**
-   * How TLS is begun.
+   * The TLS settings of a dialer.
    *
-   * @param context whose engines secure the connection; must offer {@code h2} by ALPN
-   * @param name what the server is asked to be, and checked to be
+   * @param context must offer {@code h2} through ALPN
+   * @param name the server name for SNI and certificate verification
    */
   public record Secured(SslContext context, String name) {}
 
-  /** A dialer of this host and port. */
   public TcpDialer(String host, int port, Means means) {
     this.host = host;
     this.port = port;
@@ -110,9 +109,7 @@ public final class TcpDialer implements Dialer {
             });
   }
 
-  /**
-   * A channel that could not even be made has no loop: Netty tells of it on a thread of its own.
-   */
+  /** If a channel cannot be created, Netty reports the failure outside the event loop. */
   private static void onLoop(EventLoop loop, Runnable task) {
     if (loop.inEventLoop()) {
       task.run();
@@ -121,7 +118,7 @@ public final class TcpDialer implements Dialer {
     }
   }
 
-  // Netty 4.2 has no other option that says where to read into
+  // Netty 4.2 has no other option for the receive buffer allocator.
   @SuppressWarnings("deprecation")
   private Bootstrap bootstrap(EventLoop loop, int addresses) {
     long timeoutMs = means.timeout().toMillis();
@@ -135,7 +132,7 @@ public final class TcpDialer implements Dialer {
                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
                 atLeast(MIN_CONNECT_TIMEOUT_MS, timeoutMs / addresses));
     if (EpollSocketChannel.class.isAssignableFrom(means.channel())) {
-      // the kernel gives up a peer that acknowledges nothing any more, not after a quarter hour
+      // By default, the kernel retransmits to an unresponsive peer for about 15 minutes.
       bootstrap.option(
           EpollChannelOption.TCP_USER_TIMEOUT, atLeast(MIN_USER_TIMEOUT_MS, timeoutMs));
     }
@@ -161,7 +158,7 @@ public final class TcpDialer implements Dialer {
     };
   }
 
-  /** Gives the connection to the handler only when there is one: a handler serves one alone. */
+  /** Installs the handler only after connecting, because it cannot be reused across attempts. */
   private static final class OnceConnected extends ChannelInboundHandlerAdapter {
     private final ChannelHandler handler;
 

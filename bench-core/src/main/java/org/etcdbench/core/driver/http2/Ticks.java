@@ -9,9 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Time as the calls of one event loop know it: the loop's own, not that of a clock of the driver's.
- * Whoever wants to know is told at a steady pace; one timer serves all of them, so a deadline costs
- * a call no timer.
+ * A periodic timer shared by all calls on one event loop, so that deadlines need no timers of their
+ * own. Uses the loop's ticker, not the benchmark clock.
  */
 public final class Ticks {
   private static final long MIN_TICK_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -25,10 +24,10 @@ public final class Ticks {
   private long nowNs;
 
   /**
-   * The time of a loop.
+   * Creates the timer for a loop.
    *
-   * @param timeout after which a deadline is due; never noticed earlier, and at most a hundredth of
-   *     it later, but not more exactly than in milliseconds nor while the loop is busy
+   * @param timeout the call timeout. Expiry is never detected early, and at most 1% or 1 ms late,
+   *     whichever is greater, unless the loop is busy
    */
   public Ticks(EventLoop loop, Duration timeout) {
     this.loop = loop;
@@ -36,9 +35,9 @@ public final class Ticks {
     this.tickNs = Math.max(MIN_TICK_NS, Math.min(MAX_TICK_NS, timeoutNs / 100));
   }
 
-  /** When a deadline is due that begins now, in the loop's time. */
+  /** The deadline of a call that starts now, as a ticker reading. */
   long deadlineNs() {
-    // not the time of the last tick: after a stall of the loop that is long ago
+    // Read the ticker, because the last tick is stale after the loop stalls.
     return loop.ticker().nanoTime() + timeoutNs;
   }
 

@@ -5,30 +5,29 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call with one request and one response. The object is used again for the next call when it
- * has ended; which of its fields mean what when is the business of {@link PinnedChannel} and the
- * connection below it.
+ * A reusable call with one request and one response. {@link PinnedChannel} and its transport manage
+ * the package-private fields.
  */
 public abstract class UnaryCall {
   private static final byte[] NONE = {};
 
-  // what is asked
+  // The request
   private RequestShape shape = RequestShape.range(0, false);
   private byte[] key = NONE;
   private byte[] value = NONE;
 
-  // how far it is
+  // Response state
   private final ResponseScanner scanner = new ResponseScanner();
   private boolean started;
   private boolean closedByServer;
   private @Nullable Status status;
 
-  // its place among all that have not ended, kept by OpenCalls
+  // Position in the deadline list, managed by OpenCalls
   @Nullable UnaryCall older;
   @Nullable UnaryCall newer;
   long deadlineNs;
 
-  // its stream, kept by the connection that it was sent on; null as long as it waits for one
+  // Stream state, managed by the transport, which is null while the call is queued
   @Nullable Http2Transport transport;
   @Nullable String sentToken;
   int streamId;
@@ -37,9 +36,9 @@ public abstract class UnaryCall {
   int receivedBytes;
 
   /**
-   * Makes it the call of this request. The arrays are read until it has ended.
+   * Resets the call for a new request. The arrays must not change until the call ends.
    *
-   * @param shape fits the lengths of key and value
+   * @param shape must match the key and value lengths
    */
   protected final void ask(RequestShape shape, byte[] key, byte[] value) {
     this.shape = shape;
@@ -55,23 +54,23 @@ public abstract class UnaryCall {
     receivedBytes = 0;
   }
 
-  /** Makes it the call for a page, of which it tells where it ends. */
+  /** Resets the call for a page request, and collects its pagination state in {@code end}. */
   protected final void askPage(RequestShape range, byte[] from, PageEnd end) {
     ask(range, from, NONE);
     scanner.tell(end);
   }
 
   /**
-   * It ended well; the object may be used again.
+   * Called on success, after which the call may be reused.
    *
-   * @param found whether the response of a range has the key
+   * @param found whether the response found the key
    */
   protected abstract void succeeded(boolean found);
 
-  /** It failed; the object may be used again. */
+  /** Called on failure, after which the call may be reused. */
   protected abstract void failed(Status status);
 
-  /** The token that it was sent with; null if with none, or not at all. */
+  /** The auth token that was sent; null if there was none or the call was not sent. */
   protected final @Nullable String sentToken() {
     return sentToken;
   }
@@ -92,7 +91,7 @@ public abstract class UnaryCall {
     return shape.messageBytes() - sentBytes;
   }
 
-  /** Whether it has come to an end that was not reported yet. */
+  /** Whether the call has its final status. */
   final boolean ended() {
     return status != null;
   }
@@ -106,7 +105,7 @@ public abstract class UnaryCall {
     status = how;
   }
 
-  /** Tells how it ended. */
+  /** Invokes the success or failure callback. */
   final void report() {
     Status how = status == null ? Status.INTERNAL : status;
     if (how.isOk()) {
@@ -130,7 +129,7 @@ public abstract class UnaryCall {
     }
   }
 
-  /** What the trailers say, unless the response before them contradicts a success. */
+  /** Returns the trailers' status, or an error if it is OK but the response is incomplete. */
   Status judged(Status trailers) {
     if (!trailers.isOk() || scanner.complete()) {
       return trailers;
@@ -155,7 +154,7 @@ public abstract class UnaryCall {
     }
   }
 
-  /** Reads a piece of the response; returns what is wrong with it, or null if nothing is. */
+  /** Consumes part of the response; returns an error status, or null if valid so far. */
   @Nullable Status read(ByteBuf in, int at, int length) {
     return scanner.read(in, at, length);
   }

@@ -5,8 +5,8 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of watchers. To its connection it is a call like any other, but for its response, which
- * goes on until somebody ends it.
+ * A watch stream. The transport treats it as a call whose response continues until either side
+ * closes the stream.
  */
 public abstract class WatchCall extends UnaryCall {
   private static final byte[] NONE = {};
@@ -15,7 +15,7 @@ public abstract class WatchCall extends UnaryCall {
 
   private final byte[] beginning;
 
-  /** By watcher: what the member calls it. */
+  /** The member's watch IDs, by watcher index. */
   private final long[] ids;
 
   private int created;
@@ -42,10 +42,10 @@ public abstract class WatchCall extends UnaryCall {
           });
 
   /**
-   * A stream that is yet to be opened.
+   * Creates an unopened stream.
    *
-   * @param requests for so many watchers, see {@link RequestShape#watch}
-   * @param beginningBytes how much of each value is told; writes of shorter ones are not
+   * @param requests the create requests; see {@link RequestShape#watch}
+   * @param beginningBytes the number of leading value bytes to deliver; shorter values are skipped
    */
   protected WatchCall(int watchers, RequestShape requests, int beginningBytes) {
     this.ids = new long[watchers];
@@ -54,7 +54,7 @@ public abstract class WatchCall extends UnaryCall {
   }
 
   private int watcher(long id) {
-    // members count from 0; others may do otherwise
+    // Fast path: etcd assigns IDs from 0, but other servers may not.
     if (id >= 0 && id < created && ids[(int) id] == id) {
       return (int) id;
     }
@@ -66,14 +66,14 @@ public abstract class WatchCall extends UnaryCall {
     return 0;
   }
 
-  /** So many watchers have begun. */
+  /** Called for each confirmed watcher, with the total so far. */
   protected abstract void created(int watchers);
 
   /**
-   * A watcher is told of a write.
+   * Called when a watcher receives a put event.
    *
-   * @param watcher from 0
-   * @param value its beginning; overwritten by the next one
+   * @param watcher the zero-based watcher index
+   * @param value the leading bytes of the value; overwritten by the next event
    */
   protected abstract void written(int watcher, long revision, byte[] value);
 

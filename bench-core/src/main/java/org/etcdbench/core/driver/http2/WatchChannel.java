@@ -4,8 +4,8 @@ import io.grpc.Status;
 import io.netty.channel.EventLoop;
 
 /**
- * A connection for one stream of watchers. When it is lost it stays so: another one would begin
- * with other writes. For the thread of its event loop.
+ * A connection for one watch stream. It never reconnects, because a new stream would start at a
+ * different revision. Confined to its event loop.
  */
 public final class WatchChannel implements Http2Transport.Owner {
   private static final Status CLOSED =
@@ -31,7 +31,7 @@ public final class WatchChannel implements Http2Transport.Owner {
     this.call = call;
   }
 
-  /** Whether the member was asked to watch. */
+  /** Whether the watch requests were sent. */
   public boolean asked() {
     return sent;
   }
@@ -44,7 +44,7 @@ public final class WatchChannel implements Http2Transport.Owner {
 
   @Override
   public void retired(Http2Transport retired, Status why) {
-    // it finishes what it has
+    // The open stream continues on a retired transport.
   }
 
   @Override

@@ -7,16 +7,16 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the responses of a watch stream apart as they come, in pieces of any size. What lies whole
- * in one piece, as nearly all responses do, is read where it lies.
+ * Parses watch responses incrementally. A response that arrives in one piece, as nearly all do, is
+ * read without copying.
  */
 final class WatchResponses {
   private static final int PREFIX_BYTES = 5;
 
-  /** Members split what is larger than a request may be. */
+  /** Members fragment responses that exceed the request size limit. */
   private static final int LARGEST_BYTES = ResponseScanner.MAX_MESSAGE_BYTES;
 
-  // WatchResponse; etcd sends the number of the watcher before the events
+  // WatchResponse fields. etcd sends the watch ID before the events.
   private static final int WATCH_ID = 2;
   private static final int CREATED = 3;
   private static final int CANCELED = 4;
@@ -24,20 +24,20 @@ final class WatchResponses {
   private static final int CANCEL_REASON = 6;
   private static final int EVENTS = 11;
 
-  // Event
+  // Event fields
   private static final int TYPE = 1;
   private static final int PAIR = 2;
 
-  // KeyValue
+  // KeyValue fields
   private static final int MOD_REVISION = 3;
   private static final int VALUE = 5;
 
-  /** Gets what responses say. */
+  /** Receives the parsed responses. */
   interface Receiver {
-    /** A watcher begins, in the order in which they were asked for. */
+    /** Called for each created watcher, in request order. */
     void created(long watchId);
 
-    /** A key was written. */
+    /** Called for each put event. */
     void written(long watchId, long revision, ByteBuf in, int valueAt, int valueLength);
   }
 
@@ -46,14 +46,14 @@ final class WatchResponses {
   private final MessageReader event = new MessageReader();
   private final MessageReader pair = new MessageReader();
 
-  /** The beginning of a response whose end is yet to come. */
+  /** Accumulates a partially received response. */
   private final ByteBuf begun = Unpooled.buffer();
 
   WatchResponses(Receiver receiver) {
     this.receiver = receiver;
   }
 
-  /** Reads on; returns why no more is to be read, or null if there is no reason. */
+  /** Consumes more input; returns the status that ends the stream, or null to continue. */
   @Nullable Status read(ByteBuf in, int from, int length) {
     int at = from;
     int end = from + length;
@@ -85,7 +85,7 @@ final class WatchResponses {
     return in.getUnsignedInt(at + 1);
   }
 
-  /** How much of the response that has begun is yet to come, as far as is known. */
+  /** The bytes still needed to complete the current prefix or message. */
   private int missing() {
     int have = begun.readableBytes();
     return have < PREFIX_BYTES ? PREFIX_BYTES - have : PREFIX_BYTES + (int) size(begun, 0) - have;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.Reader;
 import org.jspecify.annotations.Nullable;
 
-/** Splits text into lines, and drops what a line has beyond {@link #MAX_CHARS}. */
+/** Splits text into lines, truncating each at {@link #MAX_CHARS}. */
 final class BoundedLines {
   /** etcd logs the keys of a request but not its values, so its lines are far shorter. */
   static final int MAX_CHARS = 1 << 20;

@@ -7,10 +7,10 @@ import org.etcdbench.core.result.log.LogCause;
 final class CauseTally {
   private final LogCause.Kind kind;
 
-  /** When its events happened; a delay during these waited for it. */
+  /** Periods in which the cause was active. Overlapping delays are attributed to it. */
   private final Periods active = new Periods();
 
-  /** When it is known to have delayed the member. */
+  /** Periods in which the cause is known to have delayed the member. */
   private final Periods held = new Periods();
 
   private long events;
@@ -22,12 +22,10 @@ final class CauseTally {
     this.kind = kind;
   }
 
-  /** Marks a time in which it may have delayed others. */
   void active(long fromNs, long toNs) {
     active.add(fromNs, toNs);
   }
 
-  /** Marks a time in which it delayed the member. */
   void held(long fromNs, long toNs) {
     held.add(fromNs, toNs);
   }
@@ -37,7 +35,10 @@ final class CauseTally {
     longestNs = Math.max(longestNs, tookNs);
   }
 
-  /** A write that was forwarded to a lost leader waits for its timeout, long after the election. */
+  /**
+   * Whether the cause covers at least half of a delay. Any overlap suffices for a lost leader,
+   * because a forwarded write waits for its timeout, long after the election.
+   */
   boolean explains(long fromNs, long toNs) {
     long coveredNs = active.coveredNs(fromNs, toNs);
     boolean leaderless = kind == LogCause.Kind.NO_LEADER || kind == LogCause.Kind.ELECTIONS;

@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line without what journalctl, syslog, kubectl, a container runtime or Docker put around it.
+ * A log line unwrapped from journalctl, syslog, kubectl, container runtime or Docker output.
  *
- * @param member the pod, host or container that the wrapper names; empty if it names none
- * @param program the writer that the journal names; empty for other wrappers
- * @param stream tells stdout from stderr, where the wrapper splits long lines
- * @param partial whether the line continues in the next one of its stream
+ * @param member the pod, host or container in the wrapper; may be empty
+ * @param program the journal's program name; empty for other wrappers
+ * @param stream distinguishes stdout from stderr, for wrappers that split long lines
+ * @param partial whether the line continues in the stream's next line
  */
 record Envelope(
     String payload,
@@ -58,7 +58,7 @@ record Envelope(
     boolean hasName = named.lookingAt();
     String member = hasName ? named.group(1) : "";
     int at = hasName ? named.end() : 0;
-    // etcd's own times have a space instead of the T, or a tab behind them
+    // etcd's own timestamps have a space instead of the T, or are followed by a tab.
     Stamp stamp =
         line.startsWith("T", at + "2025-02-04".length())
             ? Stamp.at(line, at).filter(found -> line.startsWith(" ", found.end())).orElse(null)
@@ -137,7 +137,7 @@ record Envelope(
         .orElse(null);
   }
 
-  /** The same wrapper around other text. */
+  /** Returns a copy with a different, complete payload. */
   Envelope around(String text) {
     return new Envelope(text, member, program, stamp, stream, false);
   }

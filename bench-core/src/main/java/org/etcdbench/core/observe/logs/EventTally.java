@@ -12,12 +12,12 @@ import org.etcdbench.core.result.LogEvents.Sample;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the events of one kind, and keeps the first few and the one that took longest. A leader
- * that is held up sends late to all its followers, and writes a line for each: that is one event,
- * or it would count for more in a larger cluster.
+ * Counts events of one kind, keeping the first few and the longest as samples. A stalled leader
+ * logs a late heartbeat per follower; these count as one event, so that counts do not depend on
+ * cluster size.
  */
 final class EventTally {
-  /** Lines for several peers that lie no further apart are of one round. */
+  /** Lines for different peers within this time belong to one heartbeat round. */
   private static final Duration ROUND = Duration.ofMillis(5);
 
   private final Kind kind;
@@ -69,7 +69,7 @@ final class EventTally {
   LogEvents events() {
     List<Sample> samples = new ArrayList<>(first);
     if (longest != null && !samples.contains(longest)) {
-      // it came after all of these, or is of the round of the last one
+      // Replacing the last sample preserves time order, as the longest is no earlier.
       samples.set(samples.size() - 1, longest);
     }
     return new LogEvents(kind, count, samples);

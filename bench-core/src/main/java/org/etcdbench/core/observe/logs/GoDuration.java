@@ -4,12 +4,12 @@ import java.util.Optional;
 
 /** A duration as Go writes it: {@code 1m2.5s}, {@code 152.3ms}, {@code 40µs}. */
 final class GoDuration {
-  /** A year; anything longer is damage, and could overflow a sum. */
+  /** One year. A longer value is corrupt, and could overflow a sum. */
   private static final double MAX_NS = 365 * 86_400e9;
 
   private GoDuration() {}
 
-  /** Its length in nanoseconds; empty if the text is none. */
+  /** Parses a duration to nanoseconds; empty if the text is invalid. */
   static Optional<Long> parseNs(String text) {
     boolean negative = text.startsWith("-");
     int at = negative ? 1 : 0;
@@ -48,7 +48,7 @@ final class GoDuration {
       case "s" -> 1e9;
       case "ms" -> 1e6;
       case "ns" -> 1;
-      // Go has the micro sign; others have the Greek letter
+      // Go writes the micro sign; other tools use the Greek letter mu.
       case "us", "\u00b5s", "\u03bcs" -> 1e3;
       default -> Double.NaN;
     };

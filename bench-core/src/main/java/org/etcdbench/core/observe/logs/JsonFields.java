@@ -5,8 +5,8 @@ import java.util.HexFormat;
 import java.util.Map;
 
 /**
- * The top-level fields of a JSON object on one line. Unlike a JSON parser, it keeps what precedes a
- * cut, and accepts quotes that lost their backslashes when the line was pasted.
+ * The top-level fields of a single-line JSON object. Unlike a strict parser, it accepts truncated
+ * input and quotes that lost their backslashes when the line was pasted.
  */
 final class JsonFields {
   private static final int HEX = 16;
@@ -49,7 +49,7 @@ final class JsonFields {
       String name = text.substring(at + 1, close);
       at = close + 1;
       String value = skip(" \t:") == '"' ? string() : other();
-      // half a number is a wrong number, but half a request still has its key
+      // Drop truncated values, except a request, which still contains its key.
       if (!ended || name.equals("request") || name.equals("request content")) {
         fields.put(name, value);
       }
@@ -57,7 +57,7 @@ final class JsonFields {
     complete = text.startsWith("}", at);
   }
 
-  /** Returns the next other character; a space at the end of the text. */
+  /** Skips the given characters and returns the next one, or a space at the end of the text. */
   private char skip(String skipped) {
     while (at < text.length() && skipped.indexOf(text.charAt(at)) >= 0) {
       at++;

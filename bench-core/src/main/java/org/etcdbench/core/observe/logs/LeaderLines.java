@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.etcdbench.core.result.log.LogCause;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one member's view of the leader, in the sentences of the raft library's node.go. */
+/** Tracks one member's view of the leader from the log messages in raft's node.go. */
 final class LeaderLines {
   private static final Pattern LEADER =
       Pattern.compile(
@@ -31,15 +31,15 @@ final class LeaderLines {
   /** Twice the longest election timeout that etcd allows. A longer gap means missing lines. */
   private static final long CAMPAIGN_GAP_NS = Duration.ofSeconds(100).toNanos();
 
-  /** Gets what the lines show. */
+  /** Receives leadership events. */
   interface Receiver {
-    /** The member has the leader of this term, for the first time in its log. */
+    /** Called when the member's log first shows a leader for this term. */
     void newTerm(long term, Terms.Reason reason);
 
-    /** It had no leader in this time, which is an election or an outage. */
+    /** Reports a period without a leader, classified as an election or an outage. */
     void leaderless(LogCause.Kind kind, long fromNs, long toNs);
 
-    /** It has had no leader for longer than an election takes, and that continues. */
+    /** Reports an ongoing period without a leader that exceeds a normal election. */
     void stillLeaderless(long fromNs, long toNs);
   }
 
@@ -55,7 +55,6 @@ final class LeaderLines {
     this.receiver = receiver;
   }
 
-  /** Takes any message. */
   void take(String message, long atNs) {
     if (message.startsWith("starting etcd server")
         || message.startsWith("starting server...")
@@ -129,7 +128,7 @@ final class LeaderLines {
     return sinceNs != null && Math.abs(atNs - sinceNs) <= ns;
   }
 
-  /** The member's log, or its process, ends at this time. */
+  /** Closes any leaderless period when the member's log or process ends. */
   void end(long atNs) {
     long toNs = stoppedCampaigning(atNs) ? campaignNs : atNs;
     if (lostNs != null && (toNs - lostNs >= OUTAGE_NS || campaigns >= OUTAGE_CAMPAIGNS)) {

@@ -23,11 +23,11 @@ import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LogSource;
 import org.etcdbench.core.result.log.LoggedMember;
 
-/** Analyzes the logs of one cluster in a single pass, in bounded memory. For one thread. */
+/** Analyzes the logs of one cluster in a single pass, in bounded memory. Not thread-safe. */
 public final class LogAnalyzer {
   private static final int MAX_MEMBERS = 100;
 
-  /** Requests that wait for their causes, over all members; each takes about 500 bytes. */
+  /** The limit on unattributed requests across all members. Each takes about 500 bytes. */
   private static final int MAX_OPEN_REQUESTS = 60_000;
 
   private static final int MAX_WARNINGS = 1000;
@@ -45,7 +45,7 @@ public final class LogAnalyzer {
   private final Map<String, Warning> warnings = new HashMap<>();
   private boolean assumedUtc;
 
-  /** An analyzer that takes a time without a year to be in the year before {@code now}. */
+  /** Creates an analyzer that places timestamps without a year in the year up to {@code now}. */
   public LogAnalyzer(Instant now) {
     // the log's zone may be ahead of UTC
     this.latest = LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(1);
@@ -90,7 +90,7 @@ public final class LogAnalyzer {
     String reason = entry.text("error");
     String message =
         LogTexts.generalized(entry.message() + (reason.isEmpty() ? "" : ": " + reason));
-    // the last line of a crashed member matters most, so errors have room of their own
+    // Reserve capacity for errors, because a crashed member's last line matters most.
     if (warnings.size() < (error ? 2 : 1) * MAX_WARNINGS || warnings.containsKey(message)) {
       warnings.merge(
           message,
@@ -105,7 +105,7 @@ public final class LogAnalyzer {
     return level.isEmpty() ? TROUBLE.matcher(entry.message()).find() : level.equals("warn");
   }
 
-  /** What the inputs show. Call it once, after the last one. */
+  /** Returns the analysis. Call once, after the last input. */
   public LogAnalysis finish() {
     List<LoggedMember> logs = members.values().stream().map(MemberTally::finish).toList();
     members.values().forEach(member -> member.blameLeaders(members.values()));
@@ -128,7 +128,7 @@ public final class LogAnalyzer {
         assumedUtc);
   }
 
-  /** A full quota refuses all writes, so it comes first; the others follow by their time. */
+  /** Ranks causes by total delay, except that a full quota comes first as it blocks all writes. */
   private List<LogCause> causes() {
     Map<Kind, LogCause> all = new EnumMap<>(Kind.class);
     members
@@ -168,7 +168,7 @@ public final class LogAnalyzer {
         .toList();
   }
 
-  /** A known cause has effects that do not overlap with it, so the unexplained rest counts less. */
+  /** Discounts unexplained delays, because some are aftereffects of a known cause. */
   private static Duration weight(LogCause cause) {
     return cause.held().dividedBy(cause.kind() == Kind.UNEXPLAINED ? 4 : 1);
   }

@@ -5,11 +5,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of etcd's log. Entries of a text log have the message and the fields of their JSON
- * form, so that nothing else needs to know both.
+ * One etcd log entry. Text entries are normalized to the message and fields of the JSON format.
  *
- * @param stamp null if the line has no time
- * @param cut whether the line ends early
+ * @param stamp null if the line has no timestamp
+ * @param cut whether the line is truncated
  */
 record LogEntry(@Nullable Stamp stamp, Map<String, String> fields, boolean cut) {
   private static final int MAX_DIGITS = 12;
@@ -57,7 +56,7 @@ record LogEntry(@Nullable Stamp stamp, Map<String, String> fields, boolean cut) 
     return found < 0 ? null : numberAt(text, found + label.length());
   }
 
-  /** The digits at this index; null if there are none, or more than any count or size has. */
+  /** Parses the digits at this index; null if there are none or implausibly many. */
   static @Nullable Long numberAt(String text, int from) {
     int end = from;
     while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {

@@ -9,20 +9,15 @@ import org.etcdbench.core.result.LogEvents.Sample;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of etcd's log that says why a member was slow, or what it did besides. Words and fields
- * are those that etcd 3.4 and 3.5 were seen to write, and those of the source of 3.6.
+ * A log line that reports slowness or background work. Messages and fields follow the observed
+ * output of etcd 3.4 and 3.5, and the source of 3.6.
  *
- * @param kind what happened
- * @param sample when, and what else it says
- * @param to the peer that it is about; null if it is about none
+ * @param to the peer concerned, or null
  */
 record LogLine(Kind kind, Sample sample, @Nullable String to) {
   private static final int LONGEST_REQUEST = 200;
 
-  /**
-   * Which of its requests this one was, and whose, means nothing to a reader. Blanks and brackets
-   * depend on the release.
-   */
+  /** Matches a request's ID and user header, which reports omit. Its syntax varies by release. */
   private static final Pattern HEADER =
       Pattern.compile("^header:\\s*[<{]ID:\\s*\\d+[^<>{}]*[>}]\\s*");
 
@@ -41,9 +36,9 @@ record LogLine(Kind kind, Sample sample, @Nullable String to) {
           new Phrase("timed out waiting for read index response", Kind.SLOW_READ_INDEX),
           new Phrase("finished scheduled compaction", Kind.COMPACTION));
 
-  /** Reads a line of a managed member; empty if it says something else. */
+  /** Parses a managed member's log line; empty if it is not a known event. */
   static Optional<LogLine> parse(String line) {
-    // most lines say something else, and need not be taken apart
+    // Most lines are irrelevant, so filter before parsing.
     if (!line.startsWith("{") || kindOf(line).isEmpty()) {
       return Optional.empty();
     }
@@ -53,7 +48,7 @@ record LogLine(Kind kind, Sample sample, @Nullable String to) {
             entry -> Optional.ofNullable(entry.stamp()).flatMap(stamp -> of(entry, stamp.at())));
   }
 
-  /** The event of an entry; empty if it says something else. */
+  /** Converts an entry; empty if it is not a known event. */
   static Optional<LogLine> of(LogEntry entry, Instant at) {
     return kindOf(entry.message())
         .map(kind -> new LogLine(kind, sample(entry, at), entry.fields().get("to")));
@@ -102,7 +97,7 @@ record LogLine(Kind kind, Sample sample, @Nullable String to) {
     return bytes != null ? bytes : entry.number("response", "size:");
   }
 
-  /** What was asked for, after what kind of request it is where that stands apart. */
+  /** The request text, prefixed with its type if that is logged separately. */
   private static @Nullable String request(LogEntry entry) {
     String request = entry.fields().getOrDefault("request", entry.fields().get("request content"));
     if (request == null) {

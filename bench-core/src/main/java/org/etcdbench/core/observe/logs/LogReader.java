@@ -18,7 +18,7 @@ import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.log.LogSource;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the etcd entries of one input, and counts the lines that are something else. */
+/** Reads the etcd entries of one input, and counts unrecognized lines. */
 final class LogReader {
   private static final Pattern COLOR = Pattern.compile("\u001b\\[[0-9;]{0,20}[A-Za-z]");
   private static final Pattern JOURNAL_NOTE =
@@ -47,11 +47,9 @@ final class LogReader {
   /** How far into a line an unknown prefix may reach. */
   private static final int MAX_PREFIX_CHARS = 400;
 
-  /** Gets the entries. */
+  /** Receives the parsed entries. */
   interface Receiver {
-    /**
-     * An entry of the member with this name, whose time is that of its wrapper if that is better.
-     */
+    /** Receives an entry, with the wrapper's timestamp if its own is missing or lacks a zone. */
     void entry(String member, LogEntry entry) throws LogException;
   }
 
@@ -69,7 +67,7 @@ final class LogReader {
   /** The parts of a line that a container runtime split. */
   private record Begun(Envelope first, StringBuilder text) {}
 
-  /** A reader that takes times without a year to be in the year before this day. */
+  /** Creates a reader that places timestamps without a year in the year up to {@code latest}. */
   LogReader(String source, LocalDate latest, Receiver receiver) {
     this.source = source;
     this.latest = latest;
@@ -104,7 +102,7 @@ final class LogReader {
             + " read); pass the log of an etcd member, with one entry per line";
   }
 
-  /** Without colors, indentation, byte order marks, and what editors make of quotes and spaces. */
+  /** Strips colors, indentation and byte order marks, and normalizes curly quotes and spaces. */
   private static String cleaned(String line) {
     String plain = line.indexOf('\u001b') < 0 ? line : COLOR.matcher(line).replaceAll("");
     if (plain.contains("{\u201c")) {

@@ -17,7 +17,7 @@ final class LogTexts {
 
   private LogTexts() {}
 
-  /** At most {@link #MAX_CHARS}, with {@code ?} for characters that control a terminal. */
+  /** Truncates to {@link #MAX_CHARS} and replaces control characters with {@code ?}. */
   static String printable(String text) {
     char[] chars = text.substring(0, Math.min(text.length(), MAX_CHARS)).toCharArray();
     for (int i = 0; i < chars.length; i++) {

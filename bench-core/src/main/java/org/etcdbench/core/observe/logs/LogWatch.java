@@ -18,8 +18,8 @@ import org.etcdbench.core.result.LogEvents.Kind;
 import org.etcdbench.core.result.MemberEvents;
 
 /**
- * Remembers how long the members' logs were, and reads later what was added. Until then it costs
- * nothing. Used by one thread.
+ * Reads the lines appended to members' logs since the start, at no cost until then. Not
+ * thread-safe.
  */
 public final class LogWatch {
   private final Map<String, Path> logs;
@@ -29,11 +29,7 @@ public final class LogWatch {
     this.logs = new LinkedHashMap<>(logs);
   }
 
-  /**
-   * Remembers how long the logs are now.
-   *
-   * @param logs files by the members' names
-   */
+  /** Records the current size of each log, given by member name. */
   public static LogWatch start(Map<String, Path> logs) {
     LogWatch watch = new LogWatch(logs);
     watch.logs.forEach((member, log) -> watch.beginBytes.put(member, size(log)));
@@ -49,7 +45,7 @@ public final class LogWatch {
     }
   }
 
-  /** Reads what was added since then, in the order of the members. */
+  /** Reads the events logged since the start, in member order. */
   public List<MemberEvents> read() {
     List<MemberEvents> all = new ArrayList<>();
     logs.forEach((member, log) -> all.add(read(member, log)));

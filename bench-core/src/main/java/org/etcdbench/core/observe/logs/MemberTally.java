@@ -36,7 +36,7 @@ final class MemberTally implements LeaderLines.Receiver {
   private static final long TRACE_NS = Duration.ofSeconds(1).toNanos();
   private static final int MAX_DELAYS = 5000;
 
-  /** What all members add to. */
+  /** The cluster-wide totals that all members contribute to. */
   record Shared(Terms terms, RequestTotals requests, TimelineTally timeline) {}
 
   private record Delay(long fromNs, long toNs) {}
@@ -47,12 +47,12 @@ final class MemberTally implements LeaderLines.Receiver {
   private final Map<Kind, CauseTally> causes = new EnumMap<>(Kind.class);
   private final OpenRequests requests = new OpenRequests();
 
-  /** Requests whose trace may yet show that they only waited, and so delayed no others. */
+  /** Requests whose trace may still show that they were victims rather than causes of a delay. */
   private final Deque<OpenRequest> recent = new ArrayDeque<>();
 
   private final Deque<Delay> heartbeats = new ArrayDeque<>();
 
-  /** Requests that nothing on this member explains; another member's log may still. */
+  /** Delays with no cause on this member, which another member's log may explain. */
   private final List<Delay> unexplained = new ArrayList<>();
 
   private final EventTally heartbeatRounds = new EventTally(LogEvents.Kind.LATE_HEARTBEAT);
@@ -60,7 +60,7 @@ final class MemberTally implements LeaderLines.Receiver {
   private long nowNs;
   private boolean timed;
 
-  /** The last time that a line really had; a missing leader is not timed by invented ones. */
+  /** The last real timestamp. Leaderless periods must not use synthetic times. */
   private @Nullable Long stampNs;
 
   private @Nullable Long defragmentingSinceNs;
@@ -71,10 +71,9 @@ final class MemberTally implements LeaderLines.Receiver {
   }
 
   /**
-   * Takes an entry.
+   * Processes an entry, and returns whether it was recognized.
    *
-   * @param maxOpen how many requests may wait in the window
-   * @return whether any count covers it
+   * @param maxOpen the maximum number of requests awaiting attribution
    */
   boolean take(LogEntry entry, int maxOpen) {
     Stamp stamp = entry.stamp();
@@ -175,7 +174,7 @@ final class MemberTally implements LeaderLines.Receiver {
     }
   }
 
-  /** An event that is a cause only for the delays that coincide with it. */
+  /** Records an event that counts as a cause only for delays that overlap it. */
   private void event(LogCount count, Kind kind, long tookNs) {
     count(count, tookNs);
     cause(kind).event(tookNs);
@@ -184,7 +183,7 @@ final class MemberTally implements LeaderLines.Receiver {
     }
   }
 
-  /** An event that is a delay in itself. */
+  /** Records an event that is itself a delay. */
   private void stall(LogCount count, Kind kind, long tookNs) {
     event(count, kind, tookNs);
     cause(kind).held(nowNs - tookNs, nowNs);
@@ -237,7 +236,7 @@ final class MemberTally implements LeaderLines.Receiver {
     return type.scans() || type == LoggedRequest.Type.GET ? Kind.LARGE_LISTS : Kind.LARGE_WRITES;
   }
 
-  /** Attributes the delays that have left the window, or exceed these numbers. */
+  /** Attributes the delays that have left the window or exceed the given queue limits. */
   private void settle(int maxOpen, int maxHeartbeats) {
     while (!recent.isEmpty()
         && (recent.size() > maxOpen / 2 || Math.abs(nowNs - recent.getFirst().toNs()) > TRACE_NS)) {
@@ -257,7 +256,7 @@ final class MemberTally implements LeaderLines.Receiver {
     return Math.abs(nowNs - atNs) > WINDOW_NS;
   }
 
-  /** The first cause before {@code last} that covers half of this time; or else {@code last}. */
+  /** The first cause ranked before {@code last} that explains the period, or else {@code last}. */
   private Kind explanation(long fromNs, long toNs, Kind last) {
     for (Map.Entry<Kind, CauseTally> cause : causes.entrySet()) {
       if (cause.getKey().compareTo(last) < 0 && cause.getValue().explains(fromNs, toNs)) {
@@ -280,7 +279,7 @@ final class MemberTally implements LeaderLines.Receiver {
   private void settle(OpenRequest request) {
     Cost cost = request.cost();
     Delay delay = new Delay(request.fromNs(), request.toNs());
-    // a large request during a stall is its victim like any other
+    // A large request that overlaps a stall is attributed to the stall.
     Kind last = cost == Cost.EXPENSIVE ? Kind.LARGE_LISTS : Kind.UNEXPLAINED;
     Kind kind = explanation(delay.fromNs(), delay.toNs(), last);
     if (cost == Cost.EXPENSIVE && kind == last) {
@@ -304,7 +303,7 @@ final class MemberTally implements LeaderLines.Receiver {
     cause(kind).held(delay.fromNs(), delay.toNs());
   }
 
-  /** After all logs: a follower's requests also wait while its leader sends heartbeats late. */
+  /** Attributes unexplained delays to a leader's late heartbeats, once all logs are read. */
   void blameLeaders(Collection<MemberTally> members) {
     for (Delay delay : unexplained) {
       MemberTally stalled =

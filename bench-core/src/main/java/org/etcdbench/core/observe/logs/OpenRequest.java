@@ -42,14 +42,14 @@ final class OpenRequest {
     ELSEWHERE
   }
 
-  /** A request that ended at this time, which is the log's own only if it is {@code timed}. */
+  /** Creates a request that ended at {@code toNs}, a synthetic time unless {@code timed}. */
   OpenRequest(LoggedRequest request, long toNs, boolean timed) {
     this.request = request;
     this.toNs = toNs;
     this.timed = timed;
   }
 
-  /** Takes its "apply request took too long" line. */
+  /** Merges the "apply request took too long" line. */
   void applied(LogEntry entry, @Nullable Long ns) {
     applied = true;
     tookNs = tookNs == null ? ns : tookNs;
@@ -58,7 +58,7 @@ final class OpenRequest {
     error = entry.text("error").isEmpty() ? null : LogTexts.printable(entry.text("error"));
   }
 
-  /** Takes its "request stats" line, whose time includes the wait for consensus. */
+  /** Merges the "request stats" line, whose duration includes the wait for consensus. */
   void stats(LogEntry entry, @Nullable Long ns, long atNs) {
     stats = true;
     if (ns != null) {
@@ -102,7 +102,7 @@ final class OpenRequest {
     return toNs;
   }
 
-  /** Its cost by its own lines alone. */
+  /** Classifies the request's cost from its own log lines only. */
   Cost cost() {
     if (trace == Trace.WAITING) {
       return Cost.WAITING;
@@ -134,7 +134,7 @@ final class OpenRequest {
         || (request.type().scans() && request.paged());
   }
 
-  /** "request stats" counts the keys in the range, which a page does not all return. */
+  /** The keys returned or written. For a page, this is fewer than "request stats" reports. */
   private @Nullable Long keys() {
     return switch (request.type()) {
       case COUNT, DELETE_RANGE -> keysInRange;

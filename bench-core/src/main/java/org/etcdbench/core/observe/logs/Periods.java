@@ -3,11 +3,11 @@ package org.etcdbench.core.observe.logs;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The union of periods of time, in nanoseconds since 1970. It remembers a bounded number. */
+/** A bounded union of time intervals, in nanoseconds since the epoch. */
 final class Periods {
   private static final int MAX_PERIODS = 1000;
 
-  /** Ends by starts; no two overlap. */
+  /** Maps each start to its end. Intervals do not overlap. */
   private final NavigableMap<Long, Long> ends = new TreeMap<>();
 
   private long totalNs;
@@ -32,7 +32,7 @@ final class Periods {
     }
   }
 
-  /** How much of this period they cover. */
+  /** The overlap between the stored intervals and the given one. */
   long coveredNs(long fromNs, long toNs) {
     long coveredNs = 0;
     for (var one = ends.floorEntry(toNs);

@@ -13,17 +13,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All data that another member sent to one which had too little of the log. Words and fields are
- * those of etcd's {@code rafthttp/http.go}, 3.4 to 3.6.
+ * A database snapshot received by a member that lagged too far behind the raft log. The messages
+ * and fields come from {@code rafthttp/http.go} in etcd 3.4 to 3.6.
  *
- * @param at when it was there
- * @param took from its first byte on
+ * @param at when the transfer completed
+ * @param took the duration of the transfer
  */
 public record ReceivedSnapshot(Instant at, Duration took, long bytes) {
   private static final String BEGINS = "receiving database snapshot";
   private static final String ENDS = "received and saved database snapshot";
 
-  /** All that a member's log tells of; none if it cannot be read. */
+  /** Returns the snapshots recorded in a member's log; empty if the log is unreadable. */
   public static List<ReceivedSnapshot> in(Path log) {
     List<ReceivedSnapshot> found = new ArrayList<>();
     try (BufferedReader lines = Files.newBufferedReader(log, StandardCharsets.UTF_8)) {

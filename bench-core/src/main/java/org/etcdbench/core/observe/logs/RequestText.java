@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * success:<request_put:<key:"a" value_size:471 >>>}. Spacing and brackets depend on the release.
  */
 final class RequestText {
-  /** The fields around the request proper. */
+  /** Header fields that precede the actual request. */
   private static final Set<String> HEADER = Set.of("header", "ID", "username", "auth_revision");
 
   private final String text;

@@ -8,16 +8,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * A time in a log. Parsed by hand, because each line has one or two, in several layouts.
+ * A log timestamp. Parsed without DateTimeFormatter, because every line has one or two, in several
+ * layouts.
  *
- * @param zoned false if it had no zone, and was read as UTC
- * @param end the index behind it
+ * @param zoned false if the text had no zone and was read as UTC
+ * @param end the index just past the timestamp
  */
 record Stamp(Instant at, boolean zoned, int end) {
   private static final String FORM = "dddd-dd-ddTdd:dd:dd";
   private static final int NANO_DIGITS = 9;
 
-  /** Years outside these are damage, and would overflow a long of nanoseconds. */
+  /** Years outside this range are corrupt, and could overflow a long of nanoseconds. */
   private static final int FIRST_YEAR = 1970;
 
   private static final int LAST_YEAR = 2200;
@@ -55,7 +56,7 @@ record Stamp(Instant at, boolean zoned, int end) {
     }
   }
 
-  /** Reads a number of seconds since 1970, divided by this. */
+  /** Parses an epoch timestamp with {@code perSecond} units per second. */
   static Optional<Stamp> ofEpoch(String text, int perSecond) {
     if (!text.matches("\\d{9,16}(\\.\\d{1,9})?")) {
       return Optional.empty();

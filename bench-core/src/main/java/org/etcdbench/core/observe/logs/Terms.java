@@ -3,12 +3,12 @@ package org.etcdbench.core.observe.logs;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The terms that had a leader. Every member logs each, so the cluster counts them only once. */
+/** Counts raft terms that had a leader, deduplicated across the members' logs. */
 final class Terms {
-  /** Beyond this, the oldest are forgotten, and would count again if another log had them. */
+  /** Older terms beyond this limit are evicted, and may be counted twice. */
   private static final int MAX_TERMS = 100_000;
 
-  /** Why a member saw a new leader. Of several members' views, the last in this order holds. */
+  /** Why a member saw a new leader. If members disagree, the later constant wins. */
   enum Reason {
     /** The member had just started. */
     START,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * (3.4), and {@code --log-format=console}. The sentences are those of etcd's source.
  */
 final class TextEntries {
-  /** The logger of the entries in a format that only etcd writes. */
+  /** The logger name assigned to entries in etcd's own text formats. */
   static final String LOGGER = "capnslog";
 
   private static final Pattern CAPNSLOG =
@@ -30,7 +30,7 @@ final class TextEntries {
   private static final String TOOK = "\" took too long (";
   private static final String SLOW_APPLY = "apply request took too long";
 
-  /** A sentence whose groups are fields of this JSON message. */
+  /** Maps a text message and its capture groups to the equivalent JSON message and fields. */
   private record Sentence(Pattern form, String message, List<String> fields) {
     Sentence(String form, String message, String... fields) {
       this(Pattern.compile(form), message, List.of(fields));

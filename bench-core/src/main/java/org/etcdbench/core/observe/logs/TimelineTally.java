@@ -18,7 +18,7 @@ final class TimelineTally {
   private static final int MAX_INTERVALS = 240;
   private static final long NS_PER_S = 1_000_000_000;
 
-  /** Each is a multiple of the one before, so that intervals can be merged; then they double. */
+  /** Interval lengths, each a multiple of the last so that buckets merge. Longer ones double. */
   private static final List<Long> STEPS_SEC =
       List.of(1L, 5L, 10L, 30L, 60L, 300L, 600L, 1800L, 3600L, 10_800L, 21_600L, 86_400L);
 
@@ -54,7 +54,7 @@ final class TimelineTally {
     }
   }
 
-  /** A line has this time. */
+  /** Extends the timeline to include this time, merging buckets if needed. */
   void cover(long atNs) {
     firstNs = Math.min(firstNs, atNs);
     lastNs = Math.max(lastNs, atNs);

@@ -109,7 +109,7 @@ final class Catalog {
 
   private Catalog() {}
 
-  /** What part of its metric a line is. */
+  /** The component of a metric that a sample line holds. */
   enum Part {
     VALUE,
     BUCKET,
@@ -117,21 +117,20 @@ final class Catalog {
     COUNT
   }
 
-  /** What the lines of one name mean. */
+  /** The metric and component that a sample name identifies. */
   record Series(Tracked metric, Part part) {}
 
-  /** What lines of this name mean; null if they are not kept. */
+  /** Looks up a sample name; null if it is not tracked. */
   static @Nullable Series series(String name) {
     return BY_NAME.get(name);
   }
 
-  /** Whether a line is kept. */
+  /** Whether a sample line should be parsed. */
   static boolean wants(String name, boolean zero) {
     Series series = BY_NAME.get(name);
     return series != null && (!zero || series.metric().zeros());
   }
 
-  /** All metrics that are kept. */
   static List<Tracked> all() {
     return ALL;
   }
@@ -174,7 +173,7 @@ final class Catalog {
     return Stream.of(new Tracked(name, Kind.COUNTER, List.of(labels), true));
   }
 
-  /** A counter that has a series for whatever could happen: those of what never did are noise. */
+  /** A counter with a series for every label combination, whose zero series are dropped. */
   private static Stream<Tracked> sparse(String name, String... labels) {
     return Stream.of(new Tracked(name, Kind.COUNTER, List.of(labels), false));
   }

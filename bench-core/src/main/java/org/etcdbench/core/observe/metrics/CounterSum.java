@@ -1,34 +1,30 @@
 package org.etcdbench.core.observe.metrics;
 
-/** By how much a counter grew, be it that its process was started anew meanwhile. */
+/** Tracks a counter's increase across process restarts. */
 final class CounterSum {
   private double base;
   private double last;
   private double carried;
 
-  /**
-   * Begins to add up.
-   *
-   * @param base its value when the stretch began
-   */
+  /** Starts from the counter's initial value. */
   CounterSum(double base) {
     this.base = base;
     this.last = base;
   }
 
-  /** Its process began anew: what it counts now begins at 0. */
+  /** Records a process restart, which resets the counter to 0. */
   void anew() {
     carried += last - base;
     base = 0;
     last = 0;
   }
 
-  /** Takes its value in the next page that has it. */
+  /** Records the latest scraped value. */
   void next(double value) {
     last = value;
   }
 
-  /** By how much it grew, at the least. */
+  /** The total increase; a lower bound if the process restarted. */
   double increase() {
     return Math.max(0, carried + last - base);
   }

@@ -19,9 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What members tell of their quota and their peers on their page of metrics, which is expected at
- * their client URL unless it is said to be elsewhere. A page that cannot be had tells nothing. Safe
- * for use by several threads.
+ * Reads a member's quota and active peers from its metrics, by default at its client URL. Returns
+ * no facts if the metrics are unavailable. Thread-safe.
  */
 public final class FactsFromMetrics implements MemberFacts {
   private static final Logger log = LoggerFactory.getLogger(FactsFromMetrics.class);
@@ -34,15 +33,15 @@ public final class FactsFromMetrics implements MemberFacts {
   private final PageClient client;
   private final Function<Endpoint, Optional<URI>> elsewhere;
 
-  /** Of members that let us in this way. */
+  /** Reads metrics from the members' client URLs. */
   public FactsFromMetrics(Access access, Time time) {
     this(access, time, member -> Optional.empty());
   }
 
   /**
-   * Of members some of whose metrics are elsewhere.
+   * Reads metrics from custom URLs.
    *
-   * @param elsewhere the URL of a member's page; empty if it is at its client URL
+   * @param elsewhere returns a member's metrics URL, or empty to use its client URL
    */
   public FactsFromMetrics(Access access, Time time, Function<Endpoint, Optional<URI>> elsewhere) {
     this.elsewhere = elsewhere;
@@ -60,7 +59,6 @@ public final class FactsFromMetrics implements MemberFacts {
     }
   }
 
-  /** The facts on a page. */
   static Facts facts(String page) throws PageFormatException {
     Map<String, Boolean> peers = new HashMap<>();
     List<Long> quotas = new ArrayList<>();
@@ -74,7 +72,7 @@ public final class FactsFromMetrics implements MemberFacts {
             peers.put(sample.labels().getOrDefault(REMOTE, ""), sample.value() > 0);
           }
         });
-    // 0 where the quota is switched off
+    // A quota of 0 means that it is disabled.
     return new Facts(quotas.stream().mapToLong(Long::longValue).filter(q -> q > 0).max(), peers);
   }
 }

@@ -2,7 +2,7 @@ package org.etcdbench.core.observe.metrics;
 
 import org.etcdbench.core.result.MetricReading;
 
-/** What a gauge was seen to do. */
+/** Accumulates summary statistics for a gauge. */
 final class GaugeSum {
   private final double first;
   private double last;
@@ -17,7 +17,7 @@ final class GaugeSum {
     this.max = first;
   }
 
-  /** Takes its value in a page, the first one too. */
+  /** Records a scraped value. Must be called for the first value too. */
   void next(double value) {
     last = value;
     min = Math.min(min, value);
@@ -27,7 +27,7 @@ final class GaugeSum {
   }
 
   MetricReading.Gauge reading() {
-    // a sum of equal values may be off by its last bit
+    // Clamp, because rounding can put the mean of equal values outside their range.
     double mean = Math.max(min, Math.min(max, sum / count));
     return new MetricReading.Gauge(first, last, min, max, mean);
   }

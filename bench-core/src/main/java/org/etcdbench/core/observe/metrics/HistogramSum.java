@@ -7,33 +7,33 @@ import java.util.TreeMap;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.MetricReading.Bucket;
 
-/** What was observed meanwhile in a histogram, be it that its process was started anew. */
+/** Tracks a histogram's increase across process restarts. */
 final class HistogramSum {
   private final Map<Double, CounterSum> buckets = new TreeMap<>();
   private final CounterSum count;
   private final CounterSum sum;
 
-  /** Begins where a page left it. */
+  /** Starts from the values in the first scrape. */
   HistogramSum(Page.Histogram first) {
     count = new CounterSum(first.count());
     sum = new CounterSum(first.sum());
     first.buckets().forEach((le, value) -> buckets.put(le, new CounterSum(value)));
   }
 
-  /** Begins before anything was observed. */
+  /** Starts from zero. */
   HistogramSum() {
     count = new CounterSum(0);
     sum = new CounterSum(0);
   }
 
-  /** Its process began anew: what it counts now begins at 0. */
+  /** Records a process restart, which resets all counts to 0. */
   void anew() {
     count.anew();
     sum.anew();
     buckets.values().forEach(CounterSum::anew);
   }
 
-  /** Takes what the next page says that has it. */
+  /** Records the latest scraped values. */
   void next(Page.Histogram page) {
     count.next(page.count());
     sum.next(page.sum());
@@ -42,13 +42,13 @@ final class HistogramSum {
             (le, value) -> buckets.computeIfAbsent(le, bound -> new CounterSum(0)).next(value));
   }
 
-  /** All that was observed. */
+  /** The observations since the start. */
   MetricReading.Histogram reading() {
     long all = Math.round(count.increase());
     List<Bucket> kept = new ArrayList<>();
     long below = 0;
     for (Map.Entry<Double, CounterSum> bucket : buckets.entrySet()) {
-      // another version, after a restart, may have other bounds
+      // Bucket bounds may change if the member restarts with another version.
       long upTo = Math.max(below, Math.min(all, Math.round(bucket.getValue().increase())));
       below = upTo;
       boolean full = !kept.isEmpty() && kept.get(kept.size() - 1).count() == all;

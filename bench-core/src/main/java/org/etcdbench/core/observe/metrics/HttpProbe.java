@@ -19,7 +19,7 @@ public final class HttpProbe {
   private HttpProbe() {}
 
   /**
-   * Whether it does. A request is sent only if the member's metrics were read elsewhere.
+   * Whether the URL serves HTTP. Sends a request only if metrics were scraped from another URL.
    *
    * @param scraped the metrics that were read during the run
    */

@@ -17,47 +17,42 @@ import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads what a member has counted since it started, from one page of its metrics. Safe for use by
- * several threads.
- */
+/** Reads a member's cumulative metrics since startup, from a single scrape. Thread-safe. */
 public final class LifetimeReader {
 
   private final Time time;
   private final PageClient client;
 
-  /** Of members that let us in this way. */
+  /** Creates a reader with the given TLS settings. */
   public LifetimeReader(Access access, Time time) {
     this.time = time;
     this.client = new PageClient(time, MemberLink.ASKED, access.tls().sslContext());
   }
 
   /**
-   * What a member counted since it started.
+   * A member's cumulative metrics since startup.
    *
-   * @param ageOrNull how long it has been running, by its clock until it started and by ours now;
-   *     null if it does not say
-   * @param metrics by key, as {@link org.etcdbench.core.result.MemberMetrics} has them, with what
-   *     was counted from the start
+   * @param ageOrNull the uptime, from the member's start time and the local clock; null if unknown
+   * @param metrics keyed as in {@link org.etcdbench.core.result.MemberMetrics}
    */
   public record Lifetime(@Nullable Duration ageOrNull, Map<String, MetricReading> metrics) {
     public Lifetime {
       metrics = Map.copyOf(metrics);
     }
 
-    /** How long it has been running; empty if it does not say. */
+    /** The member's uptime; empty if it reports no start time. */
     public Optional<Duration> age() {
       return Optional.ofNullable(ageOrNull);
     }
 
-    /** A histogram; empty if the member has none of this key. */
+    /** The histogram with this key, if present. */
     public Optional<MetricReading.Histogram> histogram(String key) {
       return metrics.get(key) instanceof MetricReading.Histogram histogram
           ? Optional.of(histogram)
           : Optional.empty();
     }
 
-    /** A counter's or a gauge's value; empty if the member has none of this key. */
+    /** The value of the counter or gauge with this key, if present. */
     public OptionalDouble value(String key) {
       MetricReading reading = metrics.get(key);
       if (reading instanceof MetricReading.Counter counter) {
@@ -70,10 +65,9 @@ public final class LifetimeReader {
   }
 
   /**
-   * Reads a page.
+   * Scrapes a metrics URL.
    *
-   * @param url of the page
-   * @throws IOException if it cannot be had, or is not one of etcd's; says why
+   * @throws IOException if the request fails or the response contains no etcd metrics
    */
   public Lifetime read(URI url) throws IOException, InterruptedException {
     try {
@@ -86,7 +80,7 @@ public final class LifetimeReader {
     }
   }
 
-  /** What a page of this moment says. */
+  /** Parses a metrics page that was scraped at {@code now}. */
   static Lifetime lifetime(String text, Instant now) throws PageFormatException {
     Page page = Page.read(text);
     Map<String, MetricReading> metrics = new HashMap<>();

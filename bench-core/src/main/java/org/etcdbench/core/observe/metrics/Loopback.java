@@ -4,11 +4,11 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 
-/** Tells members of this machine from others by their URL. Stateless. */
+/** Recognizes local members by their URLs. */
 final class Loopback {
   private Loopback() {}
 
-  /** Whether the URL's host is the loopback address or its usual name; nothing is looked up. */
+  /** Whether the URL's host is a loopback address or {@code localhost}, without a DNS query. */
   static boolean is(URI url) {
     try {
       String host = url.getHost();

@@ -13,7 +13,7 @@ import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.SeriesPoint;
 import org.jspecify.annotations.Nullable;
 
-/** What one member's pages said, one after the other. Used by one thread at a time. */
+/** Accumulates successive scrapes of one member. Not thread-safe. */
 final class MemberSeries {
 
   private final MetricsTarget target;
@@ -35,10 +35,10 @@ final class MemberSeries {
   }
 
   /**
-   * Takes a page.
+   * Adds a scrape.
    *
-   * @param nowNs when it was answered, by the monotonic clock
-   * @param now the same by the wall clock; only that of the first page is used
+   * @param nowNs the monotonic time of the response
+   * @param now the wall-clock time of the response; used only for the first scrape
    */
   void accept(Page page, long nowNs, Instant now) {
     Page before = previous;
@@ -51,18 +51,18 @@ final class MemberSeries {
       boolean anew = anew(before, page);
       restarted |= anew;
       if (anew) {
-        // also those that the new process has not counted yet
+        // Include series that the new process does not export yet.
         counters.values().forEach(CounterSum::anew);
         histograms.values().forEach(HistogramSum::anew);
       }
-      // what the first page lacked had not been counted yet
+      // A series that was absent from the first scrape starts at 0.
       page.counters()
           .forEach(
               (key, value) -> counters.computeIfAbsent(key, k -> new CounterSum(0)).next(value));
       page.histograms()
           .forEach(
               (key, value) -> histograms.computeIfAbsent(key, k -> new HistogramSum()).next(value));
-      // another process's counters have nothing to do with those before
+      // Rates cannot be computed across a restart.
       if (!anew) {
         points.add(new PagePoint(before, page, nowNs - lastNs).at(at(nowNs), target.member()));
       }
@@ -78,7 +78,7 @@ final class MemberSeries {
     return from == null ? Instant.EPOCH : from.plusNanos(nowNs - fromNs);
   }
 
-  /** Whether another process made the later page: its counters began again, or it says so. */
+  /** Detects a restart from a decreased counter or a later process start time. */
   private boolean anew(Page before, Page page) {
     return before.counters().entrySet().stream()
             .anyMatch(
@@ -89,9 +89,8 @@ final class MemberSeries {
   }
 
   /**
-   * Whether it started after the page before was made. Machines derive the time of the start from
-   * their clock: when that is set, the time moves too, but seldom by half of how long the process
-   * has been up.
+   * Whether the process start time shows a restart. A clock adjustment also shifts that time, but
+   * rarely by half of the uptime.
    */
   private boolean startedLater(Page before, Page page) {
     Double started = page.gauges().get(Catalog.START_TIME);
@@ -104,18 +103,18 @@ final class MemberSeries {
     return started > startedBefore && started - startedBefore >= up / 2;
   }
 
-  /** Takes that no page could be had. */
+  /** Records a failed scrape. */
   void fail(String why) {
     failures++;
     failure = why;
   }
 
-  /** Second by second, as far as pages could be had. */
+  /** The time series, with a point for each interval between successful scrapes. */
   List<SeriesPoint> points() {
     return List.copyOf(points);
   }
 
-  /** What all pages said. */
+  /** Summarizes all scrapes. */
   MemberMetrics metrics() {
     Map<String, MetricReading> metrics = new HashMap<>();
     counters.forEach(

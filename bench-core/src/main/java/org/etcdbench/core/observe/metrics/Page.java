@@ -10,14 +10,11 @@ import org.etcdbench.core.observe.metrics.Catalog.Series;
 import org.etcdbench.core.observe.metrics.Tracked.Kind;
 
 /**
- * The metrics of the {@link Catalog} on one page, by key. Series that differ in labels which do not
- * matter are added up. Immutable once read.
+ * The {@link Catalog} metrics of one scrape, by key. Series that differ only in untracked labels
+ * are summed. Immutable once parsed.
  */
 final class Page {
-  /**
-   * Proposals that are committed and not yet applied, a gauge that we make of two of etcd's: etcd
-   * refuses requests when it is above 5000.
-   */
+  /** A derived gauge of committed minus applied proposals. etcd rejects requests above 5000. */
   static final String UNAPPLIED = "proposals_unapplied";
 
   private static final String ETCD = "etcd_server_";
@@ -29,13 +26,13 @@ final class Page {
 
   private Page() {}
 
-  /** A histogram as it is on a page: all counts since the process began. */
+  /** A scraped histogram, with counts since the process started. */
   static final class Histogram {
     private final SortedMap<Double, Double> buckets = new TreeMap<>();
     private double sum;
     private double count;
 
-    /** Cumulative counts by upper bound, with the infinite one. */
+    /** Cumulative counts by upper bound, including +Inf. */
     SortedMap<Double, Double> buckets() {
       return buckets;
     }
@@ -50,9 +47,9 @@ final class Page {
   }
 
   /**
-   * Reads a page.
+   * Parses a metrics page.
    *
-   * @throws PageFormatException if it is none, or not one of etcd's
+   * @throws PageFormatException if it is malformed or contains no etcd metrics
    */
   static Page read(String text) throws PageFormatException {
     Page page = new Page();
@@ -68,7 +65,7 @@ final class Page {
     Double committed = page.counters.get(Catalog.COMMITTED);
     Double applied = page.counters.get(Catalog.APPLIED);
     if (committed != null && applied != null) {
-      // the two are not read at one moment
+      // The two counters are not read atomically.
       page.gauges.put(UNAPPLIED, Math.max(0, committed - applied));
     }
     return page;
@@ -86,7 +83,7 @@ final class Page {
     }
   }
 
-  /** What only grows, from 0, can be neither negative nor infinite. */
+  /** Rejects negative or non-finite counter and histogram values. */
   private void requireSums() throws PageFormatException {
     for (Map.Entry<String, Double> counter : counters.entrySet()) {
       require(counter.getValue() >= 0, counter.getKey());
@@ -122,17 +119,14 @@ final class Page {
     }
   }
 
-  /** Counters by key. */
   Map<String, Double> counters() {
     return counters;
   }
 
-  /** Gauges by key. */
   Map<String, Double> gauges() {
     return gauges;
   }
 
-  /** Histograms by key. */
   Map<String, Histogram> histograms() {
     return histograms;
   }

@@ -23,16 +23,15 @@ import javax.net.ssl.SSLSocketFactory;
 import org.etcdbench.core.time.Time;
 
 /**
- * Fetches pages, each by a thread that waits for it: that costs a third of the CPU time that the
- * runtime's asynchronous client needs for a page of this size. Connections are kept and used again.
- * Safe for use by several threads.
+ * Fetches metrics pages over persistent connections. Uses blocking I/O, which takes a third of the
+ * CPU time of the JDK's asynchronous client for pages of this size. Thread-safe.
  */
 final class PageClient {
   private static final int OK = 200;
   private static final int CHUNK_BYTES = 1 << 16;
   private static final long IDLE_SECONDS = 5;
 
-  /** Shared and idle most of the time: at most as many threads as members are asked at once. */
+  /** A shared, mostly idle pool with one thread per concurrent request. */
   private static final ExecutorService THREADS =
       new ThreadPoolExecutor(
           0,
@@ -49,22 +48,17 @@ final class PageClient {
   private final Time time;
   private final Duration timeout;
 
-  /** Always the same, since a kept connection is found by it. */
+  /** Reused because the JDK's keep-alive cache is keyed by socket factory. */
   private final SSLSocketFactory sockets;
 
-  /**
-   * A client.
-   *
-   * @param timeout for a page from connecting to its last byte
-   * @param tls for {@code https}
-   */
+  /** Creates a client whose timeout covers a whole request, from connecting to the last byte. */
   PageClient(Time time, Duration timeout, SSLContext tls) {
     this.time = time;
     this.timeout = timeout;
     this.sockets = tls.getSocketFactory();
   }
 
-  /** A page that came. */
+  /** A raw HTTP response. */
   static final class Answer {
     private final long nowNs;
     private final int status;
@@ -78,12 +72,12 @@ final class PageClient {
       this.body = body;
     }
 
-    /** When its last byte had come, by the monotonic clock. */
+    /** The monotonic time at which the last byte arrived. */
     long nowNs() {
       return nowNs;
     }
 
-    /** How much came, as it came. */
+    /** The body size before decompression. */
     int sizeBytes() {
       return body.length;
     }
@@ -105,7 +99,7 @@ final class PageClient {
     }
   }
 
-  /** Begins to fetch a page; fails when it takes too long. */
+  /** Fetches a page asynchronously, subject to the timeout. */
   CompletableFuture<Answer> fetch(URI url) {
     return CompletableFuture.supplyAsync(
             () -> {
@@ -131,7 +125,7 @@ final class PageClient {
     http.setUseCaches(false);
     http.setRequestProperty("Accept", "text/plain;version=0.0.4");
     if (!Loopback.is(url)) {
-      // where there is no network to spare, packing costs the member more CPU than the page itself
+      // Remote members only: compression costs the member more CPU than rendering the page.
       http.setRequestProperty("Accept-Encoding", "gzip");
     }
     int status = http.getResponseCode();
@@ -140,7 +134,7 @@ final class PageClient {
     return new Answer(time.nanoTime(), status, encoding == null ? "identity" : encoding, body);
   }
 
-  /** All of it, so that the connection can be used again, unless that takes too long. */
+  /** Reads the whole body within the timeout, so that the connection can be reused. */
   private byte[] body(HttpURLConnection http, int status, long startedNs) throws IOException {
     try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
       if (in == null) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 
-/** What happened between two pages of a member. */
+/** Computes a time series point from two consecutive scrapes of a member. */
 final class PagePoint {
   private static final double PERCENT = 100;
 
@@ -18,11 +18,6 @@ final class PagePoint {
   private final double seconds;
   private final Map<SeriesColumn, Double> values = new EnumMap<>(SeriesColumn.class);
 
-  /**
-   * Between two pages.
-   *
-   * @param elapsedNs time between them
-   */
   PagePoint(Page before, Page page, long elapsedNs) {
     this.before = before;
     this.page = page;
@@ -97,7 +92,7 @@ final class PagePoint {
     }
   }
 
-  /** All series of a counter together; nothing is known if it shrank: its process began anew. */
+  /** Sets a counter's rate over all its series, unless it decreased because of a restart. */
   private void rate(SeriesColumn column, String name, double factor) {
     double grown = 0;
     boolean known = false;
@@ -114,7 +109,7 @@ final class PagePoint {
 
   private record Growth(boolean known, double count, double sum) {}
 
-  /** All series of a histogram together. */
+  /** A histogram's increase, summed over all its series. */
   private Growth growth(String name) {
     double count = 0;
     double sum = 0;

@@ -7,12 +7,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a page in Prometheus' text format.
+ * One sample line in the Prometheus text format.
  *
- * @param name the metric's name, with the suffix that histograms give it
- * @param labels by name
- * @param value any number, infinite or NaN too
- * @param timestampMs when it was so, in milliseconds of the epoch; null if the line does not say
+ * @param name the metric name, including any histogram suffix
+ * @param value may be infinite or NaN
+ * @param timestampMs epoch milliseconds; null if absent
  */
 record Sample(String name, Map<String, String> labels, double value, @Nullable Long timestampMs) {
 

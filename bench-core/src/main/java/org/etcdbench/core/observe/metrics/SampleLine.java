@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one sample, from the end of its metric's name on. Used once, by one thread. */
+/** Parses the part of a sample line after the metric name. Single use. */
 final class SampleLine {
-  /** Java's own form has more: a suffix for the type, digits in hexadecimal. */
+  /** Stricter than Double.parseDouble, which accepts type suffixes and hexadecimal. */
   private static final Pattern DECIMAL = Pattern.compile("[+-]?[0-9.]+([eE][+-]?[0-9]+)?");
 
   private static final Pattern WHOLE = Pattern.compile("-?[0-9]{1,18}");

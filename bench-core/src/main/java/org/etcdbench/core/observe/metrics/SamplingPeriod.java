@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How often members' metrics are read: each second, or as seldom as it takes for members on this
- * machine to cost less than 1 % of its CPUs, which they share with what is measured. Stateless.
+ * Chooses the scrape interval: one second, or longer if scraping local members would otherwise use
+ * 1% of the machine's CPUs.
  */
 public final class SamplingPeriod {
   /**
-   * CPU time that it takes etcd 3.5 to make a page and us to fetch it while all CPUs are busy: 11.4
-   * ms by {@code bench-jmh/sampling}. Members on machines of their own spend it without harm.
+   * The CPU cost of rendering and fetching one etcd 3.5 page on busy CPUs, measured as 11.4 ms by
+   * {@code bench-jmh/sampling}. It is harmless for members on separate machines.
    */
   private static final double PAGE_CPU_MS = 12;
 
@@ -20,10 +20,9 @@ public final class SamplingPeriod {
   private SamplingPeriod() {}
 
   /**
-   * Between two readings: whole seconds, at least one.
+   * Returns the interval in whole seconds, at least one.
    *
-   * @param targets the members
-   * @param cpus of this machine, at least 1
+   * @param cpus this machine's CPU count, at least 1
    */
   public static Duration of(List<MetricsTarget> targets, int cpus) {
     if (cpus < 1) {

@@ -15,15 +15,12 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.time.Time;
 
-/**
- * Reads the metrics of all members again and again, all at the same time. A member that does not
- * answer, or with something else, is noted and never fatal. Safe for use by several threads.
- */
+/** Scrapes all members concurrently. Failed scrapes are recorded and never fatal. Thread-safe. */
 public final class Scraper {
-  /** A member that needs longer than this for its page is not worth waiting for. */
+  /** The time limit for one scrape. */
   static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** Pages of some members over some minutes. */
+  /** Holds a few minutes of unparsed pages from a typical cluster. */
   private static final long MOST_PENDING_BYTES = 32L << 20;
 
   private final Time time;
@@ -34,15 +31,10 @@ public final class Scraper {
   private long pendingBytes;
   private boolean complete;
 
-  /** A page that came, or why not, and whose it is. */
+  /** A completed or failed fetch, and the member's series that it belongs to. */
   private record Collected(MemberSeries of, CompletableFuture<PageClient.Answer> answer) {}
 
-  /**
-   * A scraper that has read nothing yet.
-   *
-   * @param targets the members, in the order of the result
-   * @param tls for {@code https}
-   */
+  /** Creates a scraper whose results follow the order of {@code targets}. */
   public Scraper(Time time, List<MetricsTarget> targets, SSLContext tls) {
     this.time = time;
     this.client = new PageClient(time, TIMEOUT, tls);
@@ -51,9 +43,9 @@ public final class Scraper {
   }
 
   /**
-   * Reads all members' metrics once, and what was collected before.
+   * Scrapes all members and parses any pages collected earlier.
    *
-   * @return whether all could be read
+   * @return whether this scrape succeeded for every member
    */
   public synchronized boolean scrape() {
     fetchAll();
@@ -67,8 +59,8 @@ public final class Scraper {
   }
 
   /**
-   * Fetches all members' metrics once, and reads them later: parsing costs the generator more than
-   * fetching, so that it is not done while something is measured, unless too much would be kept.
+   * Fetches all members' metrics but defers the costlier parsing until after the measurement,
+   * unless the buffered pages grow too large.
    */
   public synchronized void collect() {
     fetchAll();
@@ -89,7 +81,7 @@ public final class Scraper {
     }
   }
 
-  /** Waits for the page. */
+  /** Waits for the response and returns its size, or 0 on failure. */
   private static long bytes(CompletableFuture<PageClient.Answer> answer) {
     try {
       return answer.join().sizeBytes();
@@ -127,7 +119,7 @@ public final class Scraper {
     }
   }
 
-  /** Why no page could be had, in words. */
+  /** Describes a failed scrape for the user. */
   static String reason(Throwable failure) {
     if (failure instanceof TimeoutException || failure instanceof SocketTimeoutException) {
       return "no response within " + TIMEOUT.toSeconds() + " s";
@@ -141,13 +133,13 @@ public final class Scraper {
     return message == null ? failure.getClass().getSimpleName() : message;
   }
 
-  /** What has been read so far, of each member. */
+  /** Each member's metrics so far. */
   public synchronized List<MemberMetrics> metrics() {
     readPending();
     return series.stream().map(MemberSeries::metrics).toList();
   }
 
-  /** The same second by second, one member after the other. */
+  /** The time series so far, grouped by member. */
   public synchronized List<SeriesPoint> points() {
     readPending();
     return series.stream().flatMap(member -> member.points().stream()).toList();

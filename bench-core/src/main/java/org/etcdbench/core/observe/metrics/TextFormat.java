@@ -5,9 +5,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Reads Prometheus' text format 0.0.4, as its documentation "Exposition formats" describes it.
- * Strict: a line that is none is an error, and so is a page whose end is missing. Lines that are
- * not wanted are read up to their metric's name. Stateless.
+ * Parses the Prometheus text format 0.0.4, as described in "Exposition formats". Rejects malformed
+ * lines and truncated pages. Unwanted lines are parsed only up to the metric name.
  */
 final class TextFormat {
   private static final Set<String> TYPES =
@@ -17,22 +16,22 @@ final class TextFormat {
 
   private TextFormat() {}
 
-  /** Says which lines are worth reading. */
+  /** Selects the lines to parse. */
   interface Wanted {
     /**
-     * Whether to read a line.
+     * Whether to parse a line.
      *
-     * @param name the metric's name, with the suffix that histograms give it
-     * @param zero whether the line ends in a lone {@code 0}, which is its value if it has no time
+     * @param name the metric name, including any histogram suffix
+     * @param zero whether the last token is {@code 0}, which is the value unless there is a
+     *     timestamp
      */
     boolean wants(String name, boolean zero);
   }
 
   /**
-   * Reads a page.
+   * Passes the wanted samples to {@code sink}, in order.
    *
-   * @param sink gets the samples of the wanted lines, in their order
-   * @throws PageFormatException naming the line; what came before it was handed over
+   * @throws PageFormatException at the first bad line, after delivering earlier samples
    */
   static void read(String page, Wanted wanted, Consumer<Sample> sink) throws PageFormatException {
     if (!page.endsWith("\n")) {
@@ -53,7 +52,7 @@ final class TextFormat {
         if (nameEnd == from || nameEnd == end) {
           throw new PageFormatException(number, page.substring(from, end), "not a sample");
         }
-        // one metric's lines follow each other
+        // A metric's lines are consecutive, so the name string can usually be reused.
         if (nameEnd - from != name.length() || !page.startsWith(name, from)) {
           name = page.substring(from, nameEnd);
         }
@@ -82,7 +81,7 @@ final class TextFormat {
     return at;
   }
 
-  /** Whether a metric's name may have this character; label names may, but for the colon. */
+  /** Whether the character is valid in a metric name. Label names also exclude the colon. */
   static boolean isNamePart(char c, boolean digits) {
     return (c >= 'a' && c <= 'z')
         || (c >= 'A' && c <= 'Z')

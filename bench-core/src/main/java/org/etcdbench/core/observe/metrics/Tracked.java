@@ -5,13 +5,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A metric that is kept, and what it is by its meaning: etcd gives the type gauge to some of its
- * counters.
+ * The definition of a tracked metric.
  *
- * @param name as on the page, without the suffixes of histograms
- * @param kind what it is
- * @param labels the labels that tell its series apart, in the order of their names
- * @param zeros whether series that are zero matter
+ * @param name the exported name, without histogram suffixes
+ * @param kind the actual behavior; etcd declares some counters as gauges
+ * @param labels the labels that distinguish its series, sorted by name
+ * @param zeros whether to keep series whose value is zero
  */
 record Tracked(String name, Kind kind, List<String> labels, boolean zeros) {
 

@@ -6,13 +6,13 @@ import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.Durations;
 
 /**
- * How long other clients may wait: a percentile of the probe's latency and its limit.
+ * A limit on a percentile of probe latency, which protects the cluster's other clients.
  *
  * @param percentile 1..100; the 100th is the slowest probe
  * @param limit at least 1 ms, at most a minute
  */
 public record LatencyLimit(int percentile, Duration limit) {
-  /** The percentile that is the slowest of all. */
+  /** The percentile that denotes the maximum. */
   public static final int MAX = 100;
 
   private static final Duration SHORTEST = Duration.ofMillis(1);
@@ -52,7 +52,7 @@ public record LatencyLimit(int percentile, Duration limit) {
     return percentile == MAX ? "max" : "p" + percentile;
   }
 
-  /** As {@link #parse} reads it. */
+  /** Formats the limit in the syntax of {@link #parse}. */
   @Override
   public String toString() {
     return quantile() + ">" + Durations.format(limit);

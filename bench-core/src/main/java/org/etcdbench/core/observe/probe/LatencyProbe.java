@@ -22,15 +22,14 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
 
 /**
- * Reads a key five times a second, from each member in turn, over connections of its own and from a
- * thread of its own. The reads are linearizable: they wait for the leader, for a majority, and
- * until the member has applied what was committed before them, as the requests of other clients do.
- * They write nothing.
+ * Reads a key five times a second from the members in turn, on its own thread and connections. The
+ * reads are linearizable, so they wait for the leader, a quorum and pending applies, like other
+ * clients' requests. Writes nothing.
  */
 public final class LatencyProbe implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(200);
 
-  /** As long as etcd's own clients wait for an answer; an overdue one counts long before. */
+  /** Matches the timeout of etcd's own clients. A pending probe counts as slow much earlier. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final List<LatencyLimit> limits;
@@ -63,17 +62,16 @@ public final class LatencyProbe implements AutoCloseable {
   }
 
   /**
-   * Starts to ask.
+   * Starts probing all members.
    *
-   * @param exceeded is told at most once, as a sentence, that a limit was exceeded; from another
-   *     thread
+   * @param exceeded called at most once, on another thread, with a description of the violation
    */
   public static LatencyProbe start(
       Cluster cluster, List<LatencyLimit> limits, Time time, Consumer<String> exceeded) {
     return start(cluster, cluster.endpoints(), limits, time, exceeded);
   }
 
-  /** The same for some of the cluster's members. */
+  /** Starts probing only the given members. */
   public static LatencyProbe start(
       Cluster cluster,
       List<Endpoint> members,
@@ -92,7 +90,7 @@ public final class LatencyProbe implements AutoCloseable {
         ask(connections.get(turn % connections.size()));
         dueNs += PERIOD.toNanos();
         time.sleepUntil(dueNs);
-        // what a pause of this program left out is not made up for
+        // Skip the probes that were missed while this process was paused.
         dueNs = time.nanoTime() - dueNs > PERIOD.toNanos() ? time.nanoTime() : dueNs;
       }
     } catch (InterruptedException e) {
@@ -100,7 +98,7 @@ public final class LatencyProbe implements AutoCloseable {
     }
   }
 
-  /** A member that cannot be reached is not asked: that it is lost is for others to tell. */
+  /** Sends a probe if the member is connected. Lost members are detected elsewhere. */
   private void ask(Connection connection) {
     CompletableFuture<Void> ready = connection.ready().toCompletableFuture();
     if (ready.isDone() && !ready.isCompletedExceptionally()) {
@@ -111,15 +109,12 @@ public final class LatencyProbe implements AutoCloseable {
     }
   }
 
-  /** How many reads it has sent so far; may be called by any thread. */
+  /** The number of reads sent so far. Thread-safe. */
   public int sent() {
     return all.size();
   }
 
-  /**
-   * How long other clients have waited so far, as a sentence; empty while nobody was asked. May be
-   * called by any thread.
-   */
+  /** Summarizes probe latency in a sentence; empty before the first probe. Thread-safe. */
   public Optional<String> waited() {
     long nowNs = time.nanoTime();
     long[] tookNs = all.stream().mapToLong(probe -> probe.tookNs(nowNs)).sorted().toArray();
@@ -135,7 +130,7 @@ public final class LatencyProbe implements AutoCloseable {
                 tookNs.length == 1 ? "read" : "reads"));
   }
 
-  /** Returns whether there was anything to tell. */
+  /** Reports the first exceeded limit, and returns whether there was one. */
   private boolean tell() {
     long nowNs = time.nanoTime();
     Optional<String> first =

@@ -6,8 +6,8 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
 
 /**
- * One request to a member, and how long it took. That it failed makes no difference: whoever
- * watches the members tells who refuses.
+ * Times one probe request. Failures are timed like successes, because cluster monitoring reports
+ * them separately.
  */
 final class Probe implements Completion {
   private final String member;
@@ -15,19 +15,18 @@ final class Probe implements Completion {
   private final long sentNs;
   private volatile OptionalLong doneNs = OptionalLong.empty();
 
-  /** A request that is sent now. */
+  /** Starts the timer. */
   Probe(String member, Time time) {
     this.member = member;
     this.time = time;
     this.sentNs = time.nanoTime();
   }
 
-  /** The member that was asked. */
   String member() {
     return member;
   }
 
-  /** How long it took, or has taken so far. */
+  /** The latency, or the time elapsed so far if the probe is pending. */
   long tookNs(long nowNs) {
     return doneNs.orElse(nowNs) - sentNs;
   }

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The last probes, of which a percentile is formed; for one thread. */
+/** A sliding window of probes for evaluating percentiles. Not thread-safe. */
 final class RecentProbes {
-  /** So many that one slow probe is no more than the hundredth part. */
+  /** The window size, chosen so that one probe is 1%. */
   static final int MOST = 100;
 
-  /** Of fewer than this no share can be told. */
+  /** The minimum sample size assumed when computing a percentile. */
   private static final int FEWEST = 10;
 
-  /** A single slow answer may be chance, such as a pause of this program. */
+  /** A single slow response may be noise, such as a pause of this process. */
   private static final int FEWEST_SLOW = 2;
 
   private final Deque<Probe> probes = new ArrayDeque<>();
@@ -30,8 +30,7 @@ final class RecentProbes {
   }
 
   /**
-   * What exceeds a limit, as a sentence; empty if nothing does. Probes without an answer count with
-   * the time that they have waited so far.
+   * Describes how the limit is exceeded, if it is. Pending probes count with their elapsed time.
    */
   Optional<String> beyond(LatencyLimit limit, long nowNs) {
     long limitNs = limit.limit().toNanos();

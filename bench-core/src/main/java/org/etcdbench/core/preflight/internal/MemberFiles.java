@@ -12,7 +12,7 @@ public record MemberFiles(long open, long limit) {
   /** etcd accepts this many fewer client connections than its limit on open files. */
   private static final int RESERVED = 150;
 
-  /** Empty if the member does not report them. */
+  /** Reads both values from the metrics; empty if either is missing. */
   public static Optional<MemberFiles> of(Lifetime metrics) {
     OptionalDouble open = metrics.value(OPEN_FILES);
     OptionalDouble limit = metrics.value(MAX_FILES);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A channel to servers that a test plays, in a time that the test makes pass. */
+/** A test fixture that connects channels to fake servers, with a manual clock. */
 final class Channels implements Dialer, AutoCloseable {
   static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -31,7 +31,7 @@ final class Channels implements Dialer, AutoCloseable {
     channel = another(1);
   }
 
-  /** One more to the same server. */
+  /** Opens another channel to the same server. */
   PinnedChannel another(long seed) {
     PinnedChannel made =
         new PinnedChannel(
@@ -56,7 +56,7 @@ final class Channels implements Dialer, AutoCloseable {
     }
   }
 
-  /** Nobody listens from now on; null for somebody does. */
+  /** Makes later connection attempts fail with this cause, or succeed if it is null. */
   void refuse(Throwable cause) {
     refusal = cause;
   }
@@ -86,7 +86,7 @@ final class Channels implements Dialer, AutoCloseable {
     return call;
   }
 
-  /** The loop does nothing for so long. */
+  /** Advances time without running the event loop. */
   void stall(Duration time) {
     clock.advanceTimeBy(time.toMillis(), TimeUnit.MILLISECONDS);
   }

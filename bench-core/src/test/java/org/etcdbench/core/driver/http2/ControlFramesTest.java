@@ -20,12 +20,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What frames of the server do, one kind after the other. */
+/** Tests the handling of each type of server frame. */
 class ControlFramesTest {
   @AutoClose private final Channels channels = new Channels();
   private final FakeServer server = channels.server();
 
-  /** A frame of which any field may be wrong. */
+  /** Builds a frame without validating its fields. */
   private static ByteBuf raw(int type, int flags, int streamId, byte... payload) {
     ByteBuf out = Unpooled.buffer();
     FrameWriter.header(out, payload.length, (byte) type, flags, streamId);
@@ -263,7 +263,7 @@ class ControlFramesTest {
     RecordedCall other = channels.submit(RecordedCall.range());
     server.frames();
 
-    // an increment of nothing
+    // A WINDOW_UPDATE with an illegal increment of 0
     server.send(raw(8, 0, 1, new byte[4]));
     server.answer(3);
 

@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The other side of one connection, without a network: speaks through Netty's own encoder, and
- * keeps the frames it gets as Netty's own decoder understands them.
+ * The in-memory server side of one connection. Uses Netty's codec, independent of the client's, to
+ * send frames and to record received ones.
  */
 final class FakeServer implements AutoCloseable {
   static final Http2Headers START =
@@ -39,7 +39,7 @@ final class FakeServer implements AutoCloseable {
   private final ByteBuf pending = Unpooled.buffer();
   private boolean prefaceRead;
 
-  /** Something written with Netty's encoder. */
+  /** Writes frames with Netty's encoder. */
   interface Writing {
     ChannelFuture to(
         DefaultHttp2FrameWriter writer, ChannelHandlerContext ctx, ChannelPromise promise)
@@ -54,7 +54,7 @@ final class FakeServer implements AutoCloseable {
     return client;
   }
 
-  /** The bytes of frames. */
+  /** Returns the encoded frames without sending them. */
   ByteBuf encode(Writing writing) {
     ChannelHandlerContext ctx = encoding.pipeline().firstContext();
     ChannelFuture written;
@@ -85,7 +85,7 @@ final class FakeServer implements AutoCloseable {
     return this;
   }
 
-  /** Greets with these settings, and obeys those of the client. */
+  /** Sends these settings and applies the client's. */
   FakeServer greet(Http2Settings settings) {
     send((w, ctx, p) -> w.writeSettings(ctx, settings, p));
     frames();
@@ -110,7 +110,7 @@ final class FakeServer implements AutoCloseable {
     return send((w, ctx, p) -> w.writeData(ctx, streamId, data, 0, end, p));
   }
 
-  /** A whole answer that says that all is well. */
+  /** Sends a complete successful response. */
   FakeServer answer(int streamId) {
     return headers(streamId, START, false)
         .data(streamId, Responses.framed(Responses.PUT), false)
@@ -132,7 +132,7 @@ final class FakeServer implements AutoCloseable {
     return this;
   }
 
-  /** The frames that came since the last look. */
+  /** The frames received since the previous call. */
   List<String> frames() {
     client.runPendingTasks();
     for (ByteBuf part = client.readOutbound(); part != null; part = client.readOutbound()) {
@@ -159,12 +159,12 @@ final class FakeServer implements AutoCloseable {
     return frames;
   }
 
-  /** The message that came on a stream so far. */
+  /** The message bytes received on a stream so far. */
   byte[] message(int streamId) {
     return log.message(streamId);
   }
 
-  /** The fields of the header block that came last. */
+  /** The most recently received headers. */
   Http2Headers lastHeaders() {
     return log.lastHeaders();
   }

@@ -12,12 +12,12 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Windows and limits of both directions. */
+/** Tests flow-control windows and limits in both directions. */
 class FlowControlTest {
   private static final int FIRST_WINDOW = 65_535;
   private static final int FRAME_BYTES = 16_384;
 
-  /** What a put's message has beside a long value: gRPC's prefix, the key, the fields' heads. */
+  /** A large put's bytes besides its value: the gRPC prefix, the key and the field headers. */
   private static final int PUT_OVERHEAD = 14;
 
   @AutoClose private final Channels channels = new Channels();
@@ -78,7 +78,7 @@ class FlowControlTest {
     assertThat(server.frames()).containsExactly("HEADERS 1", "DATA 1 300");
 
     server.send((w, ctx, p) -> w.writeSettings(ctx, settings().initialWindowSize(100), p));
-    // now 200 below zero
+    // The stream's window is now -200.
     server.windowUpdate(1, 150);
     assertThat(server.frames()).containsExactly("SETTINGS ack");
 
@@ -227,7 +227,7 @@ class FlowControlTest {
     server.greet();
     RecordedCall call = channels.submit(RecordedCall.range());
     server.answer(1);
-    // it may still send on this stream, to nobody
+    // The server may still send data on this stream, which the client discards.
     ByteBuf frame = Unpooled.buffer();
     FrameWriter.header(frame, FRAME_BYTES, Http2FrameTypes.DATA, 0, 1);
     frame.writeZero(FRAME_BYTES);

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes down the frames that a decoder finds. */
+/** Records decoded frames as text. */
 final class FrameLog extends Http2FrameAdapter {
   private final List<String> frames = new ArrayList<>();
   private final Map<Integer, ByteArrayOutputStream> messages = new HashMap<>();

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Connections that end and are replaced, and calls that end without an answer. */
+/** Tests connection replacement, and calls that end without a response. */
 class PinnedChannelTest {
-  /** The first one at its longest, and so shorter than two of them. */
+  /** The maximum initial backoff, which is shorter than any two backoffs. */
   private static final Duration PAUSE = Duration.ofMillis(120);
 
   private static final Duration TICK = Duration.ofMillis(10);
@@ -28,7 +28,7 @@ class PinnedChannelTest {
     return channels.submit(RecordedCall.range());
   }
 
-  /** The first connection answers a call, on stream 1. */
+  /** Completes one call on stream 1 of the first connection. */
   private void prove() {
     first.greet();
     RecordedCall call = submit();
@@ -86,7 +86,7 @@ class PinnedChannelTest {
     int lost = channels.dialled();
 
     channels.pass(Duration.ofSeconds(10));
-    // ten a second of the first, and little more than one a second of each other
+    // The first channel dials ten times a second, and each other one about once.
     assertThat(channels.dialled() - lost).isBetween(1000, 1700);
 
     channels.refuse(null);

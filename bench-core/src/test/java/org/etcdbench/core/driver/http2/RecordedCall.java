@@ -4,7 +4,7 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A call that keeps what it is told, as text. */
+/** A call that records its outcomes as text. */
 final class RecordedCall extends UnaryCall {
   private final List<String> ends = new ArrayList<>();
   private Runnable whenFailed = () -> {};
@@ -25,7 +25,6 @@ final class RecordedCall extends UnaryCall {
     return call;
   }
 
-  /** Does this when it has failed. */
   RecordedCall whenFailed(Runnable action) {
     whenFailed = action;
     return this;
@@ -47,7 +46,7 @@ final class RecordedCall extends UnaryCall {
     whenFailed.run();
   }
 
-  /** How it ended; empty if it has not. */
+  /** The reported outcomes; empty while the call is pending. */
   List<String> ends() {
     return ends;
   }

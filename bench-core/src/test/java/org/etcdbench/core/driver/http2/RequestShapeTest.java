@@ -137,7 +137,7 @@ class RequestShapeTest {
 
       byte[] frame = written(shape, key.toByteArray(), value.toByteArray());
 
-      // fields may stand in any order
+      // Compare parsed messages, because fields may be in any order.
       assertThat(TxnRequest.parseFrom(Arrays.copyOfRange(frame, 9 + 5, frame.length)))
           .isEqualTo(expected);
       assertThat(shape.messageBytes()).isEqualTo(5 + expected.getSerializedSize());
@@ -154,7 +154,7 @@ class RequestShapeTest {
 
     for (int cut = 0; cut <= message.length; cut++) {
       ByteBuf out = Unpooled.buffer();
-      // another request of the shape comes in between
+      // Interleave another request that shares the shape.
       shape.writePart(out, key, value, 0, cut);
       written(shape, bytes(3), bytes(20));
       shape.writePart(out, key, value, cut, message.length - cut);

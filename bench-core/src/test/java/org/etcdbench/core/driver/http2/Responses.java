@@ -11,7 +11,7 @@ import io.etcd.jetcd.api.TxnResponse;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-/** Messages as etcd sends them, made by protobuf itself. */
+/** Sample etcd responses, encoded by the protobuf library. */
 final class Responses {
   private static final ResponseHeader HEADER =
       ResponseHeader.newBuilder()
@@ -59,7 +59,7 @@ final class Responses {
         .build();
   }
 
-  /** With gRPC's prefix. */
+  /** Encodes a message with the gRPC length prefix. */
   static ByteBuf framed(MessageLite message) {
     return framed(message.toByteArray());
   }

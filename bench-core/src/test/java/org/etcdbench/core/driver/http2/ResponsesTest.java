@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the answers of a server, good ones and others, mean for a call. */
+/** Tests how valid and malformed responses determine a call's outcome. */
 class ResponsesTest {
   @AutoClose private final Channels channels = new Channels();
   private final FakeServer server = channels.server().greet();

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TcpDialerTest {
-  /** A channel for which there is no descriptor left. */
+  /** A channel whose creation fails as if file descriptors were exhausted. */
   public static final class Unmakeable extends LocalChannel {
     /** Called by Netty. */
     public Unmakeable() {

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a stream of watchers tells, with a server that the test plays. */
+/** Tests watch stream callbacks against a fake server. */
 class WatchCallTest implements Dialer {
   private final EmbeddedChannel clock = new EmbeddedChannel();
   private final List<String> told = new ArrayList<>();

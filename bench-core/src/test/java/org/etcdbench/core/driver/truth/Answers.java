@@ -3,7 +3,7 @@ package org.etcdbench.core.driver.truth;
 import java.util.PriorityQueue;
 import org.etcdbench.core.time.Time;
 
-/** What is still to be answered, the earliest first; for one thread. */
+/** A queue of pending responses, ordered by due time. Not thread-safe. */
 final class Answers {
   private final PriorityQueue<Pending> queue =
       new PriorityQueue<>(
@@ -13,7 +13,7 @@ final class Answers {
           });
   private long added;
 
-  /** A request that waits for its time. */
+  /** A response that is not yet due. */
   private static final class Pending {
     final long order;
     final Step step;
@@ -40,12 +40,12 @@ final class Answers {
     return queue.isEmpty();
   }
 
-  /** Until the next is due; negative if it is late already. Not to be asked when empty. */
+  /** The time until the next response is due; negative if late. The queue must not be empty. */
   long delayNs(long nowNs) {
     return queue.element().step.dueNs() - nowNs;
   }
 
-  /** Answers all that are due. */
+  /** Sends all due responses. */
   void answerDue() {
     while (!queue.isEmpty() && delayNs(Time.SYSTEM.nanoTime()) <= 0) {
       queue.remove().due.answer();

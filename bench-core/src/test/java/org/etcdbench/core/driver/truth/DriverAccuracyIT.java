@@ -35,9 +35,8 @@ class DriverAccuracyIT {
   private static final Duration STALL_FROM = Duration.ofMillis(20);
 
   /**
-   * For the way through the kernel and for waking up. What a driver does wrongly it does to all
-   * requests, so also to the best hundredth of them, which alone is safe from a machine that is
-   * busy.
+   * Allows for kernel and wake-up latency. Applies to the fastest 1% of requests, which show any
+   * systematic driver error but are unaffected by a busy machine.
    */
   private static final long ALLOWANCE_NS = 2_000_000;
 
@@ -91,12 +90,12 @@ class DriverAccuracyIT {
   void timesAStall(long stallMs) throws Exception {
     Duration stall = Duration.ofMillis(stallMs);
     int slots = 10;
-    // more than can be done before the stall begins
+    // Enough requests to still be running when the stall begins.
     int requestsPerSlot = 1000;
 
     underTruth(Programs.prompt().stalled(STALL_FROM, stall), slots, requestsPerSlot);
 
-    // each slot waits once, and goes on
+    // Each slot is stalled exactly once.
     List<Exchange> exchanges = server.truth().exchanges();
     long firstReadNs = exchanges.stream().mapToLong(Exchange::readNs).min().orElseThrow();
     assertThat(exchanges)

@@ -29,13 +29,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What becomes of a request through each driver when the member does not do as it should. */
+/** Tests each driver's outcomes when the server misbehaves. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(
     mode = EnumSource.Mode.EXCLUDE,
     names = {"LOOPBACK", "OTHER"})
 class DriverFaultsIT {
-  /** So long that no request meets it because the machine is busy. */
+  /** Long enough that a busy machine causes no timeouts. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private static final Duration SHORT = Duration.ofSeconds(1);
@@ -68,7 +68,7 @@ class DriverFaultsIT {
     server.close();
   }
 
-  /** A put and a range end like this, once, with a message, soon, and were not sent again. */
+  /** Asserts that a put and a range each fail promptly and once, with a message and no retry. */
   private List<Ending> endUnder(Reply reply, Set<Outcome> outcomes) throws Exception {
     List<Ending> endings = List.of(endUnder(reply, PUT), endUnder(reply, RANGE));
     for (Ending ending : endings) {
@@ -90,15 +90,15 @@ class DriverFaultsIT {
         .isLessThanOrEqualTo(mayBeSent(reply))
         .isPositive();
     server.use(Programs.prompt());
-    // what would be told twice has been told by then
+    // After another round trip, any duplicate callback would have arrived.
     Ending.of(connection, request).outcome();
     assertThat(ending.times()).isEqualTo(1);
     return ending;
   }
 
   /**
-   * Once; but what the server says it never took, grpc-java sends a second time by itself, and
-   * jetcd has no way to tell it not to.
+   * The allowed number of sends. grpc-java transparently retries requests that the server did not
+   * process, and jetcd cannot disable that.
    */
   private long mayBeSent(Reply reply) {
     boolean neverTaken =
@@ -107,7 +107,7 @@ class DriverFaultsIT {
     return kind == DriverKind.JETCD && neverTaken ? 2 : 1;
   }
 
-  /** A connection that was lost comes back. */
+  /** Waits until a lost connection has recovered. */
   private void awaitServed() throws Exception {
     long fromNs = Time.SYSTEM.nanoTime();
     while (Ending.of(connection, PUT).outcome() != Outcome.OK) {

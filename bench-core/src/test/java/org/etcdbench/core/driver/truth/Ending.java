@@ -10,7 +10,7 @@ import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.workload.Request;
 
-/** Submits one request and keeps how often and how it ended. */
+/** Submits one request and records its outcome and number of callbacks. */
 final class Ending implements Completion {
   private static final long LIMIT_SECONDS = 30;
 
@@ -24,7 +24,7 @@ final class Ending implements Completion {
     return ofMany(connection, request, 1).get(0);
   }
 
-  /** Submits so many without waiting. */
+  /** Submits {@code count} requests without waiting. */
   static List<Ending> ofMany(Connection connection, Request request, int count) {
     List<Ending> endings = Stream.generate(Ending::new).limit(count).toList();
     connection.loop().execute(() -> endings.forEach(ending -> connection.submit(request, ending)));
@@ -47,12 +47,12 @@ final class Ending implements Completion {
     outcome.complete(how);
   }
 
-  /** Waits for the end, and fails if that takes far too long. */
+  /** Waits for the outcome, with a generous timeout. */
   Outcome outcome() throws Exception {
     return outcome.get(LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** The failure's words; empty for a success. */
+  /** The error message; empty on success. */
   String message() {
     return message;
   }

@@ -1,28 +1,27 @@
 package org.etcdbench.core.driver.truth;
 
 /**
- * A request and when it was answered, by the server's clock.
+ * The server's timestamps for one request.
  *
- * @param number counts the requests since the program is in use, from 0
- * @param readNs when the server had read its last byte
- * @param startNs what its delay was counted from
- * @param dueNs when it was to be answered
- * @param answeredNs just before the answer was given to the socket, so no client can have seen the
- *     answer before
+ * @param number the zero-based request number under the current program
+ * @param readNs when the server read the last byte
+ * @param startNs the start of the delay
+ * @param dueNs when the response was due
+ * @param answeredNs taken just before the socket write, so no client saw the response earlier
  */
 public record Exchange(long number, long readNs, long startNs, long dueNs, long answeredNs) {
 
-  /** From read to answered. */
+  /** The time from reading the request to responding. */
   public long heldNs() {
     return answeredNs - readNs;
   }
 
-  /** From what the delay was counted from to answered. */
+  /** The time from the start of the delay to responding. */
   public long takenNs() {
     return answeredNs - startNs;
   }
 
-  /** How much later than due, never negative. */
+  /** How late the response was; never negative. */
   public long lateNs() {
     return answeredNs - dueNs;
   }

@@ -17,8 +17,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.etcdbench.core.time.Time;
 
-/** One connection: reads requests and lets the program decide about them. */
-// its own end is all that a close could tell
+/** A server connection that passes each request to the current program. */
+// The result of closing the channel is irrelevant.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class KvConnection extends Http2ConnectionHandler {
   private static final int WINDOW_BYTES = 1 << 20;
@@ -45,7 +45,7 @@ final class KvConnection extends Http2ConnectionHandler {
     return new Builder(script, answers).build();
   }
 
-  /** What has come of a call so far. */
+  /** A partially received request. */
   private static final class Call {
     final Http2Headers headers;
     final ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -55,7 +55,7 @@ final class KvConnection extends Http2ConnectionHandler {
     }
   }
 
-  /** That a client is gone is nothing to speak of. */
+  /** Closes quietly when the client disconnects. */
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) throws Exception {
     if (cause instanceof IOException) {
@@ -83,7 +83,7 @@ final class KvConnection extends Http2ConnectionHandler {
     }
   }
 
-  /** All that the truth needs but the time of the answer. */
+  /** An {@link Exchange} that still lacks its response time. */
   private record Exchanged(Truth.Recorder recorder, long number, long readNs, Step step) {
     void at(long answeredNs) {
       recorder.answered(new Exchange(number, readNs, step.startNs(), step.dueNs(), answeredNs));
@@ -97,14 +97,14 @@ final class KvConnection extends Http2ConnectionHandler {
       exchanged.recorder.abandoned();
       return;
     }
-    // before the socket has it: no client can have seen it earlier
+    // Read the clock before writing, so that no client can see the response earlier.
     long answeredNs = Time.SYSTEM.nanoTime();
     writer.write(ctx, streamId, request, exchanged.number, exchanged.step.reply());
     flush(ctx);
     exchanged.at(answeredNs);
   }
 
-  /** Puts requests together. */
+  /** Assembles requests from frames. */
   private final class Reading extends Http2FrameAdapter {
 
     @Override
@@ -151,7 +151,7 @@ final class KvConnection extends Http2ConnectionHandler {
     }
   }
 
-  /** Sets up the library for a server that lets a client do as it likes. */
+  /** Configures Netty without limits on client behavior. */
   private static final class Builder
       extends AbstractHttp2ConnectionHandlerBuilder<KvConnection, Builder> {
     private final Script script;
@@ -162,7 +162,7 @@ final class KvConnection extends Http2ConnectionHandler {
       this.answers = answers;
       server(true);
       initialSettings(Http2Settings.defaultSettings().initialWindowSize(WINDOW_BYTES));
-      // calls that time out or fail by the hundred are what it is there for
+      // Tests deliberately reset hundreds of streams.
       decoderEnforceMaxRstFramesPerWindow(0, 0);
       encoderEnforceMaxRstFramesPerWindow(0, 0);
       gracefulShutdownTimeoutMillis(0);

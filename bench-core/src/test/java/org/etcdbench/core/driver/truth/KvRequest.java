@@ -7,12 +7,7 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.ByteBuffer;
 
-/**
- * A put or a range as it came.
- *
- * @param range whether it is a range
- * @param key its key
- */
+/** A parsed put or range request. */
 record KvRequest(boolean range, ByteString key) {
   private static final String PUT = "/etcdserverpb.KV/Put";
   private static final String RANGE = "/etcdserverpb.KV/Range";
@@ -27,7 +22,7 @@ record KvRequest(boolean range, ByteString key) {
     }
   }
 
-  /** Reads it as strictly as the protocol allows, so that a client's mistake does not pass. */
+  /** Parses a request strictly, to expose client protocol errors. */
   static KvRequest read(Http2Headers headers, byte[] body) throws MalformedException {
     require("POST".contentEquals(String.valueOf(headers.method())), ":method must be POST");
     require("http".contentEquals(String.valueOf(headers.scheme())), ":scheme must be http");

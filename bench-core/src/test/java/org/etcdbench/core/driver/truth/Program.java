@@ -3,32 +3,30 @@ package org.etcdbench.core.driver.truth;
 import java.time.Duration;
 
 /**
- * Decides about each request when it is answered and how. Called by one thread, in the order of the
- * requests' numbers. A program may remember what it saw, so each use needs a program of its own.
+ * Decides when and how to respond to each request. Called by one thread, in request order. Programs
+ * may be stateful, so instances must not be reused.
  *
  * @see Programs
  */
 @FunctionalInterface
 public interface Program {
 
-  /** What happens to this request, and when. */
+  /** Chooses the reply to a request and its due time. */
   Step step(Arrival arrival);
 
   /**
-   * This program with a stall: what would be answered in {@code [from, from + length)} is held
-   * until the stall ends.
+   * Adds a stall that holds responses due in {@code [from, from + length)} until it ends.
    *
-   * @param from counted from when the program's first request was read, not negative
-   * @param length greater than 0
+   * @param from relative to the first request; not negative
+   * @param length must be positive
    */
   default Program stalled(Duration from, Duration length) {
     return new Stalled(this, from, length);
   }
 
   /**
-   * This program with its delays counted from the moment that the client put into the first 8 bytes
-   * of the key: a reading of {@code time.Time#nanoTime()} in this JVM, big-endian. A request whose
-   * key holds no such moment ends with INTERNAL.
+   * Counts delays from the client's send time, a big-endian {@code Time.nanoTime()} reading from
+   * this JVM in the key's first 8 bytes. Requests without one fail with INTERNAL.
    */
   default Program fromSend() {
     return new FromSend(this);

@@ -20,11 +20,10 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.driver.Endpoint;
 
 /**
- * A server of etcd's KV service, Put and Range over HTTP/2 without TLS, that does with each request
- * what its {@link Program} says, on time, and tells the {@link Truth} about it. It stores nothing:
- * each range finds the key that it asks for.
+ * A fake etcd KV server (Put and Range, without TLS) that responds as its {@link Program} specifies
+ * and records the actual timings as a {@link Truth}. It stores nothing; every range finds its key.
  *
- * <p>One thread of its own reads, waits and answers; its methods may be called by any other.
+ * <p>The server runs on its own thread. Any other thread may call its methods.
  */
 public final class ProgrammedServer implements AutoCloseable {
   private final Answers answers = new Answers();
@@ -57,12 +56,12 @@ public final class ProgrammedServer implements AutoCloseable {
             .channel();
   }
 
-  /** A server that has begun to listen on a free port of the loopback address. */
+  /** Starts a server on a free loopback port. */
   public static ProgrammedServer start(Program program) throws InterruptedException {
     return new ProgrammedServer(program);
   }
 
-  /** Where it listens; the member is called {@code truth}. */
+  /** The server's endpoint, with the member name {@code truth}. */
   public Endpoint endpoint() {
     InetSocketAddress address = (InetSocketAddress) listener.localAddress();
     return new Endpoint(
@@ -70,10 +69,7 @@ public final class ProgrammedServer implements AutoCloseable {
         URI.create("http://" + address.getAddress().getHostAddress() + ":" + address.getPort()));
   }
 
-  /**
-   * Takes another program for all requests that are read from now on. Numbers and the truth begin
-   * anew; what waits for its answer gets it by the program that it came under.
-   */
+  /** Switches programs, resetting request numbers and records. Pending responses are unaffected. */
   public void use(Program program) throws Exception {
     onLoop(
         () -> {
@@ -82,7 +78,7 @@ public final class ProgrammedServer implements AutoCloseable {
         });
   }
 
-  /** What happened since the program is in use. */
+  /** The records for the current program. */
   public Truth truth() throws Exception {
     return onLoop(() -> script.recorder().soFar());
   }
@@ -91,7 +87,7 @@ public final class ProgrammedServer implements AutoCloseable {
     return loop.next().submit(task).get();
   }
 
-  /** Closes its connections; what waits for an answer gets none. */
+  /** Closes all connections and drops pending responses. */
   @Override
   public void close() {
     loop.shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();

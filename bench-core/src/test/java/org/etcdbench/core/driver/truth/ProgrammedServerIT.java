@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The server as grpc-java's plain client sees it, which no code of ours has touched. */
+/** Tests the server with a plain grpc-java client, independent of the drivers. */
 class ProgrammedServerIT {
   private static final long LIMIT_SECONDS = 20;
   private static final ByteString KEY = ByteString.copyFromUtf8("key");
@@ -139,7 +139,7 @@ class ProgrammedServerIT {
   void answersWithinMicrosecondsOfTheDelay(long delayUs, int requests) throws Exception {
     Truth truth = heldFor(delayUs, requests);
 
-    // a timer would be late always, by more than this
+    // An ordinary timer would always be later than this.
     assertThat(bestTenthNs(truth.exchanges().stream().mapToLong(Exchange::lateNs)))
         .isLessThan(40_000);
   }

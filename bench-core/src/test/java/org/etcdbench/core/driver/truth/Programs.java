@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.function.LongToDoubleFunction;
 
-/** The programs there are; they compose. Delays are functions of the request's number. */
+/** Factories for composable programs. Delays are functions of the request number. */
 public final class Programs {
   private static final Reply ANSWER = new Reply.Answer();
 
@@ -13,21 +13,21 @@ public final class Programs {
 
   private Programs() {}
 
-  /** Answers at once. */
+  /** Responds immediately. */
   public static Program prompt() {
     return reply(ANSWER);
   }
 
-  /** Answers after this delay, not negative. */
+  /** Responds after a fixed, non-negative delay. */
   public static Program constant(Duration delay) {
     return reply(delay, ANSWER);
   }
 
   /**
-   * As {@link #constant}, but the first requests, one of each of so many clients, are answered
-   * earlier and at different times, so that a closed loop does not ask for all others at once.
+   * Like {@link #constant}, but staggers each client's first response so that a closed loop does
+   * not run in lockstep.
    *
-   * @param clients at least 1; from this number on the delay is constant
+   * @param clients the number of initial requests with shorter delays; at least 1
    */
   public static Program staggered(Duration delay, int clients) {
     if (clients < 1) {
@@ -38,12 +38,12 @@ public final class Programs {
     return first(clients, growing, constant(delay));
   }
 
-  /** Does this at once. */
+  /** Sends the reply immediately. */
   public static Program reply(Reply reply) {
     return reply(Duration.ZERO, reply);
   }
 
-  /** Does this after a delay, not negative. */
+  /** Sends the reply after a non-negative delay. */
   public static Program reply(Duration delay, Reply reply) {
     if (delay.isNegative()) {
       throw new IllegalArgumentException("delay must be >= 0, got: " + delay);
@@ -83,18 +83,20 @@ public final class Programs {
     return value.toNanos();
   }
 
-  /** The draw of this index, in (0, 1]. */
+  /** The uniform random value in (0, 1] for this index. */
   private static double uniform(long seed, long index) {
     return 1 - new SplittableRandom(seed + index * GOLDEN_GAMMA).nextDouble();
   }
 
-  /** Box and Muller: one standard normal draw of two uniform ones. */
+  /** A standard normal value, by the Box-Muller transform. */
   private static double normal(long seed, long index) {
     double radius = Math.sqrt(-2 * Math.log(uniform(seed, 2 * index)));
     return radius * Math.cos(2 * Math.PI * uniform(seed, 2 * index + 1));
   }
 
-  /** The first requests by one program, all others by another, which counts them from 0. */
+  /**
+   * Uses {@code these} for the first {@code count} requests, then {@code then}, renumbering from 0.
+   */
   public static Program first(long count, Program these, Program then) {
     if (count < 1) {
       throw new IllegalArgumentException("count must be >= 1, got: " + count);
@@ -105,7 +107,7 @@ public final class Programs {
             : then.step(arrival.numbered(arrival.number() - count));
   }
 
-  /** Each n-th request (numbers n - 1, 2n - 1, …) by one program, all others by another. */
+  /** Uses {@code these} for requests n - 1, 2n - 1, … and {@code others} for the rest. */
   public static Program every(long n, Program these, Program others) {
     if (n < 1) {
       throw new IllegalArgumentException("n must be >= 1, got: " + n);

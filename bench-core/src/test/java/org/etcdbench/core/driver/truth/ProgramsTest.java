@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ProgramsTest {
   private static final int DRAWS = 100_000;
 
-  /** Shortly before the end of what a long holds, as a reading of the clock may be. */
+  /** A clock reading that is about to overflow. */
   private static final long READ_NS = Long.sum(Long.MAX_VALUE, -500);
 
   private static final Reply ANSWER = new Reply.Answer();

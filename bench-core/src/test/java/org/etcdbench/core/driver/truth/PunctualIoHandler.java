@@ -7,18 +7,15 @@ import io.netty.channel.IoRegistration;
 import org.etcdbench.core.time.Time;
 
 /**
- * Lets an event loop answer on time, which a timer does not: its thread wakes up 50 to 1000 us
- * late. So the loop sleeps only until shortly before an answer is due, and then polls its sockets
- * without blocking until it is; meanwhile it goes on reading requests. With nothing due soon it
- * sleeps like any other.
+ * Sends responses more punctually than a timer, which wakes 50 to 1000 us late. The event loop
+ * sleeps until shortly before a response is due, then busy-polls its sockets, still reading
+ * requests.
  */
 final class PunctualIoHandler implements IoHandler {
   /** Waking up is almost never later than this. */
   private static final long AWAKE_NS = 200_000;
 
-  /**
-   * From here on the transports wait in whole milliseconds, so that they could wake up too late.
-   */
+  /** From this delay on, Netty's transports wait in whole milliseconds and may oversleep. */
   private static final long COARSE_NS = 5_000_000;
 
   private static final long COARSE_AWAKE_NS = 2_500_000;
@@ -40,11 +37,11 @@ final class PunctualIoHandler implements IoHandler {
     return handled;
   }
 
-  /** What the loop may do until the next answer. */
+  /** Limits the loop's blocking to the time until the next response. */
   private final class Waiting implements IoHandlerContext {
     private IoHandlerContext outer = this;
 
-    /** How long it may sleep; not to be asked without answers. */
+    /** How long the loop may sleep. Requires a pending response. */
     private long restNs(long nowNs) {
       long delayNs = answers.delayNs(nowNs);
       return delayNs - (delayNs < COARSE_NS ? AWAKE_NS : COARSE_AWAKE_NS);
@@ -61,7 +58,7 @@ final class PunctualIoHandler implements IoHandler {
       return answers.isEmpty() ? ofLoopNs : Math.max(0, Math.min(ofLoopNs, restNs(nowNs)));
     }
 
-    /** The transports only compare it with the last one to see whether their timer still fits. */
+    /** Transports use this value only to decide whether to reset their timer. */
     @Override
     public long deadlineNanos() {
       long nowNs = Time.SYSTEM.nanoTime();

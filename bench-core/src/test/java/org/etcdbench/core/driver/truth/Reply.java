@@ -3,10 +3,10 @@ package org.etcdbench.core.driver.truth;
 import io.grpc.Status;
 import io.netty.handler.codec.http2.Http2Error;
 
-/** What a request gets. */
+/** The server's reaction to a request. */
 public sealed interface Reply {
 
-  /** What etcd answers: a put is done, a range finds its key with a short value. */
+  /** A normal response: a put succeeds, and a range finds its key with a short value. */
   record Answer() implements Reply {}
 
   /** As {@link Answer}, but a range finds nothing. */
@@ -18,33 +18,32 @@ public sealed interface Reply {
   /** RST_STREAM with this code. */
   record Reset(Http2Error error) implements Reply {}
 
-  /** The TCP connection is reset, with all that is in flight on it. */
+  /** A TCP reset, which fails all requests in flight on the connection. */
   record Disconnect() implements Reply {}
 
   /**
-   * GOAWAY with this code; then the connection takes no more streams.
+   * GOAWAY with this code, after which the connection accepts no new streams.
    *
-   * @param processed whether it says that the request was still taken: then that is answered, else
-   *     never, and the connection is closed
+   * @param processed true to still respond to this request; false to close without responding
    */
   record GoAway(Http2Error error, boolean processed) implements Reply {}
 
-  /** Nothing, ever. */
+  /** No response at all. */
   record Silence() implements Reply {}
 
-  /** Something that is no answer. */
+  /** A malformed response. */
   enum Garbage implements Reply {
     /** HTTP/1.1 in the middle of a connection of HTTP/2. */
     NOT_HTTP2,
     /** A proxy's page: HTTP status 502 and no gRPC. */
     HTTP_ERROR,
-    /** A message that is longer by its prefix than what comes before the trailers say OK. */
+    /** A message shorter than its length prefix, followed by OK trailers. */
     TRUNCATED_MESSAGE,
-    /** A message of 2 GiB by its prefix. */
+    /** A message whose length prefix claims 2 GiB. */
     OVERSIZED_MESSAGE,
-    /** A message that says that it is compressed, where nobody agreed on that. */
+    /** A message flagged as compressed, although no compression was negotiated. */
     COMPRESSED_MESSAGE,
-    /** A message that is no protobuf. */
+    /** A message that is not valid protobuf. */
     BROKEN_PROTOBUF,
     /** Trailers that say OK, with no message before them. */
     NO_MESSAGE,

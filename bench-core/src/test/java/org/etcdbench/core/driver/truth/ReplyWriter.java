@@ -16,7 +16,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.charset.StandardCharsets;
 
 /** Writes replies as frames; the caller flushes. */
-// a write fails only with its connection, and then nobody is there to be told
+// A write fails only if the client has disconnected.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class ReplyWriter {
   private static final ByteString VALUE = ByteString.copyFromUtf8("the truth");
@@ -85,7 +85,7 @@ final class ReplyWriter {
     headers(ctx, streamId, ok(), true);
   }
 
-  /** A status without a message. */
+  /** Sends a trailers-only error response. */
   void fail(ChannelHandlerContext ctx, int streamId, Reply.Fail fail) {
     Http2Headers trailers =
         grpc()
@@ -182,7 +182,7 @@ final class ReplyWriter {
     connection.encoder().writeData(ctx, streamId, bytes, 0, end, ctx.newPromise());
   }
 
-  /** As gRPC wants a message: all but printable ASCII, and the percent sign, as %XX. */
+  /** Encodes a grpc-message, escaping '%' and all bytes outside printable ASCII. */
   static String percentEncoded(String message) {
     StringBuilder encoded = new StringBuilder();
     for (byte b : message.getBytes(StandardCharsets.UTF_8)) {

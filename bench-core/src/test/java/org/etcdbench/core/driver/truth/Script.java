@@ -1,6 +1,6 @@
 package org.etcdbench.core.driver.truth;
 
-/** The program in use and what is known of it; for one thread. */
+/** The current program and its records. Not thread-safe. */
 final class Script {
   private Program program;
   private Truth.Recorder recorder = new Truth.Recorder();

@@ -2,7 +2,7 @@ package org.etcdbench.core.driver.truth;
 
 import java.time.Duration;
 
-/** Holds what would be answered within a window until that ends. */
+/** Holds responses that are due during a stall until the stall ends. */
 final class Stalled implements Program {
   private final Program program;
   private final long fromNs;
@@ -29,7 +29,7 @@ final class Stalled implements Program {
       firstReadNs = arrival.readNs();
     }
     Step step = program.step(arrival);
-    // what is due in the past is answered now
+    // An overdue response would be sent immediately.
     long answerNs = step.dueNs() - arrival.readNs() < 0 ? arrival.readNs() : step.dueNs();
     long intoStallNs = answerNs - firstReadNs - fromNs;
     boolean held = intoStallNs >= 0 && intoStallNs < lengthNs;

@@ -1,15 +1,13 @@
 package org.etcdbench.core.driver.truth;
 
 /**
- * What a {@link Program} decided about a request.
+ * A {@link Program}'s decision for one request.
  *
- * @param startNs what its delay is counted from
- * @param dueNs when it is to be answered; a moment that has passed means at once
- * @param reply what happens then
+ * @param startNs the start of the delay
+ * @param dueNs when to reply; a past time means immediately
  */
 public record Step(long startNs, long dueNs, Reply reply) {
 
-  /** The same at another time. */
   Step dueAt(long otherNs) {
     return new Step(startNs, otherNs, reply);
   }

@@ -13,10 +13,7 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.RequestSamples;
 
-/**
- * A request as the harness times it: just before it is submitted, and first thing when its
- * completion is called.
- */
+/** A request's client-side timestamps, taken just before submission and on completion. */
 record Timed(long sentNs, long doneNs) {
   private static final long LIMIT_SECONDS = 120;
 
@@ -25,8 +22,8 @@ record Timed(long sentNs, long doneNs) {
   }
 
   /**
-   * Sends puts in a closed loop and gives their times; the key is the time of the sending, as
-   * {@link Program#fromSend} wants it. Fails if one of them does.
+   * Times puts in a closed loop, failing if any put fails. Each key holds its send time, for {@link
+   * Program#fromSend}.
    */
   static List<Timed> puts(Connection connection, int slots, int requestsPerSlot) throws Exception {
     List<Slot> all =
@@ -39,7 +36,7 @@ record Timed(long sentNs, long doneNs) {
     return times;
   }
 
-  /** Has one request outstanding, until all are done. */
+  /** Sends requests one at a time. */
   private static final class Slot implements Completion {
     final CompletableFuture<List<Timed>> end = new CompletableFuture<>();
     private final Connection connection;

@@ -5,26 +5,25 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * What really happened to the requests of one program.
+ * The server's record of the requests under one program.
  *
- * @param requests how many were read
- * @param abandoned how many had been given up by the client, or lost their connection, when their
- *     time came
- * @param held from read to answered, of all that were answered, in nanoseconds
- * @param exchanges those that were answered, in the order of that, at most {@link #MAX_EXCHANGES}
+ * @param requests the number received
+ * @param abandoned the number cancelled or disconnected before their response was due
+ * @param held nanoseconds from receipt to response, for all responses
+ * @param exchanges the first {@link #MAX_EXCHANGES} exchanges, in response order
  */
 public record Truth(long requests, long abandoned, Histogram held, List<Exchange> exchanges) {
-  /** So many are kept one by one; the histogram holds all. */
+  /** The limit on individually stored exchanges. The histogram is not limited. */
   public static final int MAX_EXCHANGES = 1_000_000;
 
-  /** Gathers it; for one thread. */
+  /** Accumulates the record. Not thread-safe. */
   static final class Recorder {
     private final Histogram held = new Histogram(3);
     private final List<Exchange> exchanges = new ArrayList<>();
     private long requests;
     private long abandoned;
 
-    /** Another request was read; gives its number. */
+    /** Counts a received request and returns its number. */
     long read() {
       return requests++;
     }

@@ -16,9 +16,8 @@ import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.scenario.DriverKind;
 
 /**
- * Prints what each driver's requests are timed at when the server answers after a known delay from
- * their sending, beside that delay and beside what the server really took. To be run on an idle
- * machine; the arguments name the drivers, none means all that use a network.
+ * Prints each driver's measured latency next to the programmed delay and the server's actual delay.
+ * Run it on an idle machine. The arguments name the drivers; the default is all network drivers.
  */
 final class TruthBenchmark {
   private static final int WARM_UP = 30_000;
@@ -31,12 +30,10 @@ final class TruthBenchmark {
     this.out = out;
   }
 
-  /** How often and how many at once a delay is tried. */
+  /** A delay to test, with its concurrency and request count. */
   private record Trial(Duration delay, int slots, int requestsPerSlot) {
 
-    /**
-     * Each slot's first answer comes at another time, so that the others do not come all at once.
-     */
+    /** Staggers each slot's first response, so that slots do not run in lockstep. */
     Program program() {
       Program spread =
           arrival ->
@@ -53,7 +50,7 @@ final class TruthBenchmark {
           .toArray();
     }
 
-    /** From sent to answered, of the same requests. */
+    /** The server-side times from send to response, excluding each slot's first request. */
     long[] taken(Truth truth) {
       return truth.exchanges().stream()
           .filter(exchange -> exchange.number() >= slots)
@@ -71,7 +68,6 @@ final class TruthBenchmark {
           new Trial(Duration.ofMillis(100), 100, 20),
           new Trial(Duration.ofSeconds(1), 100, 10));
 
-  /** Runs it. */
   public static void main(String[] drivers) throws Exception {
     Collection<DriverKind> kinds =
         drivers.length == 0
@@ -138,7 +134,7 @@ final class TruthBenchmark {
     return String.format(Locale.ROOT, "%.1f", value);
   }
 
-  /** The smallest value that this share of all does not exceed. */
+  /** Returns the nearest-rank quantile. */
   private static long at(long[] sorted, double quantile) {
     return sorted[Math.max(0, (int) Math.ceil(quantile * sorted.length) - 1)];
   }

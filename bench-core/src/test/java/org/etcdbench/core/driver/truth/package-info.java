@@ -1,10 +1,9 @@
 /**
- * A target that tells the truth: a server that speaks as much of etcd's KV service as a driver
- * needs, answers when and what a program says, and knows when it did so. It proves drivers: what
- * they record against what happened, and every fault against the outcome that it must become.
+ * A programmable KV server that provides ground truth for driver tests. Tests compare the drivers'
+ * measured times with the server's, and check the outcome of each injected fault.
  *
- * <p>Must not know any driver, nor the code of the product that encodes requests or reads answers:
- * it is their independent peer. Only its tests and the benchmark beside them know the SPI.
+ * <p>The server must not depend on any driver or on the product's protocol code, so that it is an
+ * independent reference. Only the tests and benchmark here use the driver SPI.
  */
 @NullMarked
 package org.etcdbench.core.driver.truth;

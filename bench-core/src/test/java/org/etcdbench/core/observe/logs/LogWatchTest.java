@@ -58,7 +58,7 @@ class LogWatchTest {
     assertThat(longest.responseBytes()).isEqualTo(13_128_056);
   }
 
-  /** As 3.4 and 3.5 write it, for a user too, and as 3.7 does, whose library has other blanks. */
+  /** Covers the header syntax of 3.4 and 3.5, with and without a user, and of 3.7. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -155,7 +155,7 @@ class LogWatchTest {
             1_001_000_000L, 1_002_000_000L, 1_003_000_000L, 1_004_000_000L, 1_020_000_000L);
   }
 
-  /** However many followers there are, so that clusters of any size can be compared. */
+  /** The count must not depend on the number of followers, so that sizes are comparable. */
   @Test
   void countsALateRoundOfHeartbeatsOnce() throws IOException {
     Files.writeString(log, "");
@@ -177,7 +177,7 @@ class LogWatchTest {
     assertThat(late.longest().tookNs()).isEqualTo(202_700_000L);
   }
 
-  /** As one that is late again and again: the same follower is another round. */
+  /** A second line for the same follower starts a new round. */
   @Test
   void countsTwoLateHeartbeatsToOneFollowerTwice() throws IOException {
     Files.writeString(log, "");

@@ -1,10 +1,10 @@
 package org.etcdbench.core.observe.metrics;
 
-/** Which metrics are kept of members' pages, for the tests of those who read them. */
+/** Exposes the metric catalog to tests in other packages. */
 public final class KeptMetrics {
   private KeptMetrics() {}
 
-  /** Whether what members tell under this key, or name, reaches those who look at a run. */
+  /** Whether the metric with this key or name is retained in a run's results. */
   public static boolean keeps(String key) {
     String name = key.contains("{") ? key.substring(0, key.indexOf('{')) : key;
     return name.equals(Page.UNAPPLIED)

@@ -114,7 +114,7 @@ class MemberSeriesTest {
     assertThat(series.metrics().counter("etcd_mvcc_put_total")).contains(new Counter(2));
   }
 
-  /** Where the machine's clock is set, the time of the start, which is made from it, moves too. */
+  /** Adjusting the machine's clock also shifts the reported process start time. */
   @Test
   void takesNoClockThatWasSetForARestart() throws PageFormatException {
     long started = 1_700_000_000;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pages that members wrote after five puts and five ranges, with the lines left that matter. */
+/** Uses excerpts of real metrics pages, scraped after five puts and five ranges. */
 class RealPagesTest {
   private static final String APPLY = "etcd_server_apply_duration_seconds{op=Put,success=true}";
 
@@ -51,7 +51,7 @@ class RealPagesTest {
         .containsEntry("grpc_server_handled_total{grpc_code=OK,grpc_method=Put}", 5.0)
         .containsEntry("grpc_server_handled_total{grpc_code=OK,grpc_method=Range}", 5.0)
         .containsKeys("process_cpu_seconds_total", "etcd_server_proposals_committed_total")
-        // of what never happened there is nothing
+        // Zero-valued series are dropped.
         .doesNotContainKey("grpc_server_handled_total{grpc_code=Aborted,grpc_method=Range}");
     assertThat(page.gauges())
         .containsEntry("etcd_server_is_leader", 1.0)

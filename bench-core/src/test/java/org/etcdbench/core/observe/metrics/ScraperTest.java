@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of a member whose answers are not what they should be. */
+/** Tests the handling of faulty metrics responses. */
 @Timeout(30)
 class ScraperTest {
   private static final String PAGE = "etcd_server_has_leader 1\netcd_mvcc_put_total 7\n";
@@ -36,7 +36,7 @@ class ScraperTest {
   private final HttpServer server;
   private final Scraper scraper;
 
-  /** What a member does with a request. */
+  /** A scripted HTTP response. */
   private interface Answer {
     void to(HttpExchange exchange) throws IOException;
   }
@@ -93,7 +93,7 @@ class ScraperTest {
     return scraper.metrics().get(0);
   }
 
-  /** One good page, the answer, and a good page again: the answer must cost nothing but itself. */
+  /** Scrapes a faulty response between two good ones, asserting that only that scrape fails. */
   private String failure(Answer answer) {
     answers.addAll(List.of(text(PAGE), answer, text(PAGE.replace('7', '9'))));
     assertThat(scraper.scrape()).isTrue();
@@ -159,7 +159,7 @@ class ScraperTest {
     assertThat(
             failure(
                 exchange -> {
-                  // the head comes, the rest never does
+                  // Send the headers and one byte, but never the rest.
                   exchange.sendResponseHeaders(200, PAGE.length());
                   exchange.getResponseBody().write(PAGE.charAt(0));
                   exchange.getResponseBody().flush();
