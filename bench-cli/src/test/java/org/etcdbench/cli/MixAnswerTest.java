@@ -36,7 +36,7 @@ class MixAnswerTest {
     String answer = CliRun.runBare("report", json.toString()).out();
 
     assertThat(answer)
-        .contains("latency (ms)", " max\n", "INVALID")
+        .contains("(ms)", " max", "INVALID")
         .doesNotContain("kept up")
         .containsPattern("full lists.* - .*\\d");
   }

@@ -10,6 +10,7 @@ import org.etcdbench.report.compare.TimeParts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.view.summary.ValueLabels;
 import org.etcdbench.report.table.BottleneckColumns;
 import org.etcdbench.report.table.Row;
 
@@ -57,7 +58,7 @@ final class CausePart {
               names.stream()
                   .map(name -> new SplitBar.Part(name, ms.getOrDefault(name, 0.0)))
                   .toList();
-          rows.add(new SplitBar.Row(Words.value(reading.key(), row.value()), parts));
+          rows.add(new SplitBar.Row(ValueLabels.value(reading.key(), row.value()), parts));
         }
       }
       if (!rows.isEmpty()) {

@@ -20,6 +20,7 @@ import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.internal.view.summary.ValueLabels;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -132,7 +133,7 @@ final class ComparisonPart {
       for (Pair pair : group.pairs()) {
         String step =
             " (95% confidence interval), "
-                + Words.step(reading.key(), pair.base().value(), pair.other().value());
+                + ValueLabels.step(reading.key(), pair.base().value(), pair.other().value());
         if (!pair.base().open()) {
           add(charts, "Change in requests per second" + step, group, pair, Pair::throughput);
         }

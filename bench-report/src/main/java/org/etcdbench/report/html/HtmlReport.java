@@ -12,6 +12,7 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.internal.write.HtmlWriter;
 import org.etcdbench.report.table.HostTables;
 
@@ -74,8 +75,8 @@ public final class HtmlReport {
     Reading reading = Reading.of(result, series, remarks, beside);
     HtmlWriter.write(
         Views.of(result)
-            .map(own -> own.titled(title).withContext(SheetPart.circumstances(result)))
-            .orElseGet(() -> SheetPart.of(reading, title).document(List.of()))
+            .map(own -> own.titled(title).withContext(SummaryView.context(result)))
+            .orElseGet(() -> SummaryView.of(reading.summary(), result).titled(title))
             .plus(() -> sections(reading)),
         DataPart.of(reading),
         "etcd-bench " + result.environment().toolVersion(),

@@ -14,6 +14,7 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.view.summary.ValueLabels;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.table.Row;
 
@@ -39,7 +40,7 @@ final class PercentilePart {
       for (Row row : group.rows()) {
         List<At> points = points(row.result().ok());
         if (!points.isEmpty()) {
-          String value = Words.value(reading.key(), row.value());
+          String value = ValueLabels.value(reading.key(), row.value());
           String name = row.valid() ? value : value + " (invalid)";
           if (row.result().verdict().withheld() != null) {
             name += " (with generator delays)";

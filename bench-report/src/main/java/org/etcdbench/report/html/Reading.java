@@ -12,6 +12,7 @@ import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.view.summary.ValueLabels;
 import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
@@ -117,7 +118,7 @@ record Reading(
   String name(Group group, Row row) {
     return group.name()
         + ": "
-        + Words.value(key, row.value())
+        + ValueLabels.value(key, row.value())
         + (row.unusable() ? " (invalid)" : "");
   }
 }

@@ -91,7 +91,7 @@ class AnswerOnPageTest {
                 result.environment(),
                 result.scenarios()));
 
-    assertThat(text(sheet(page))).contains("pass put.p99<5ms, 3 members: ", "fail put.p99<5ms");
+    assertThat(text(sheet(page))).contains("PASS put.p99<5ms with 3 members: ", "FAIL put.p99<5ms");
     assertThat(HtmlFormatTest.elements(page, "desc"))
         .extracting(Element::getTextContent)
         .filteredOn(description -> description.contains("Target: put.p99<5ms."))

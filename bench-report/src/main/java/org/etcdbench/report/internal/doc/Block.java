@@ -23,7 +23,7 @@ public sealed interface Block
   /**
    * A status word and the answer that it qualifies. All other parts may be empty.
    *
-   * @param reason why this status applies
+   * @param reason why this status applies; a terminal keeps its line breaks
    * @param command what to run next
    */
   record Answer(

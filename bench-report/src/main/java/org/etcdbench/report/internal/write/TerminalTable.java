@@ -37,11 +37,12 @@ final class TerminalTable {
   /** The lines of each part of the table. Empty columns are omitted. */
   List<List<String>> parts(boolean mayDropColumns) {
     List<Integer> columns = new ArrayList<>(IntStream.range(0, cellWidths.length).boxed().toList());
-    for (int column = cellWidths.length - 1; column > 0; column--) {
-      boolean droppable = mayDropColumns && head(column).optional();
-      if (cells(column).allMatch(String::isEmpty)
-          || (droppable && totalWidth(columns, width) > width)) {
-        columns.remove(column);
+    columns.removeIf(column -> column > 0 && cells(column).allMatch(String::isEmpty));
+    for (int column = cellWidths.length - 1; mayDropColumns && column > 0; column--) {
+      Table.Head head = head(column);
+      if (head.optional() && totalWidth(columns, width) > width) {
+        // columns with the same heading are dropped together
+        columns.removeIf(other -> head(other).equals(head));
       }
     }
     int leadingText = (int) columns.stream().takeWhile(column -> !head(column).numeric()).count();
@@ -52,10 +53,23 @@ final class TerminalTable {
       while (end > keys + 1 && totalWidth(columns.subList(0, end), MIN_TEXT_WIDTH) > width) {
         end--;
       }
+      end = groupBoundary(columns, keys, end);
       parts.add(fit(columns.subList(0, end)).lines());
       columns.subList(keys, end).clear();
     } while (columns.size() > keys);
     return parts;
+  }
+
+  /**
+   * Moves a split to the start of the column group that it would divide, unless that is the first.
+   */
+  private int groupBoundary(List<Integer> columns, int keys, int end) {
+    String group = end < columns.size() ? head(columns.get(end)).group() : "";
+    int start = end;
+    while (!group.isEmpty() && start > keys && head(columns.get(start - 1)).group().equals(group)) {
+      start--;
+    }
+    return start > keys ? start : end;
   }
 
   private TextGrid fit(List<Integer> columns) {

@@ -149,7 +149,9 @@ public record TerminalWriter(int width, boolean colors) {
               : paragraph("", STATUS_WIDTH, line.label() + ": " + line.text()));
     }
     answer.remarks().forEach(remark -> lines.addAll(paragraph("", STATUS_WIDTH, remark)));
-    lines.addAll(paragraph("", STATUS_WIDTH, answered ? answer.reason() : ""));
+    if (answered) {
+      answer.reason().lines().forEach(line -> lines.addAll(paragraph("", STATUS_WIDTH, line)));
+    }
     lines.addAll(verbatim(STATUS_WIDTH, Tint.plain(answer.command())));
     return lines;
   }

@@ -1,21 +1,21 @@
-package org.etcdbench.report.html;
+package org.etcdbench.report.internal.view.summary;
 
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowWords;
 
 /** Values of the compared key as one would speak of them. */
-final class Words {
-  private Words() {}
+public final class ValueLabels {
+  private ValueLabels() {}
 
   /** What is compared: {@code 7 members compared with 3}. */
-  static String step(ScenarioKey key, String base, String other) {
+  public static String step(ScenarioKey key, String base, String other) {
     String with = key == ScenarioKey.MEMBERS ? base : value(key, base);
     return value(key, other) + " compared with " + with;
   }
 
   /** A value of the compared key: {@code 3 members}. */
-  static String value(ScenarioKey key, String value) {
+  public static String value(ScenarioKey key, String value) {
     return switch (key) {
       case MEMBERS -> Units.count(Integer.parseInt(value), "member");
       case RATE -> value + "/s";

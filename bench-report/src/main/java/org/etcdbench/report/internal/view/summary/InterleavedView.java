@@ -1,0 +1,68 @@
+package org.etcdbench.report.internal.view.summary;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.report.gate.GateReport;
+import org.etcdbench.report.gate.GateVerdict;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.gate.GateSentences;
+import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.summary.Summary;
+
+/**
+ * The gate's decision on two interleaved variants, followed by their summary.
+ *
+ * @param decision covers the tests that are usable on both sides; empty if there are none
+ * @param allUsable whether both results are complete and the decision covers all of their tests
+ */
+public record InterleavedView(Summary summary, Optional<GateReport> decision, boolean allUsable) {
+  /** The document has no title, so that the decision comes first. */
+  public Document document() {
+    List<Block> blocks = new ArrayList<>(verdict().stream().map(Block.Prose::new).toList());
+    blocks.add(new Block.Group(summary.title(), SummaryView.ofVariants(summary).summary()));
+    decision.map(this::details).ifPresent(blocks::addAll);
+    return Document.of("", blocks);
+  }
+
+  private List<String> verdict() {
+    if (allUsable) {
+      return decision.map(InterleavedView::sentences).orElse(List.of());
+    }
+    return decision
+        .map(
+            report ->
+                List.of(
+                    "NO DECISION: some tests could not be compared.",
+                    "Other tests: " + sentences(report).get(0)))
+        .orElse(List.of("NO DECISION: the results are incomplete or invalid."));
+  }
+
+  private static List<String> sentences(GateReport report) {
+    if (report.blind()) {
+      return List.of("INCONCLUSIVE: there are too few runs to detect a regression.");
+    }
+
+    return Stream.of(GateSentences.decision(report), GateSentences.detectable(report))
+        .filter(text -> !text.isEmpty())
+        .toList();
+  }
+
+  /** The gate also checks tail latency and errors, which the table does not show. */
+  private List<Block> details(GateReport report) {
+    List<Block> blocks = new ArrayList<>();
+    if (report.verdict() == GateVerdict.REGRESSION) {
+      blocks.addAll(GateView.problems(report));
+      GateSentences.actions(report).forEach(text -> blocks.add(new Block.Prose(text)));
+    } else {
+      // a suggested command replaces the advice to add runs
+      if (summary.standing().command().isEmpty()) {
+        GateSentences.advice(report).map(Block.Prose::new).ifPresent(blocks::add);
+      }
+      GateSentences.notChecked(report).forEach(text -> blocks.add(new Block.Prose(text)));
+    }
+    return blocks;
+  }
+}

@@ -1,0 +1,191 @@
+package org.etcdbench.report.internal.view.summary;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.chart.ValueBar;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.doc.BarTable;
+import org.etcdbench.report.internal.doc.BarTable.Line;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.summary.Change;
+import org.etcdbench.report.summary.Figures;
+import org.etcdbench.report.summary.Mark;
+import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.TestRow;
+
+/** The bar charts on the first screen of the HTML page. */
+record SummaryBars(Summary summary) {
+  /** More bars do not fit on one printed page. */
+  private static final int MAX_BARS = 28;
+
+  /** The share of a cell that the longest bar fills. The rest holds its figure. */
+  private static final double LONGEST_BAR = 0.85;
+
+  /** The charts and their footnotes. */
+  List<Block> blocks() {
+    int maxTests = Math.max(1, MAX_BARS / Math.max(1, summary.values().size()));
+    int omitted = summary.tests().size() - maxTests;
+    List<String> notes = new ArrayList<>();
+    if (omitted > 0) {
+      notes.add(Units.count(omitted, "more test") + " in the Comparison section.");
+    }
+    summary.marks().forEach(mark -> notes.add(mark.footnote()));
+    return List.of(
+        new Block.Bars(charts(summary.tests().stream().limit(maxTests).toList())),
+        new Block.Prose(String.join(" ", notes)));
+  }
+
+  /** Each mix has a separate chart, together with its request kinds. */
+  private List<BarTable> charts(List<TestRow> tests) {
+    List<BarTable> charts = new ArrayList<>();
+    List<TestRow> others = new ArrayList<>();
+    for (int from = 0; from < tests.size(); ) {
+      int end = from + 1;
+      while (end < tests.size() && tests.get(end).part()) {
+        end++;
+      }
+      if (end > from + 1) {
+        charts.add(ofMix(tests.subList(from, end)));
+      } else {
+        others.add(tests.get(from));
+      }
+      from = end;
+    }
+    charts.addAll(ofOthers(others));
+    return charts;
+  }
+
+  private BarTable ofMix(List<TestRow> tests) {
+    TestRow whole = tests.get(0);
+    String title =
+        SummaryLabels.join(whole.name(), SummaryLabels.load(summary, whole), whole.details());
+    return chart(
+        new Group(withQuota(title, whole), tests),
+        test -> test.part() ? test.operation() : "All requests");
+  }
+
+  /** Groups tests by load or by name, whichever gives fewer charts. */
+  private List<BarTable> ofOthers(List<TestRow> tests) {
+    boolean byLoad = distinct(tests, TestRow::load) <= distinct(tests, TestRow::name);
+    Function<TestRow, String> title = test -> withQuota(byLoad ? test.load() : test.name(), test);
+    Function<TestRow, String> name = byLoad ? TestRow::name : TestRow::load;
+    Map<String, List<TestRow>> groups =
+        tests.stream()
+            .collect(Collectors.groupingBy(title, LinkedHashMap::new, Collectors.toList()));
+    return groups.entrySet().stream()
+        .map(group -> new Group(group.getKey(), group.getValue()))
+        .sorted(
+            Comparator.comparing((Group group) -> group.tests().get(0).quota().isEmpty())
+                .thenComparingDouble(Group::order))
+        .map(group -> chart(group, name))
+        .toList();
+  }
+
+  private String withQuota(String title, TestRow test) {
+    boolean onlyOthersHaveOne =
+        test.quota().isEmpty() && distinct(summary.tests(), TestRow::quota) > 1;
+    return SummaryLabels.join(title, onlyOthersHaveOne ? "no CPU quota" : test.quota());
+  }
+
+  private static long distinct(List<TestRow> tests, Function<TestRow, String> of) {
+    return tests.stream().map(of).distinct().count();
+  }
+
+  /** Tests that share a scale. */
+  private record Group(String title, List<TestRow> tests) {
+    private double greatest(ToDoubleFunction<Figures> of) {
+      return tests.stream()
+          .flatMap(test -> test.figures().stream())
+          .mapToDouble(of)
+          .filter(Double::isFinite)
+          .max()
+          .orElse(Double.NaN);
+    }
+
+    /** Whether the bars show latency, because the throughput is fixed or unknown. */
+    private boolean timed() {
+      return tests.stream().allMatch(TestRow::open) || Double.isNaN(greatest(Figures::perSec));
+    }
+
+    /** Sorts by descending throughput. Fixed rates keep their order. */
+    private double order() {
+      return timed() ? 0 : -greatest(Figures::perSec);
+    }
+  }
+
+  private BarTable chart(Group group, Function<TestRow, String> name) {
+    boolean timed = group.timed();
+    double greatest = group.greatest(timed ? Figures::latencyMs : Figures::perSec);
+    List<BarTable.Entry> tests = new ArrayList<>();
+    for (TestRow test : group.tests()) {
+      boolean mixed = group.tests().stream().anyMatch(TestRow::part);
+      String label = SummaryLabels.join(name.apply(test), mixed ? "" : test.details());
+      if (mixed && !test.part() && !summary.compares()) {
+        test.figures().stream()
+            .flatMap(one -> one.phases().stream())
+            .map(phase -> phase(test, phase, timed, greatest))
+            .forEach(tests::add);
+      }
+      List<Line> lines =
+          test.figures().stream().map(one -> line(test, one, timed, greatest)).toList();
+      String mark = test.marks().contains(Mark.SHARED_CPUS) ? " " + Mark.SHARED_CPUS.symbol() : "";
+      tests.add(new BarTable.Entry(label + mark, lines));
+    }
+    return new BarTable(
+        group.title(),
+        summary.values().size() > 1 ? SummaryLabels.key(summary) : "",
+        timed ? summary.latencyName() : "requests/s",
+        timed ? "requests/s" : summary.latencyName(),
+        summary.compares(),
+        tests);
+  }
+
+  private BarTable.Entry phase(TestRow test, Figures phase, boolean timed, double greatest) {
+    return new BarTable.Entry(
+        RowWords.capitalized(phase.value()), List.of(line(test, phase, timed, greatest)));
+  }
+
+  private Line line(TestRow test, Figures figures, boolean timed, double greatest) {
+    double value = timed ? figures.latencyMs() : figures.perSec();
+    String ms = test.latencyText(figures);
+    boolean throttled = !ms.isEmpty() && test.marks().contains(Mark.THROTTLED);
+    String latency =
+        (ms.equals(Units.ms(figures.latencyMs())) ? Units.time(figures.latencyMs()) : ms + " ms")
+            + (throttled ? " " + Mark.THROTTLED.symbol() : "");
+    boolean drawn = figures.usable() && value <= greatest && greatest > 0;
+    return new Line(
+        figures.value(),
+        drawn
+            ? ValueBar.svg(
+                Math.max(0, summary.values().indexOf(figures.value())),
+                LONGEST_BAR * value / greatest)
+            : "",
+        timed ? latency : test.rateText(figures),
+        change(test, figures, timed ? figures.latency() : figures.throughput()),
+        timed ? rate(figures) : latency);
+  }
+
+  private static String rate(Figures figures) {
+    String done = Units.number(figures.perSec());
+    return figures.keptUp() || Double.isNaN(figures.offeredPerSec())
+        ? done
+        : done + " of " + Units.number(figures.offeredPerSec());
+  }
+
+  private Table.Cell change(TestRow test, Figures figures, Change change) {
+    if (!figures.usable()) {
+      return new Table.Cell("invalid", "", Tone.BAD);
+    }
+    boolean comparable = test.of(summary.values().get(0)).filter(Figures::usable).isPresent();
+    return comparable ? SummaryLabels.changeCell(change) : Table.Cell.EMPTY;
+  }
+}

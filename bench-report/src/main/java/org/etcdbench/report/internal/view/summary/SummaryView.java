@@ -1,0 +1,192 @@
+package org.etcdbench.report.internal.view.summary;
+
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Environment;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.summary.Headline;
+import org.etcdbench.report.summary.Mark;
+import org.etcdbench.report.summary.Objective;
+import org.etcdbench.report.summary.Standing;
+import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.TestRow;
+
+/** The first screen of a run or comparison: the answer, targets, figures and caveats. */
+public final class SummaryView {
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+
+  private static final Block.Fact NEXT_STEP =
+      new Block.Fact(
+          "Next",
+          "Measure the request rates that your own cluster can sustain:",
+          "",
+          "./etcd-bench run open-load --endpoints URL,...");
+
+  private final Summary summary;
+
+  private SummaryView(Summary summary) {
+    this.summary = summary;
+  }
+
+  public static Document of(Summary summary) {
+    return new SummaryView(summary).document(figures(summary), false);
+  }
+
+  /** Adds the context and the next step, which only the HTML page shows. */
+  public static Document of(Summary summary, BenchResult result) {
+    boolean local =
+        !result.imported()
+            && !result.environment().existingCluster()
+            && result.environment().hosts() == null;
+    return new SummaryView(summary)
+        .document(figures(summary), local && summary.standing().badge() == Standing.Badge.RESULT)
+        .withContext(context(result));
+  }
+
+  /** Summarizes two interleaved variants, with an interval for each change. */
+  static Document ofVariants(Summary summary) {
+    return new SummaryView(summary).document(VariantTable.of(summary), false);
+  }
+
+  /** Short phrases that state when and where a result was measured. */
+  public static List<String> context(BenchResult result) {
+    Environment environment = result.environment();
+    List<String> parts = new ArrayList<>();
+    parts.add((result.imported() ? "imported " : "") + DAY.format(result.startedAt()));
+    // the first screen is meant to be shared, so it omits the cluster's addresses
+    parts.add(environment.existingCluster() ? "existing cluster" : environment.cluster());
+    if (!environment.usableCpus().isEmpty()) {
+      String model = environment.cpuModel().isBlank() ? "" : " (" + environment.cpuModel() + ")";
+      parts.add(environment.usableCpus() + " CPUs" + model);
+    }
+    List<Integer> sizes =
+        result.scenarios().stream()
+            .map(row -> row.scenario().data().valueSizeBytes())
+            .distinct()
+            .toList();
+    if (sizes.size() == 1 && !result.imported()) {
+      parts.add(sizes.get(0) + "-byte values");
+    }
+    return parts.stream().filter(part -> !part.isBlank()).toList();
+  }
+
+  /** Bars on the page, and a table in the terminal. Full text reports have their own tables. */
+  private static Block figures(Summary summary) {
+    List<Block> footnotes =
+        summary.marks().stream()
+            .<Block>map(mark -> new Block.Prose(mark.footnote() + affectedTests(summary, mark)))
+            .toList();
+    Block bars = new Block.Graphic(new SummaryBars(summary)::blocks, footnotes);
+    SummaryRows rows = new SummaryRows(summary);
+    return summary.tests().isEmpty()
+        ? bars
+        : new Block.Fitted(
+            List.of(bars),
+            rows.variants(),
+            variant -> new SummaryTable(summary, rows, variant).blocks());
+  }
+
+  private static String affectedTests(Summary summary, Mark mark) {
+    return summary.tests().stream()
+        .filter(test -> test.marks().contains(mark))
+        .map(TestRow::label)
+        .collect(Collectors.joining("; ", " Affected: ", "."));
+  }
+
+  private Document document(Block figures, boolean suggestNextStep) {
+    List<Block.Note> targets =
+        summary.objectives().stream()
+            .flatMap(target -> target.outcomes().stream().map(outcome -> note(target, outcome)))
+            .toList();
+    return Document.of(
+        summary.title(),
+        List.of(
+            answer(),
+            new Block.Notes(targets),
+            figures,
+            new Block.Graphic(() -> facts(suggestNextStep), remarks())));
+  }
+
+  private Block answer() {
+    Standing standing = summary.standing();
+    Headline headline = summary.headline();
+    Tone tone =
+        switch (standing.badge()) {
+          case RESULT -> Tone.GOOD;
+          case PRELIMINARY, PARTIAL -> Tone.WARN;
+          case INVALID -> Tone.BAD;
+        };
+    String separator = headline.isEmpty() || tone == Tone.GOOD ? " " : "\n";
+    return new Block.Answer(
+        tone,
+        standing.badge().name(),
+        headline.isEmpty() ? summary.answer() : headline.heading(),
+        headline.lines().stream()
+            .map(line -> new Block.KeyLine(line.label(), line.text(), Tone.of(line.change())))
+            .toList(),
+        Stream.concat(headline.remarks().stream(), summary.explanation().stream()).toList(),
+        (standing.reason() + separator + summary.certainty()).strip(),
+        standing.command());
+  }
+
+  private Block.Note note(Objective target, Objective.Outcome outcome) {
+    String text =
+        target.slo().text()
+            + (outcome.value().isEmpty()
+                ? ""
+                : " with " + SummaryLabels.value(summary, outcome.value()))
+            + ": "
+            + worstValue(target, outcome);
+    return switch (outcome.verdict()) {
+      case MET -> new Block.Note(Tone.GOOD, "PASS", "", text, outcome.test());
+      case MISSED -> new Block.Note(Tone.BAD, "FAIL", "", text, outcome.test());
+      case UNKNOWN -> new Block.Note(Tone.WARN, "UNKNOWN", "", text, outcome.test());
+    };
+  }
+
+  private static String worstValue(Objective target, Objective.Outcome outcome) {
+    if (target.loadReduced()) {
+      return "not checked without --saturate";
+    }
+    if (Double.isNaN(outcome.worst())) {
+      return outcome.skipped() > 0 ? "no unthrottled test measured it" : "no test measured it";
+    }
+    return switch (target.slo().figure()) {
+      case QPS -> Units.number(outcome.worst()) + "/s";
+      case ERRORS -> Units.number(outcome.worst()) + "%";
+      default -> Units.time(outcome.worst());
+    };
+  }
+
+  private List<Block> facts(boolean suggestNextStep) {
+    List<Block.Fact> facts = new ArrayList<>();
+    facts.add(new Block.Fact("Fault tolerance", summary.separateFaultTolerance()));
+    facts.add(new Block.Fact("Targets", summary.skippedTests().orElse("")));
+    facts.add(new Block.Fact("Bottleneck", summary.bottleneck()));
+    facts.add(new Block.Fact("Machine", String.join(" ", summary.caveats())));
+    facts.removeIf(fact -> fact.value().isBlank());
+    if (suggestNextStep) {
+      facts.add(NEXT_STEP);
+    }
+    return List.of(new Block.Facts(facts));
+  }
+
+  private List<Block> remarks() {
+    String bottleneck =
+        summary.bottleneck().isEmpty() ? "" : "Bottleneck: " + summary.bottleneck() + ". ";
+    return List.of(
+        new Block.Prose(summary.skippedTests().orElse("")),
+        new Block.Prose(summary.separateFaultTolerance()),
+        new Block.Prose(bottleneck + String.join(" ", summary.caveats())));
+  }
+}

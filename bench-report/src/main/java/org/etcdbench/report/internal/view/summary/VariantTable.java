@@ -1,0 +1,81 @@
+package org.etcdbench.report.internal.view.summary;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Table.Cell;
+import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.summary.Change;
+import org.etcdbench.report.summary.Figures;
+import org.etcdbench.report.summary.Mark;
+import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.TestRow;
+
+/** The throughput and latency of two variants side by side, with each change and its interval. */
+final class VariantTable {
+  private VariantTable() {}
+
+  static Table of(Summary summary) {
+    List<Head> heads = new ArrayList<>(List.of(Head.text("")));
+    for (String group : List.of("requests/s", SummaryLabels.latency(summary) + " (ms)")) {
+      for (String value : summary.values()) {
+        heads.add(Head.figures(SummaryLabels.heading(summary, value)).under(group));
+      }
+    }
+    heads.add(Head.figures("change").under(changedMetric(summary)));
+    heads.add(Head.figures("95% interval").under(changedMetric(summary)));
+    Map<String, List<Table.Line>> groups = new LinkedHashMap<>();
+    for (TestRow test : summary.tests()) {
+      groups
+          .computeIfAbsent(
+              SummaryLabels.join(test.operation(), test.details()), label -> new ArrayList<>())
+          .add(line(summary, test));
+    }
+    String note =
+        Stream.concat(
+                Stream.of(SummaryLabels.legend(summary), SummaryLabels.changeLegend(summary)),
+                summary.marks().stream().map(Mark::footnote))
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining(" "));
+    return new Table(
+        "",
+        note,
+        heads,
+        groups.entrySet().stream()
+            .map(group -> new Table.Body(group.getKey(), group.getValue()))
+            .toList());
+  }
+
+  private static String changedMetric(Summary summary) {
+    if (summary.tests().stream().allMatch(TestRow::open)) {
+      return summary.latencyName();
+    }
+    return summary.tests().stream().noneMatch(TestRow::open) ? "requests/s" : "";
+  }
+
+  private static Table.Line line(Summary summary, TestRow test) {
+    String name = SummaryLabels.join(test.target(), SummaryLabels.load(summary, test));
+    List<Cell> cells = new ArrayList<>();
+    cells.add(Cell.of("  " + (name + " " + Mark.symbols(test.marks())).strip()));
+    summary
+        .values()
+        .forEach(value -> cells.add(SummaryLabels.validFigure(test, value, test::rateText)));
+    summary.values().forEach(value -> cells.add(SummaryLabels.latencyCell(test, value)));
+    Change change = test.of(summary.values().get(1)).map(test::telling).orElse(Change.NONE);
+    cells.add(
+        change.significant()
+            ? SummaryLabels.changeCell(change)
+            : SummaryLabels.figure(Units.change(change.ratio())));
+    cells.add(
+        Cell.of(
+            test.figures().stream().allMatch(Figures::usable)
+                ? change.interval()
+                : "not compared"));
+    return new Table.Line(false, cells);
+  }
+}
