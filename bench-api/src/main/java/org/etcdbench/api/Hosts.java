@@ -95,7 +95,7 @@ public final class Hosts {
   }
 
   /**
-   * The same with a separate port for HTTP, which raises the throughput of gRPC over TLS.
+   * Like {@link #ports(int, int)}, with a separate HTTP port, which speeds up gRPC over TLS.
    *
    * @throws IllegalArgumentException unless they differ and are unprivileged
    */

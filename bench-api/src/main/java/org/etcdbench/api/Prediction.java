@@ -6,8 +6,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.scaleout.Forecast;
 
 /**
- * What a test of writes to the leader is predicted to give at a larger size. Nothing here was
- * measured.
+ * The predicted, not measured, performance of writes to the leader at a larger cluster size.
  *
  * @param from the measured test
  * @param members the predicted size

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Which part of core may know which, and what only one of them may do. */
+/** Enforces the package dependencies of core, and where each library may be used. */
 @LintRules
 class ArchitectureTest {
   private static final String CORE = "org.etcdbench.core";
@@ -51,7 +51,7 @@ class ArchitectureTest {
     return CORE + "." + part;
   }
 
-  /** Classes in this package, and only in it unless it ends with "..", know these of core alone. */
+  /** Limits a package's dependencies within core. A ".." suffix includes subpackages. */
   private static ArchRule knows(String part, String... others) {
     List<String> allowed = new ArrayList<>(List.of(in(part), in("internal")));
     Stream.of(others).map(ArchitectureTest::in).forEach(allowed::add);
@@ -66,7 +66,7 @@ class ArchitectureTest {
         .allowEmptyShould(true);
   }
 
-  /** What is computed of requests alone. */
+  /** Rules for the packages that contain only computation. */
   private static Stream<ArchRule> computing() {
     return Stream.of("capacity..", "disturb..").map(part -> knows(part, "result", "scenario.."));
   }
@@ -201,7 +201,7 @@ class ArchitectureTest {
             "time.."));
   }
 
-  /** Nobody but those in these packages depends on classes in those. */
+  /** Allows only the given packages to use these libraries. */
   private static ArchRule only(List<String> parts, String... libraries) {
     return noClasses()
         .that()

@@ -38,7 +38,7 @@ public final class StaleLatest {
       return Optional.empty();
     }
     try {
-      // of runs that overlap, the link names the one that ended last
+      // if runs overlap, the link points to the one that ended last
       return newer(latest, result).stream()
           .filter(newer -> !newer.complete() || !LatestLink.is(latest))
           .findFirst()
@@ -86,7 +86,7 @@ public final class StaleLatest {
         + (LatestLink.is(latest) ? "" : "; remove latest, so that runs can create the link");
   }
 
-  /** Newest first. */
+  /** Lists later runs of the same profile, newest first. */
   private static List<Newer> newer(Path latest, BenchResult result) throws IOException {
     try (Stream<Path> all = Files.list(latest.resolveSibling(""))) {
       // ids begin with the time, so older results need not be read

@@ -24,8 +24,8 @@ import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.stats.StartSpread;
 
 /**
- * Finds what a result is to be held against: by a name that was given to results, by a result's
- * directory, or as the newest good ones of a folder that were begun before.
+ * Finds a result's baseline: by pinned name, by directory, or as the newest usable earlier results
+ * in a folder.
  */
 final class BaselineSearch {
   private static final String WORKLOAD = "workload";
@@ -38,13 +38,13 @@ final class BaselineSearch {
   private final Consumer<String> notThis;
 
   /**
-   * For a result.
+   * Creates a search.
    *
    * @param resultsFolder holds the pinned baselines, and other results that show the usual spread
-   * @param ignoreFingerprint whether one of other circumstances will do
-   * @param last how many of a folder are taken, at most
-   * @param spreadGiven whether it is known how much results differ, so that others need not be read
-   * @param notThis is told which result will not do, and why
+   * @param ignoreFingerprint whether to accept results with a different fingerprint
+   * @param last the maximum number of results to take from a folder
+   * @param spreadGiven whether the spread between results is known, so no others need be read
+   * @param notThis receives each skipped result with the reason
    */
   BaselineSearch(
       Path resultsFolder,
@@ -62,9 +62,9 @@ final class BaselineSearch {
   }
 
   /**
-   * The baseline; empty if there is none.
+   * Returns the baseline, or empty if there is none.
    *
-   * @throws RunRefusedException if what is named cannot be read
+   * @throws RunRefusedException if the named result cannot be read
    */
   Optional<GateBaseline> find(String wanted) {
     List<Path> pinned = pinned(wanted);
@@ -99,7 +99,7 @@ final class BaselineSearch {
     return Optional.of(ResultFiles.load(pinned));
   }
 
-  /** Too few say nothing of how much results differ: those beside the result do. */
+  /** Adds earlier results if the chosen ones are too few to estimate the spread. */
   private Optional<GateBaseline> chosen(List<BenchResult> results) {
     if (results.isEmpty()) {
       return Optional.empty();
@@ -146,10 +146,7 @@ final class BaselineSearch {
 
   private record Earlier(Path path, ResultSummary summary) {}
 
-  /**
-   * Those begun before the result, the newest first: directories can be renamed, so their names
-   * tell nothing.
-   */
+  /** Lists earlier results, newest first. Uses start times, as directories can be renamed. */
   private List<Earlier> earlier(Path folder, Consumer<String> notThese) {
     List<Earlier> earlier = new ArrayList<>();
     for (Path candidate : results(folder)) {
@@ -181,7 +178,7 @@ final class BaselineSearch {
     }
   }
 
-  /** What its summary tells need not be read whole. */
+  /** Loads a result if it is usable. Checks the summary first, which is cheaper to read. */
   private Optional<BenchResult> good(Earlier earlier, Consumer<String> notThese) {
     Optional<String> reason = whyNot(earlier.summary());
     if (reason.isEmpty()) {
@@ -220,7 +217,7 @@ final class BaselineSearch {
             mismatches.stream().map(BaselineSearch::words).collect(Collectors.joining("; ")));
   }
 
-  /** Of a workload there is a hash only, which tells a reader nothing. */
+  /** Describes a mismatch, omitting the unreadable workload hashes. */
   private static String words(Mismatch mismatch) {
     return mismatch.name().equals(WORKLOAD) ? "different workload" : mismatch.text();
   }

@@ -5,11 +5,7 @@ import java.util.List;
 import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.result.MemberCpus;
 
-/**
- * Limits that belong to somebody else, who closes them.
- *
- * @param limits whose they are
- */
+/** A view of shared CPU limits that does not close them. */
 record BorrowedLimits(CpuLimits limits) implements CpuLimits {
   @Override
   public MemberCpus memberCpus() {
@@ -33,6 +29,6 @@ record BorrowedLimits(CpuLimits limits) implements CpuLimits {
 
   @Override
   public void close() {
-    // whoever lent them still needs them
+    // the owner closes the limits
   }
 }

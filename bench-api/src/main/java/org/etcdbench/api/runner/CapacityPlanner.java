@@ -29,12 +29,12 @@ record CapacityPlanner(Experiment.Capacity asked) {
 
   private static final String SLO = "--slo";
 
-  /** More than one generator sends; a search that reaches it has found no limit. */
+  /** Exceeds what one generator can send; a search that reaches it has found no limit. */
   private static final double MOST_PER_SEC = 200_000;
 
   private static final int LEAST_IN_FLIGHT = 2000;
 
-  /** Starting members and measuring their idle latency. */
+  /** The time to start members and measure their idle latency. */
   private static final Duration OVERHEAD = Duration.ofSeconds(20);
 
   CapacityPlanner {
@@ -105,7 +105,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
   }
 
   /**
-   * The searches that a profile's tests call for. Tests that differ in their load alone are one.
+   * Plans one search per test, merging tests that differ only in load.
    *
    * @throws RunRefusedException if a target is missing, or cannot be searched for
    */
@@ -167,7 +167,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
     }
   }
 
-  /** A quantile needs requests beyond it. */
+  /** Refuses a rate limit that yields too few requests to measure a target's percentile. */
   private void checkRequests(List<Criterion> criteria) {
     Duration longest =
         asked.atLeastPerSec() == null
@@ -205,7 +205,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
         scenario.data());
   }
 
-  /** Its rate is the highest allowed, and its time that of a whole search. */
+  /** Returns the scenario with the maximum rate and the duration of a whole search. */
   private Scenario test(Scenario scenario, int conns) {
     return scenario.with(
         new OpenLoad(

@@ -128,7 +128,7 @@ final class ClusterFactory {
     List<EtcdBinary> upgrades = new ArrayList<>();
     for (DisturbEvent event : HostPlanner.events(plan).toList()) {
       if (event.action() == Action.UPGRADE) {
-        // planning has found and announced it
+        // planning has already found and reported this binary
         upgrades.add(upgradeTarget(event.version(), line -> {}));
       }
     }

@@ -8,9 +8,9 @@ import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.scenario.Quantities;
 
 /**
- * Where built databases are kept, and how much of them.
+ * The location and size limit of the database cache.
  *
- * @param limitBytes what may remain after a run
+ * @param limitBytes the maximum size after a run
  */
 record DatabaseCacheSettings(Path directory, long limitBytes) {
   static final String VARIABLE = "ETCD_BENCH_DB_CACHE";

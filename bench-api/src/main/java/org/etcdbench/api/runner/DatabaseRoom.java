@@ -23,10 +23,10 @@ import org.etcdbench.core.scenario.Scenario;
  * Refuses a {@code db-size} that does not fit. etcd maps its whole database into memory, so a run
  * with less memory would measure page faults.
  *
- * @param memoryBytes of this machine; empty if that is unknown or the members run elsewhere
- * @param dataDiskBytes free where the members store their data; empty likewise
- * @param cacheDiskBytes free where databases are built; empty if that is unknown or none are built
- * @param oneDisk whether these two are the same file system
+ * @param memoryBytes physical memory; empty if unknown or the members run elsewhere
+ * @param dataDiskBytes free space for member data; empty if unknown or the members run elsewhere
+ * @param cacheDiskBytes free space for building databases; empty if unknown or none are built
+ * @param oneDisk whether the data and the cache share a file system
  */
 record DatabaseRoom(
     OptionalLong memoryBytes,
@@ -90,7 +90,7 @@ record DatabaseRoom(
         "is allowed; raise --quota-backend-bytes in etcd.args, or remove it to have it set");
   }
 
-  /** What each host needs for its member, and for the databases that it is sent. */
+  /** Returns the disk space and memory that a host needs for its member and databases. */
   static HostNeeds hostNeeds(Plan plan) {
     List<Database> databases = databases(plan);
     return new HostNeeds(
@@ -104,7 +104,7 @@ record DatabaseRoom(
     return plan.scenarios().stream().flatMap(test -> test.stored().stream()).distinct().toList();
   }
 
-  /** Sizes of a throughput test can run at the same time. */
+  /** Counts concurrent members; a throughput test may run all cluster sizes at once. */
   private static int membersAtOnce(Plan plan) {
     CpuDemand demand = DisturbPlanner.cpuDemand(plan);
     return demand.saturates()

@@ -37,7 +37,9 @@ record DisturbPlanner(
       return new Release(Integer.parseInt(numbers[1]), Integer.parseInt(numbers[2]));
     }
 
-    /** Whether it adds members while a voter is down ({@code mayAddMember} in server.go). */
+    /**
+     * Whether this release adds members while a voter is down ({@code mayAddMember} in server.go).
+     */
     boolean addsWhileVoterIsDown() {
       return minor > 6 || (minor == 6 && patch >= 11) || (minor == 5 && patch >= 30);
     }
@@ -50,7 +52,7 @@ record DisturbPlanner(
     return RunRefusedException.checked(() -> Script.parse(plan.source().script()));
   }
 
-  /** What a plan needs of the CPUs, including the members that its events add. */
+  /** Returns a plan's CPU demand, including the members that its events add. */
   static CpuDemand cpuDemand(Plan plan) {
     CpuDemand demand = plan.cpuDemand();
     if (plan.source().script().isEmpty()) {

@@ -12,14 +12,11 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.run.DisturbBenchmark;
 import org.etcdbench.core.run.DisturbPlan;
 
-/**
- * Plans one script for several configurations that take turns. Each passes the checks of a single
- * one.
- */
+/** Plans one event script for several interleaved configurations, validating each. */
 record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<String> progress) {
 
   /**
-   * Plans them.
+   * Plans all variants.
    *
    * @param each the experiment of a single configuration: a disturbance, or a run that sizes
    *     storage

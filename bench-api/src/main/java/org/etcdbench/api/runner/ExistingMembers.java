@@ -25,9 +25,9 @@ import org.etcdbench.core.time.Time;
 /**
  * An existing cluster. Its size and member names override those of the profile.
  *
- * @param listed its member list, which includes members without an endpoint
- * @param names of the members behind the URLs, in the same order
- * @param statuses of the same members
+ * @param listed the member list, including members without an endpoint
+ * @param names the member names, in URL order
+ * @param statuses the member statuses, in URL order
  */
 record ExistingMembers(
     List<URI> urls,
@@ -59,7 +59,7 @@ record ExistingMembers(
             to.access(),
             MemberFacts.NONE,
             options.time())) {
-      // first, because it explains why an endpoint is unusable
+      // read the names first, because this call explains why an endpoint is unusable
       List<String> names = there.names();
       return new ExistingMembers(
           to.urls(),
@@ -72,7 +72,7 @@ record ExistingMembers(
     }
   }
 
-  /** How many members it has, including those without an endpoint. */
+  /** Returns the member count, including members without an endpoint. */
   int size() {
     return listed.size();
   }
@@ -111,7 +111,7 @@ record ExistingMembers(
   }
 
   ClusterProvider provider(Job job, String resultId, RunnerListener listener) {
-    // two machines may start in the same second; the process id and clock tell them apart
+    // the process ID and clock distinguish runs that start in the same second
     long mark = ProcessHandle.current().pid() * 31 ^ time.nanoTime();
     ExistingSettings settings =
         new ExistingSettings(

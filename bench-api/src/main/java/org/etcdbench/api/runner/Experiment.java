@@ -50,7 +50,7 @@ public sealed interface Experiment {
       variants = List.copyOf(variants);
     }
 
-    /** Without a comparison. */
+    /** Creates a disturbance of a single configuration. */
     public Disturb(boolean allowQuorumLoss) {
       this(allowQuorumLoss, List.of());
     }

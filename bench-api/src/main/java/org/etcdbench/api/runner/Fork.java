@@ -15,17 +15,17 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.Session;
 
 /**
- * That this process measures one repetition for another, which puts them together. The environment
- * says so, as the command line is the other's.
+ * Identifies a child process that measures one repetition for its parent. Passed in environment
+ * variables, because the child reuses the parent's command line.
  *
- * @param repetition its number, from 1
- * @param folder where its result is wanted
+ * @param repetition the repetition number, starting at 1
+ * @param folder where the child saves its result
  */
 public record Fork(int repetition, Path folder) {
   private static final String REPETITION = "ETCD_BENCH_FORK";
   private static final String FOLDER = "ETCD_BENCH_FORK_DIR";
 
-  /** What the environment says; empty if this process measures for itself. */
+  /** Reads the fork from the environment; empty if this process is not a fork. */
   public static Optional<Fork> of(Map<String, String> environment) {
     String repetition = environment.get(REPETITION);
     String folder = environment.get(FOLDER);
@@ -35,7 +35,8 @@ public record Fork(int repetition, Path folder) {
   }
 
   /**
-   * Its benchmark. The parent's checkpoint is two levels above the folder; see {@link ForkRunner}.
+   * Creates this fork's benchmark. {@link ForkRunner} saves the parent's checkpoint two levels
+   * above the folder.
    */
   Benchmark benchmark(Plan plan, Session session) {
     Path checkpoint = folder.resolve("../..").resolve(ResultStore.RUN_JSON);
@@ -50,7 +51,7 @@ public record Fork(int repetition, Path folder) {
     }
   }
 
-  /** Has this thread interrupted, as by Ctrl-C, when nobody is left who wants the result. */
+  /** Interrupts the given thread when the parent process exits. */
   void endWithParent(Thread command) {
     ProcessHandle.current()
         .parent()
@@ -60,7 +61,7 @@ public record Fork(int repetition, Path folder) {
             });
   }
 
-  /** Says it to a process that is about to start. */
+  /** Adds this fork's variables to a child's environment. */
   void addTo(Map<String, String> environment) {
     environment.put(REPETITION, Integer.toString(repetition));
     environment.put(FOLDER, folder.toString());

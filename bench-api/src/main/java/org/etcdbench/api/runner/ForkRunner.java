@@ -21,12 +21,9 @@ import org.etcdbench.core.run.Forks;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.time.Time;
 
-/**
- * Has each repetition of a benchmark measured by a process of its own, started with the same
- * command line, and keeps all of them as one result.
- */
+/** Runs each repetition in a child process and merges the results. */
 final class ForkRunner {
-  /** A process that is told to end keeps what it has and stops its members. */
+  /** The time that a terminated child has to save its result and stop its members. */
   private static final long END_SECONDS = 60;
 
   /** The exit code of a process that ended after SIGINT or SIGTERM. */
@@ -39,11 +36,9 @@ final class ForkRunner {
   private final Consumer<String> progress;
 
   /**
-   * To be run.
+   * Creates a runner.
    *
-   * @param store gets all that is measured
-   * @param command starts this program again with the same request
-   * @param progress gets a line for each process
+   * @param command restarts this program with the same arguments
    */
   ForkRunner(
       Plan plan, ResultStore store, Time time, List<String> command, Consumer<String> progress) {
@@ -55,9 +50,9 @@ final class ForkRunner {
   }
 
   /**
-   * Does so; an interruption of the calling thread ends it with what was measured.
+   * Runs all forks. If interrupted, returns the results so far.
    *
-   * @throws ClusterException if not even the first process measured anything
+   * @throws ClusterException if no process measured anything
    */
   Benchmark.End run() throws ClusterException, IOException {
     Instant startedAt = time.now();
@@ -111,7 +106,7 @@ final class ForkRunner {
     }
   }
 
-  /** Each process makes its own for its members; the last ones stay, as one process leaves them. */
+  /** Keeps only the latest child's certificates, as an unforked run leaves one set. */
   private void keepCertificates(Path own) throws IOException {
     if (Files.exists(own)) {
       Path kept = store.directory().resolve(ClusterFactory.TLS);
@@ -135,7 +130,7 @@ final class ForkRunner {
     }
   }
 
-  /** Ctrl-C reached it too; SIGTERM reached this process alone. */
+  /** Terminates the child, which receives Ctrl-C but not a SIGTERM sent to the parent. */
   private static int end(Process process) {
     process.destroy();
     try {

@@ -135,7 +135,7 @@ public record GateRunner(
     if (!gate.invalid().isEmpty()) {
       return refuse(result, Kind.INVALID, "invalid result", gate.invalid());
     }
-    // nothing is worse than itself, so that mistake would pass unnoticed
+    // a result compared with itself would always pass
     List<String> unusable =
         baseline.results().stream().anyMatch(other -> other.id().equals(result.id()))
             ? List.of("the baseline is the result itself: " + result.id())

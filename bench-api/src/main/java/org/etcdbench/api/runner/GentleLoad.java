@@ -82,7 +82,7 @@ final class GentleLoad {
         test.measurement());
   }
 
-  /** What makes a load heavy despite its low request rate; empty if nothing does. */
+  /** Lists the reasons why a load is heavy despite its low request rate. */
   static List<String> excess(LoadFootprint footprint) {
     LoadFootprint.Peak peak = footprint.peak();
     List<String> excess = new ArrayList<>();

@@ -75,7 +75,9 @@ public final class HostInspection {
         });
   }
 
-  /** Managed members are gone, and a loopback address would be the candidate's own. */
+  /**
+   * Returns the leader's peer address, unless it is a managed member (now stopped) or on loopback.
+   */
   private static Optional<InetSocketAddress> leaderOf(BenchResult result) {
     return result.scenarios().stream()
         .filter(row -> result.environment().existingCluster())

@@ -6,9 +6,9 @@ import org.etcdbench.core.run.Plan;
 /**
  * One result that an experiment will produce.
  *
- * @param name of the result's directory, after the time
- * @param writes every load that it sends, for the estimate of database growth
- * @param resumed the result that it continues
+ * @param name the directory name, without its timestamp
+ * @param writes all loads, used to estimate database growth
+ * @param resumed the result to continue
  */
 record Job(String name, Plan plan, Plan writes, Site site, Optional<Resumption> resumed) {
 

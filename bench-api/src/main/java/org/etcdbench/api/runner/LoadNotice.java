@@ -29,7 +29,7 @@ import org.etcdbench.core.scenario.Scenario;
  */
 record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
 
-  /** For tests that run one after the other. */
+  /** Returns the notice for tests that run sequentially. */
   List<String> ofRuns() {
     int tests = plan.scenarios().size();
     Plan most = plan.withAllReplacements();
@@ -64,7 +64,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         + " at its full load";
   }
 
-  /** For a capacity search. */
+  /** Returns the notice for a capacity search. */
   List<String> ofSearches() {
     return lines(
         "starts at a tenth of "
@@ -73,7 +73,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         stops());
   }
 
-  /** For loads that run at the same time while the cluster changes. */
+  /** Returns the notice for concurrent loads on a changing cluster. */
   List<String> ofObservation(Duration length) {
     String pauses =
         limits().isEmpty()

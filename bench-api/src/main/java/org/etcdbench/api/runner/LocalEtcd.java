@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * The etcd that local members run, and where they store their data.
  *
  * @param binary null to search for one
- * @param version that it must have; null for the profile's
+ * @param version the required version; null for the profile's
  * @param workDir null for a directory in the cache
  */
 public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullable Path workDir) {
 
-  /** Whatever the profile asks for. */
+  /** Uses the profile's version and the default locations. */
   public static final LocalEtcd ANY = new LocalEtcd(null, null, null);
 
   /**

@@ -38,7 +38,7 @@ record Planner(
   /** Starting and stopping the members of a disturbed cluster, and the audit. */
   private static final Duration DISTURB_OVERHEAD = Duration.ofSeconds(15);
 
-  /** Measures, with one session for each job. */
+  /** Runs the experiment, with one session for each job. */
   interface Body {
     List<Benchmark.End> run(List<Session> sessions, RunnerListener listener);
   }
@@ -123,7 +123,7 @@ record Planner(
         .orElseGet(() -> new Benchmark(plan, session, null));
   }
 
-  /** A resumed result has the gentle load among its overrides, where it looks like the user's. */
+  /** Whether to use the gentle load. A resumed result stores that load as ordinary overrides. */
   private boolean isGentle(Experiment.Run asked) {
     if (asked.resumed().isPresent()) {
       return existing.isPresent()
@@ -258,7 +258,7 @@ record Planner(
     if (existing.isEmpty()) {
       throw new RunRefusedException("--observe requires an existing cluster; specify --endpoints");
     }
-    // the estimate of its writes uses these keys
+    // the write estimate depends on these profile keys
     Plan plan =
         profile()
             .with("runs", 1)

@@ -94,7 +94,7 @@ public final class PrecisionStatus {
     return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString() + "%";
   }
 
-  /** What was reached and what is missing, in sentences. */
+  /** Describes the precision reached and the runs still needed. */
   public String describe() {
     String outcome =
         "±"

@@ -21,17 +21,17 @@ import org.etcdbench.core.scenario.Scenario;
  * nothing that could have run.
  *
  * @param managed whether the members are started for the run
- * @param freeDiskBytes where they store their data; empty if that is unknown
- * @param memoryBytes physical memory; empty if that is unknown
- * @param heapBytes the most that the load generator may use
+ * @param freeDiskBytes free space for member data; empty if unknown
+ * @param memoryBytes physical memory; empty if unknown
+ * @param heapBytes the load generator's maximum heap size
  */
 record ResourceCheck(
     boolean managed, OptionalLong freeDiskBytes, OptionalLong memoryBytes, long heapBytes) {
 
-  /** The least that etcd adds to a pair in its database: the revision and the record's fields. */
+  /** The minimum database overhead per key: the revision and the record's fields. */
   private static final long RECORD_BYTES = 50;
 
-  /** The least that etcd's in-memory index adds to a key ({@code mvcc/key_index.go}). */
+  /** The minimum in-memory index overhead per key ({@code mvcc/key_index.go}). */
   private static final long INDEX_BYTES = 100;
 
   static ResourceCheck of(Job job, Map<String, String> environment) {
@@ -126,7 +126,7 @@ record ResourceCheck(
     }
   }
 
-  /** What the preflight requires of each host. */
+  /** Returns the disk space and memory that each host must have. */
   static HostNeeds hostNeeds(Plan plan) {
     HostNeeds stored = DatabaseRoom.hostNeeds(plan);
     return new HostNeeds(
@@ -143,7 +143,7 @@ record ResourceCheck(
                 plan.scenarios().stream().mapToDouble(ResourceCheck::indexBytes).max().orElse(0)));
   }
 
-  /** The least that the keys of a test take in a database. */
+  /** Returns a lower bound on the database space for a test's keys. */
   static double databaseBytes(Scenario test) {
     return ScenarioWrites.prefilled(test)
         .mapToDouble(

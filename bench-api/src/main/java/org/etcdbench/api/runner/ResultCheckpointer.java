@@ -31,12 +31,10 @@ import org.jspecify.annotations.Nullable;
 final class ResultCheckpointer implements RunListener {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /**
-   * A checkpoint writes all runs so far. One that takes longer than this is not made after each.
-   */
+  /** A checkpoint rewrites all runs. Checkpoints slower than this are rate-limited. */
   private static final Duration CHEAP = Duration.ofMillis(50);
 
-  /** Times as long as it took, until the next: they take a twentieth of the time at most. */
+  /** The checkpoint interval as a multiple of its duration, which caps the overhead at 5%. */
   private static final int PAUSE = 20;
 
   private static final int FIRST = 10;
@@ -51,10 +49,10 @@ final class ResultCheckpointer implements RunListener {
   private @Nullable BenchResult latest;
 
   /**
-   * Keeps it there.
+   * Creates a checkpointer.
    *
-   * @param warnings gets what could not be kept and is no result
-   * @param complete adds what only the caller knows to a result
+   * @param warnings receives failures to save member logs
+   * @param complete adds the caller's metadata to a result
    */
   ResultCheckpointer(
       ResultStore store,
@@ -86,7 +84,7 @@ final class ResultCheckpointer implements RunListener {
     Duration offset = SECOND.multipliedBy(interval.second());
     Instant start = iteration.startedAt().plus(offset);
     Duration left = Duration.ofNanos(iteration.windowNs()).minus(offset);
-    // failures that were still under way when the window closed lie behind its end
+    // requests in flight at the end of the window can fail after it
     boolean last = left.compareTo(SECOND) < 0 && left.toMillis() > 0;
     Duration length = last ? left : SECOND;
     List<IntervalEntry> entries = new ArrayList<>();
@@ -139,7 +137,7 @@ final class ResultCheckpointer implements RunListener {
 
   @Override
   public void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {
-    // members of ours are gone, or go on, in a moment, and then it is kept
+    // only an existing cluster has a slow cleanup; other runs are saved in runEnded
     if (!run.keyPrefix().isEmpty()) {
       keep(run, soFar);
     }
@@ -175,7 +173,7 @@ final class ResultCheckpointer implements RunListener {
     try {
       store.checkpoint(complete.apply(soFar));
       long tookNs = time.nanoTime() - beganNs;
-      // the first are slow as Java has yet to load and compile what they need
+      // the first checkpoints are slow because of class loading and JIT compilation
       if (++checkpoints > FIRST && tookNs > CHEAP.toNanos()) {
         nextNs = beganNs + PAUSE * tookNs;
       }

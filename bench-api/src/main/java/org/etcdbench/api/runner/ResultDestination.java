@@ -62,7 +62,7 @@ final class ResultDestination implements Closeable {
     return id;
   }
 
-  /** For certificates, and for the logs of members that do not start. It may not exist yet. */
+  /** Returns the directory for certificates and startup logs. It may not exist yet. */
   Path directory() {
     return directory;
   }

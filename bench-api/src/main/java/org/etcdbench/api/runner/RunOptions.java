@@ -12,7 +12,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
 /**
- * What every experiment needs.
+ * The options that all experiments share.
  *
  * @param results the folder in which to save results; empty to save nothing
  * @param worker empty if this process sends all of the load
@@ -32,7 +32,7 @@ public record RunOptions(
     Time time,
     Optional<Invocation> invocation) {
 
-  /** Without a command line. */
+  /** Creates options that record no command line. */
   public RunOptions(
       RunProfile profile,
       Site site,
@@ -53,10 +53,10 @@ public record RunOptions(
   /** Tests whose requests the calling program sends. */
   public interface OwnTests {
 
-    /** The plan with these tests. */
+    /** Returns the plan with the custom tests added. */
     Plan addTo(Plan plan);
 
-    /** The driver for one run of one of them. */
+    /** Creates the driver for one run of a custom test. */
     Driver driver(Scenario test);
   }
 }

@@ -11,9 +11,9 @@ import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.run.Plan;
 
 /**
- * A profile and the user's changes to it.
+ * A profile with the user's overrides.
  *
- * @param fileName names it in messages, and names the result unless the text does
+ * @param fileName used in messages, and as the result's name if the profile sets none
  */
 public record RunProfile(String fileName, String text, List<ProfileOverride> overrides) {
 
@@ -36,7 +36,7 @@ public record RunProfile(String fileName, String text, List<ProfileOverride> ove
   }
 
   /**
-   * The same text with other overrides.
+   * Returns a copy with different overrides.
    *
    * @param others in the form of {@code -p}
    */
@@ -76,7 +76,7 @@ public record RunProfile(String fileName, String text, List<ProfileOverride> ove
     }
   }
 
-  /** Its {@code access} section. Refuses keys that only managed members can have. */
+  /** Reads the {@code access} section, refusing keys that apply only to managed members. */
   AccessSettings access() {
     try {
       return Profiles.access(fileName, text, overrides);

@@ -20,12 +20,12 @@ final class RunSchedule implements RepeatedBenchmark.Schedule, RunListener {
   private long longestNs = 1;
 
   /**
-   * Numbers of repetitions, each including those of an earlier invocation.
+   * Repetition counts, including those of an earlier invocation.
    *
-   * @param before already finished
+   * @param before the number already finished
    * @param least the profile's runs; only the time limit ends a benchmark sooner
-   * @param estimated how many are expected to fit the time limit
-   * @param most never exceeded
+   * @param estimated the number expected to fit the time limit
+   * @param most the hard maximum
    */
   record Bounds(int before, int least, int estimated, int most) {}
 

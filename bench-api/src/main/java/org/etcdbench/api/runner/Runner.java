@@ -104,7 +104,6 @@ public final class Runner {
         Runner.class.getPackage().getImplementationVersion(), "development");
   }
 
-  /** What {@link #run} will do. */
   public RunPreview preview() {
     return planned.preview();
   }

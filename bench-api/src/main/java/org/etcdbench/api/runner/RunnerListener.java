@@ -7,10 +7,10 @@ import org.etcdbench.core.run.RunListener;
 /** Receives what happens during an experiment, on the thread that runs it. */
 public interface RunnerListener {
 
-  /** A step other than measuring, such as finding an etcd binary. */
+  /** Reports a setup step, such as finding an etcd binary. */
   void progress(String line);
 
-  /** Something that the user must not miss. */
+  /** Reports a warning to the user. */
   void warning(String line);
 
   /** From now on, killing this process may leave keys. The advice says how to delete them. */

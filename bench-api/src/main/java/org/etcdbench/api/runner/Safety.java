@@ -5,7 +5,7 @@ import java.util.Set;
 import org.etcdbench.core.cluster.Allowance;
 
 /**
- * What the operator of an existing cluster has decided.
+ * The safety settings for an existing cluster.
  *
  * @param gentle whether to replace the profile's load with a gentle one, unless an override sets it
  * @param keepKeys whether to skip the cleanup

@@ -32,7 +32,7 @@ record WorkerCoordinator(
     RunOptions options,
     RunnerListener listener) {
 
-  /** What worker 1 does. */
+  /** The task of worker 1. */
   interface Lead {
     List<RunOutcome> with(Crew crew) throws ClusterException, IOException, InterruptedException;
   }
@@ -146,7 +146,7 @@ record WorkerCoordinator(
             + " of run "
             + name
             + " is waiting for the other workers");
-    // another etcd does not get the password
+    // never send the password to a separate rendezvous cluster
     Board board =
         seat.rendezvous().isEmpty()
             ? Board.open(urls, access, name, options.time())
@@ -158,7 +158,7 @@ record WorkerCoordinator(
     }
   }
 
-  /** As the kernel has it: a name server may take long. */
+  /** Reads the host name from the kernel, because a DNS lookup can be slow. */
   private static String machine() {
     try {
       return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();

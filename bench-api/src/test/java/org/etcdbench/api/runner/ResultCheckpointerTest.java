@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ResultCheckpointerTest {
   @TempDir private Path directory;
 
-  /** Members that died, as in a container, may leave nothing to read. */
+  /** A crashed container may leave no readable log. */
   @Test
   void goesOnWithoutLogsThatCannotBeKept() throws Exception {
     FakeCluster cluster = new FakeCluster(3);
@@ -57,7 +57,7 @@ class ResultCheckpointerTest {
         ResultStore.load(
             Path.of("..").resolve("bench-core/src/test/results/20261220T081150Z-cluster-size"));
     RunResult run = sample.scenarios().get(0).runs().get(0);
-    // each reading is a second later, so a checkpoint takes one
+    // the clock advances one second per reading, so each checkpoint takes a second
     AtomicLong clock = new AtomicLong();
     Time slow =
         (Time)

@@ -8,10 +8,10 @@ import java.util.List;
 import org.etcdbench.core.result.TrialVerdict;
 
 /**
- * Says of each rate what all trials together prove. More load never makes a cluster faster, so
- * where a higher rate seems better than a lower one, that is chance, and what was seen at both is
- * pooled (isotonic regression by pooling adjacent violators, Ayer et al. 1955). So a rate at which
- * no stall happened to fall does not pass for better than those below it, at which some did.
+ * Derives a verdict for each rate from all trials. More load never makes a cluster faster, so a
+ * higher rate that looks better than a lower one is pooled with it (isotonic regression by pooling
+ * adjacent violators, Ayer et al. 1955). A rate therefore cannot pass merely because no stall
+ * occurred during its trial.
  */
 final class Assessment {
   private final List<Criterion> criteria;
@@ -20,11 +20,11 @@ final class Assessment {
     this.criteria = criteria;
   }
 
-  /** Neighbouring rates that are told apart by nothing but chance. */
+  /** Adjacent rates whose results differ only by chance. */
   private record Pool(int rates, Lateness seen) {}
 
   /**
-   * The bounds that these show.
+   * Computes the capacity bounds.
    *
    * @param rates in ascending order
    */
@@ -76,7 +76,7 @@ final class Assessment {
     for (Pool pool : pools(rates)) {
       List<Lateness> members = rates.subList(verdicts.size(), verdicts.size() + pool.rates());
       for (int i = 0; i < members.size(); i++) {
-        // that a lower rate holds says nothing of this one, that a higher one does says all
+        // only this rate and higher ones are evidence that this rate passes
         Lateness here = members.stream().skip(i).reduce(Lateness.NONE, Lateness::plus);
         TrialVerdict verdict = pool.seen().verdict(criterion, lower);
         boolean early = verdict == TrialVerdict.HOLDS && !here.hasSeen(lower, criterion);

@@ -6,15 +6,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of the capacity: it lies between these rates, in requests per second.
+ * The tested rates that bracket the capacity.
  *
- * @param holds the highest that holds, below any that fails; null if none is known
- * @param fails the lowest that fails; null if none is known
- * @param undecided rates between the two of which too little was seen
+ * @param holds the highest passing rate below all failing ones; null if unknown
+ * @param fails the lowest failing rate; null if unknown
+ * @param undecided the rates in between, which have too little evidence
  */
 public record Bounds(
     @Nullable RateEvidence holds, @Nullable RateEvidence fails, List<RateEvidence> undecided) {
-  /** Nothing is known yet. */
+  /** The bounds before any trial. */
   public static final Bounds NONE = new Bounds(null, null, List.of());
 
   public Bounds {
@@ -22,7 +22,7 @@ public record Bounds(
     undecided = List.copyOf(undecided);
   }
 
-  /** The highest rate that holds; empty if none is known. */
+  /** Returns the highest passing rate, if known. */
   public Optional<RateEvidence> lower() {
     return Optional.ofNullable(holds);
   }
@@ -32,7 +32,7 @@ public record Bounds(
     return Optional.ofNullable(fails);
   }
 
-  /** Whether both are known and this close to each other: 1.05 for 5 %. */
+  /** Whether both bounds are known and within this factor: 1.05 for 5%. */
   public boolean within(double width) {
     return holds != null && fails != null && fails.perSec() <= holds.perSec() * width * (1 + 1e-9);
   }

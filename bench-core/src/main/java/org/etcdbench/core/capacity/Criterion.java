@@ -8,16 +8,15 @@ import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A target as the share of requests that may miss it: a p99 below 20 ms lets 1 % be later than
- * that, or fail. Shares add up over clients and trials, which quantiles do not.
+ * A target expressed as the share of requests that may miss it: p99 below 20 ms allows 1% to be
+ * slower or fail. Unlike quantiles, shares can be combined across clients and trials.
  *
- * @param slo the target
- * @param latest what a good request takes at most; null if only failures count, see {@link #limit}
- * @param allowedShare of the requests that may miss it, above 0 and below 1
+ * @param latest the latency limit; null if only failures count
+ * @param allowedShare between 0 and 1, exclusive
  */
 public record Criterion(Slo slo, @Nullable Duration latest, double allowedShare) {
   /**
-   * None bad among n shows with 95% that less than 3 / n are ("rule of three", Hanley and
+   * Zero misses in n requests bound the miss rate by 3 / n with 95% confidence (Hanley and
    * Lippman-Hand 1983).
    */
   private static final double RULE_OF_THREE = 3;
@@ -33,9 +32,9 @@ public record Criterion(Slo slo, @Nullable Duration latest, double allowedShare)
   }
 
   /**
-   * What a target asks of single requests.
+   * Converts a target to a per-request criterion.
    *
-   * @throws IllegalArgumentException saying which targets can be searched for, if this is none
+   * @throws IllegalArgumentException if a capacity search does not support the target
    */
   public static Criterion of(Slo slo) {
     return switch (slo.figure()) {
@@ -62,29 +61,28 @@ public record Criterion(Slo slo, @Nullable Duration latest, double allowedShare)
     return new Criterion(slo, latest, share);
   }
 
-  /** What a good request takes at most; empty if only failures count. */
+  /** Returns the latency limit; empty if only failures count. */
   public Optional<Duration> limit() {
     return Optional.ofNullable(latest);
   }
 
-  /** Fewer requests than this cannot show that it is met, though all of them are good. */
+  /** Returns the minimum number of requests needed to show that the target is met. */
   public long leastRequests() {
     return (long) Math.ceil(RULE_OF_THREE / allowedShare - 1e-6);
   }
 
-  /** Whether requests of this kind count: of a target for events, the writes that make them. */
+  /** Whether this operation counts. A watch target counts the writes that cause events. */
   boolean concerns(Operation sent) {
     return ofEvents()
         ? sent.makesEvent()
         : slo.only().filter(only -> only != Operation.MIX && only != sent).isEmpty();
   }
 
-  /** Whether a write is in time only when all watchers have been told of it. */
+  /** Whether latency is measured until all watchers have received the event. */
   boolean ofEvents() {
     return slo.operation() == Operation.WATCH;
   }
 
-  /** Whether a request that has ended is a good one. */
   boolean isMetBy(boolean succeeded, long responseNs) {
     return succeeded && (latest == null || responseNs <= latest.toNanos());
   }

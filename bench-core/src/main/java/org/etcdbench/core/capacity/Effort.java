@@ -2,13 +2,13 @@ package org.etcdbench.core.capacity;
 
 import java.time.Duration;
 
-/** How exact an answer is to be, and what it may take. */
+/** The precision and time budget of a capacity search. */
 public enum Effort {
   /** Three minutes, aiming for an interval of ±10%. */
   QUICK(Duration.ofMinutes(3), 1.10, Duration.ofSeconds(20), 1, Duration.ofSeconds(40)),
   /** 15 minutes, aiming for ±5%. Two 5-minute trials catch what happens every few minutes. */
   STANDARD(Duration.ofMinutes(15), 1.05, Duration.ofSeconds(60), 2, Duration.ofMinutes(5)),
-  /** The same, searched five times from the beginning. */
+  /** Five independent {@link #STANDARD} searches. */
   THOROUGH(Duration.ofMinutes(15), 1.05, Duration.ofSeconds(60), 2, Duration.ofMinutes(5));
 
   private static final int REPETITIONS = 5;
@@ -32,12 +32,12 @@ public enum Effort {
     this.confirmation = confirmation;
   }
 
-  /** How often the whole search is carried out. */
+  /** Returns the number of independent searches. */
   public int repetitions() {
     return this == THOROUGH ? REPETITIONS : 1;
   }
 
-  /** What one search may take, from its first trial on. */
+  /** Returns the time limit of one search, measured from its first trial. */
   public Duration budget() {
     return budget;
   }
@@ -52,12 +52,12 @@ public enum Effort {
     return longestTrial;
   }
 
-  /** How often the answer is held again. */
+  /** Returns the number of confirmation trials. */
   public int confirmations() {
     return confirmations;
   }
 
-  /** For how long it is held each time. */
+  /** Returns the duration of each confirmation trial. */
   public Duration confirmation() {
     return confirmation;
   }

@@ -3,19 +3,18 @@ package org.etcdbench.core.capacity;
 import org.etcdbench.core.result.TrialVerdict;
 
 /**
- * How many of the requests of some time missed a criterion, and in how many episodes. Requests are
- * late together, when one stall holds up all that are due in it, so what is certain of their share
- * depends on the number of episodes, not of requests: at 1 % late an interval over requests held
- * the truth in 2 to 7 of 100 simulated trials, one over episodes in 81 to 90.
+ * The requests that missed a criterion, grouped into episodes. One stall delays many requests, so
+ * the uncertainty depends on the number of episodes. At 1% late, an interval based on requests
+ * covered the true share in 2 to 7 of 100 simulated trials, and one based on episodes in 81 to 90.
  *
- * <p>Episodes are measured in seconds of load: late requests ÷ rate. So what was seen at one rate
- * can be added to what was seen at another.
+ * <p>Episodes are sized in seconds of load (late requests ÷ rate), so different rates can be
+ * combined.
  *
- * @param seconds that were observed
- * @param requests that were due in them
- * @param episodes of late requests that lie apart
- * @param lateSeconds sum over the episodes
- * @param squaredSeconds sum of their squares
+ * @param seconds the observed time
+ * @param requests the number scheduled in that time
+ * @param episodes the number of separate bursts of late requests
+ * @param lateSeconds the sum of the episode sizes
+ * @param squaredSeconds the sum of the squared episode sizes
  */
 public record Lateness(
     double seconds, long requests, int episodes, double lateSeconds, double squaredSeconds) {
@@ -23,21 +22,18 @@ public record Lateness(
   /** Nothing observed. */
   public static final Lateness NONE = new Lateness(0, 0, 0, 0, 0);
 
-  /** Fewer episodes do not tell what is usual from what happened once. */
+  /** The minimum number of episodes that distinguishes a pattern from a one-off stall. */
   public static final int LEAST_EPISODES = 3;
 
-  /** Of a normal distribution: 5% lie beyond it on either side. */
+  /** The z-score of a two-sided 90% interval. */
   private static final double Z = 1.645;
 
-  /**
-   * Stalls that take less of what is allowed at lower rates than this leave room at higher ones.
-   */
+  /** Stalls at lower rates are negligible below this fraction of the allowed share. */
   private static final double MATTERS = 0.25;
 
   /** A trial with this many times the allowed lateness fails, however few its episodes. */
   static final double CLEAR_EXCESS = 2;
 
-  /** Both together, as if one had followed the other. */
   Lateness plus(Lateness other) {
     return new Lateness(
         seconds + other.seconds,
@@ -74,16 +70,14 @@ public record Lateness(
     return seconds == 0 ? 1 : Z * Math.sqrt(squaredSeconds) / seconds;
   }
 
-  /** What it proves of a criterion where nothing else is known. */
   TrialVerdict verdict(Criterion criterion) {
     return verdict(criterion, NONE);
   }
 
   /**
-   * What it proves of a criterion.
+   * Judges these observations against a criterion.
    *
-   * @param usual what was seen at lower rates: stalls that happen there happen here too, and the
-   *     next of them may just not have come yet
+   * @param usual the lateness at lower rates, whose stalls are expected at this rate too
    */
   TrialVerdict verdict(Criterion criterion, Lateness usual) {
     double next = usual.episodes == 0 ? 0 : usual.squaredSeconds / usual.episodes;
@@ -102,9 +96,9 @@ public record Lateness(
   }
 
   /**
-   * Whether it lasted long enough to meet what happens now and then, if that matters.
+   * Whether the observation was long enough to include any significant occasional stalls.
    *
-   * @param usual what was seen at lower rates
+   * @param usual the lateness at lower rates
    */
   boolean hasSeen(Lateness usual, Criterion criterion) {
     boolean matters = usual.share() + usual.halfWidth() > criterion.allowedShare() * MATTERS;

@@ -59,7 +59,7 @@ final class LimitFit {
     }
   }
 
-  /** Of all trials together, by model and capacity. */
+  /** Returns the log posterior over all trials, indexed by model and capacity. */
   private double[][] logPosterior(List<TrialLikelihood> seen, double sensitivity) {
     double[][] logs = new double[seen.get(0).curves().size()][cumulative.length];
     for (int model = 0; model < logs.length; model++) {

@@ -5,12 +5,12 @@ import java.util.Objects;
 import org.etcdbench.core.result.TrialReason;
 
 /**
- * A trial to carry out.
+ * The next trial that a search requests.
  *
  * @param perSec requests per second
- * @param atLeast it cannot hold in less time, though it can fail
- * @param longest after this it ends undecided
- * @param reason why this rate
+ * @param atLeast the minimum duration to pass; the trial can fail sooner
+ * @param longest the duration after which the trial ends undecided
+ * @param reason why this rate was chosen
  */
 public record Proposal(double perSec, Duration atLeast, Duration longest, TrialReason reason) {
   public Proposal {

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.etcdbench.core.result.TrialReason;
 
 /**
- * Asks whether one rate holds: one trial, and a second if that fails. Where others use the cluster
- * it comes from below, and what fails there is enough.
+ * Checks a single rate with one trial, and a second if the first fails. On a shared cluster, tries
+ * lower rates first and stops if one fails.
  */
 public final class RateCheck implements Search {
   private static final Duration STEP = Duration.ofSeconds(10);
@@ -21,9 +21,9 @@ public final class RateCheck implements Search {
   private final TreeMap<Double, RateEvidence> tried = new TreeMap<>();
 
   /**
-   * Of a rate that has not been tried yet.
+   * Creates a check.
    *
-   * @param fromBelow whether to try a quarter and a half of it first
+   * @param fromBelow whether to try a quarter and half of the rate first
    */
   public RateCheck(Effort effort, List<Criterion> criteria, double perSec, boolean fromBelow) {
     this.effort = effort;

@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All that was seen at one rate.
+ * The combined results of all trials at one rate.
  *
  * @param perSec requests per second
- * @param trials how often it was tried
- * @param overloads how often the cluster fell behind for good
- * @param lateness for each criterion, over the other trials
+ * @param overloads the number of trials that overloaded the cluster
+ * @param lateness one entry per criterion, excluding overloaded trials
  */
 public record RateEvidence(double perSec, int trials, int overloads, List<Lateness> lateness) {
   public RateEvidence {
@@ -34,12 +33,12 @@ public record RateEvidence(double perSec, int trials, int overloads, List<Latene
     return new RateEvidence(perSec, trials + other.trials, overloads + other.overloads, sum);
   }
 
-  /** Whether it fell behind more often than not: once may be an accident. */
+  /** Whether most trials overloaded the cluster; a single overload may be chance. */
   boolean overloaded() {
     return overloads * 2 > trials;
   }
 
-  /** How long it was held without falling behind, in seconds. */
+  /** Returns the total seconds at this rate, excluding overloaded trials. */
   public double seconds() {
     return lateness.stream().mapToDouble(Lateness::seconds).max().orElse(0);
   }

@@ -20,7 +20,7 @@ import org.etcdbench.core.result.TrialVerdict;
  * happens only every few minutes.
  */
 public final class RateSearch implements Search {
-  /** No trial exceeds all earlier ones by more, where other clients may suffer. */
+  /** The maximum factor over the highest rate so far, on a cluster with other clients. */
   private static final double CAUTIOUS_STEP = 1.5;
 
   /** From a rate near the limit, the steps are this factor, then its square, and so on. */
@@ -171,7 +171,7 @@ public final class RateSearch implements Search {
     spent = spent.plus(took);
   }
 
-  /** Empty too if the highest allowed rate is below the estimate and passed. */
+  /** Returns the estimate, unless the maximum allowed rate passed and is below it. */
   @Override
   public Optional<CapacityEstimate> estimate() {
     return fit.map(LimitFit::estimate)
@@ -253,7 +253,7 @@ public final class RateSearch implements Search {
     return shortTrial(allowed(fit.get().quantile(quantile)), TrialReason.BETWEEN);
   }
 
-  /** Whether the last two trials did. */
+  /** Whether the last two trials passed easily. */
   private boolean passesEasily() {
     return trials.subList(trials.size() - 2, trials.size()).stream()
         .allMatch(trial -> !trial.overloaded() && trial.excess(criteria) < EASY_EXCESS);

@@ -5,36 +5,35 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Whether a cluster is as fast again as it was before an overload, as a few requests a second see
- * it. A cluster may answer long before it is, or stay slow for good; what is measured meanwhile
- * would be the last trial's doing.
+ * Detects when probe latency returns to normal after an overload. A cluster can respond long before
+ * it recovers, or stay slow, which would distort the next trial.
  */
 public final class Recovery {
-  /** So long it must have been as fast as before. */
+  /** How long latency must stay normal. */
   public static final Duration STEADY = Duration.ofSeconds(5);
 
-  /** After this it is a result that it did not recover. */
+  /** The time after which the cluster is reported as not recovered. */
   public static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** What the median of a few seconds may differ by chance. */
+  /** The tolerated factor over normal latency, to allow for noise. */
   private static final double AS_FAST = 1.25;
 
   private final long usualNs;
   private final Deque<Long> lastNs = new ArrayDeque<>();
 
   /**
-   * After an overload.
+   * Creates a detector.
    *
-   * @param usual median response time before it, of the same few requests
+   * @param usual the probe's median response time before the overload
    */
   public Recovery(Duration usual) {
     this.usualNs = usual.toNanos();
   }
 
   /**
-   * Another second has passed.
+   * Records one second of probing.
    *
-   * @param median response time of its requests
+   * @param median the median response time in that second
    * @return whether the cluster has recovered
    */
   public boolean after(Duration median) {

@@ -12,29 +12,29 @@ import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Operation;
 
 /**
- * Counts, in short slots of the time in which they were due, how many requests there were and how
- * many met each criterion. What was due and is not known to be good in time is late, whether it was
- * answered, sent, or still waits to be sent; so an overload shows while it builds up.
+ * Counts scheduled requests, and those that met each criterion, in short time slots. A request is
+ * late unless it succeeded in time, even if it is still in flight or unsent, so an overload is
+ * visible as it builds up.
  *
- * <p>All times are in nanoseconds from the beginning of the trial. Safe for use by several threads.
+ * <p>Times are in nanoseconds since the trial started. Thread-safe.
  */
 public final class RequestTally {
   private static final long SLOT_NS = Duration.ofMillis(50).toNanos();
 
-  /** Late requests that lie less than half a second apart are one episode. */
+  /** Late requests less than half a second apart form one episode. */
   private static final int SLOTS_BETWEEN = 10;
 
   private final List<Criterion> criteria;
   private final AtomicIntegerArray due;
 
-  /** By criterion: of what is due, what it does not concern. That shows only when it is sent. */
+  /** Per criterion, the requests that it does not apply to; known only once they are sent. */
   private final List<AtomicIntegerArray> others;
 
   private final List<AtomicIntegerArray> good;
   private final List<AtomicIntegerArray> bad;
 
   /**
-   * Nothing counted yet.
+   * Creates an empty tally.
    *
    * @param longest requests that are due later are not counted
    */
@@ -47,12 +47,11 @@ public final class RequestTally {
     this.bad = criteria.stream().map(criterion -> new AtomicIntegerArray(slots)).toList();
   }
 
-  /** What is counted. */
   public List<Criterion> criteria() {
     return criteria;
   }
 
-  /** A request is due. */
+  /** Records a scheduled request. */
   public void due(long dueNs) {
     int slot = slot(dueNs);
     if (slot < due.length()) {
@@ -61,15 +60,15 @@ public final class RequestTally {
   }
 
   /**
-   * A request has ended.
+   * Records a completed request.
    *
-   * @param responseNs from when it was due
+   * @param responseNs measured from the scheduled time
    */
   public void ended(long dueNs, boolean succeeded, long responseNs) {
     count(criterion -> true, dueNs, succeeded, responseNs);
   }
 
-  /** The same of one kind among others, of which {@link #made} was told. */
+  /** Records the completion of a request that was passed to {@link #made}. */
   public void ended(Operation kind, long dueNs, boolean succeeded, long responseNs) {
     count(
         criterion -> criterion.concerns(kind) && !(succeeded && criterion.ofEvents()),
@@ -78,7 +77,7 @@ public final class RequestTally {
         responseNs);
   }
 
-  /** It has shown of which kind a request is that was due. */
+  /** Records which operation was chosen for a scheduled request. */
   public void made(Operation kind, long dueNs) {
     int slot = slot(dueNs);
     for (int i = 0; i < criteria.size() && slot < due.length(); i++) {
@@ -88,7 +87,7 @@ public final class RequestTally {
     }
   }
 
-  /** All watchers have been told of a write, so long after it was due. */
+  /** Records that all watchers received a write's event. */
   public void watched(long dueNs, long latencyNs) {
     count(Criterion::ofEvents, dueNs, true, latencyNs);
   }
@@ -102,7 +101,7 @@ public final class RequestTally {
     return out.flip();
   }
 
-  /** Adds the {@link #counts} of another. */
+  /** Adds the {@link #counts} of another tally. */
   public void add(ByteBuffer more) {
     all()
         .forEach(
@@ -136,12 +135,12 @@ public final class RequestTally {
     return (int) Math.min(Integer.MAX_VALUE, ns / SLOT_NS);
   }
 
-  /** What is known of each criterion at this moment. */
+  /** Returns the current lateness for each criterion. */
   public List<Lateness> lateness(long nowNs) {
     return criteria.stream().map(criterion -> lateness(criterion, nowNs)).toList();
   }
 
-  /** What is known of a criterion: of all that was due so long ago that it is late by now. */
+  /** Computes lateness over the requests whose latency limit has expired. */
   private Lateness lateness(Criterion criterion, long nowNs) {
     int index = criteria.indexOf(criterion);
     int end = settled(criterion, nowNs);
@@ -161,23 +160,20 @@ public final class RequestTally {
     return episodes.over(seconds, all);
   }
 
-  /** Slots of which all is known. */
+  /** Returns the number of slots whose latency limit has expired. */
   private int settled(Criterion criterion, long nowNs) {
     long latestNs = criterion.limit().map(Duration::toNanos).orElse(0L);
     return (int) Math.min(due.length(), Math.max(0, nowNs - latestNs) / SLOT_NS);
   }
 
-  /** A request fails only when it has ended; it is late without that. */
+  /** Counts misses. A pending request can be late, but has not yet failed. */
   private int late(Criterion criterion, int index, int slot) {
     return criterion.limit().isPresent()
         ? Math.max(0, concerned(index, slot) - good.get(index).get(slot))
         : bad.get(index).get(slot);
   }
 
-  /**
-   * How long the present episode of any criterion has lasted in which more requests are late than
-   * not; zero if there is none.
-   */
+  /** Returns how long most requests have been missing some criterion; zero if they are not. */
   public Duration overloadedFor(long nowNs) {
     long longest = 0;
     for (int i = 0; i < criteria.size(); i++) {
@@ -186,7 +182,7 @@ public final class RequestTally {
     return Duration.ofNanos(longest * SLOT_NS);
   }
 
-  /** Over how many slots, back from the last settled one, each next half second is mostly late. */
+  /** Counts the trailing settled slots in which every half second is mostly late. */
   private long mostlyLate(Criterion criterion, int index, long nowNs) {
     int end = settled(criterion, nowNs);
     int from = end;
@@ -205,7 +201,7 @@ public final class RequestTally {
     return (long) end - from;
   }
 
-  /** Adds up late requests that lie close together. */
+  /** Groups late requests into episodes. */
   private static final class Episodes {
     private final double perSec;
     private int count;

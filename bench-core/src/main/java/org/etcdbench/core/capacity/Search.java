@@ -4,22 +4,22 @@ import java.time.Duration;
 import java.util.Optional;
 import org.etcdbench.core.result.CapacityEstimate;
 
-/** Decides which rate is tried next, by what earlier trials have shown. */
+/** Chooses the next rate from the results of earlier trials. */
 public interface Search {
   /** The next trial; empty if the answer is known, or the time is over. */
   Optional<Proposal> next();
 
   /**
-   * A trial has been carried out.
+   * Records a finished trial.
    *
-   * @param took with all that it needed besides, as the wait until the cluster had recovered
+   * @param took the total time, including overhead such as recovery
    */
   void ended(Trial trial, Duration took);
 
   /** A trial took this long but does not count, so the search proposes it again if time allows. */
   default void skipped(Duration took) {}
 
-  /** What is known so far. */
+  /** Returns the current capacity bounds. */
   Bounds bounds();
 
   /** The capacity with its interval; empty until one trial has met the targets and one has not. */

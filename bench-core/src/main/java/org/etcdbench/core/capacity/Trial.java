@@ -8,12 +8,12 @@ import org.etcdbench.core.result.TrialVerdict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a trial has shown.
+ * The result of one trial.
  *
- * @param perSec requests per second that were due
- * @param overloaded whether the cluster fell behind for good, which decides it at once
- * @param lateness for each criterion
- * @param referencePerSec throughput of the reference load around it; null if it was not measured
+ * @param perSec the scheduled requests per second
+ * @param overloaded whether the cluster could not keep up, which fails the trial immediately
+ * @param lateness one entry per criterion
+ * @param referencePerSec throughput of the adjacent reference load; null if not measured
  */
 public record Trial(
     double perSec, boolean overloaded, List<Lateness> lateness, @Nullable Double referencePerSec) {

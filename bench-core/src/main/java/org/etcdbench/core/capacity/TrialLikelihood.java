@@ -52,7 +52,7 @@ final class TrialLikelihood {
   /** The likelihood of an overload that a pause of the machine causes, at any rate. */
   private static final double DISTURBED = 0.003;
 
-  /** The same for any miss of the first trial, when the generator and the members are cold. */
+  /** The likelihood that a cold generator or cold members make the first trial miss. */
   private static final double COLD = 0.1;
 
   /** An overload ends a trial early because the outcome is certain, so it counts as this long. */
@@ -80,7 +80,7 @@ final class TrialLikelihood {
       return logPrior;
     }
 
-    /** At a capacity this many grid steps above the trial's rate. */
+    /** Returns the log likelihood of a capacity this many grid steps above the trial's rate. */
     double at(int steps) {
       return clamped(logs, steps + MAX_STEPS);
     }
@@ -109,7 +109,7 @@ final class TrialLikelihood {
     return trial;
   }
 
-  /** One for each model, in the same order for all trials. */
+  /** Returns one curve per model, in the same order for all trials. */
   List<Curve> curves() {
     return curves;
   }

@@ -7,14 +7,14 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.result.TrialVerdict;
 
 /**
- * Says when a trial may end: as soon as what was seen decides it. A rate that is far too high ends
- * within seconds, so that a cluster is not hurt for longer than it takes to know.
+ * Ends a trial as soon as its outcome is clear. An excessive rate ends within seconds, which limits
+ * the harm to the cluster.
  */
 public final class TrialRule {
-  /** Requests that are mostly late for this long are no stall: the cluster does not keep up. */
+  /** If most requests are late for this long, the cluster is overloaded, not just stalled. */
   public static final Duration OVERLOAD = Duration.ofSeconds(5);
 
-  /** Shorter trials see no stall, however common. */
+  /** Shorter trials can miss even frequent stalls. */
   private static final Duration SHORTEST = Duration.ofSeconds(10);
 
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
@@ -25,9 +25,9 @@ public final class TrialRule {
   private long nextVerdictNs;
 
   /**
-   * Of a trial that is about to begin.
+   * Creates the rule for one trial.
    *
-   * @param atLeast it holds only after this long
+   * @param atLeast the minimum duration to pass
    */
   public TrialRule(Duration atLeast) {
     this.atLeast = atLeast.compareTo(SHORTEST) < 0 ? SHORTEST : atLeast;
@@ -36,14 +36,13 @@ public final class TrialRule {
   }
 
   /**
-   * What ended a trial.
+   * The decision that ended a trial.
    *
-   * @param verdict on its rate
-   * @param overloaded whether the cluster fell behind for good
+   * @param overloaded whether the cluster could not keep up
    */
   public record Decision(TrialVerdict verdict, boolean overloaded) {}
 
-  /** What is decided at this moment; empty if the trial must go on, or it is not time to look. */
+  /** Returns the decision; empty if the trial must continue or no check is due. */
   public Optional<Decision> decide(RequestTally tally, long nowNs) {
     if (nowNs < nextLookNs) {
       return Optional.empty();
@@ -78,7 +77,7 @@ public final class TrialRule {
             });
   }
 
-  /** What these prove of the criteria that they were counted for. */
+  /** Returns the combined verdict, given the lateness for each criterion. */
   public static TrialVerdict verdict(List<Criterion> criteria, List<Lateness> seen) {
     return TrialVerdict.all(
         IntStream.range(0, criteria.size())

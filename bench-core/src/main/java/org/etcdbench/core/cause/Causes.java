@@ -17,17 +17,17 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 
 /**
- * Finds why a scenario's figures are what they are. What is at its limit, or takes most of the
- * time, is looked for in a fixed order: what makes figures meaningless first, then what members can
- * only do one after the other, then what they share. The first that is found is the cause, the
- * others are named with it. Slow syncs and commits are hints: a busy machine makes them too, so
- * they are causes only where nothing else is found. A leader that stands still until its share of
- * the CPUs lets it run again takes that for a slow disk or network, so its own times count for
- * nothing then.
+ * Identifies a scenario's bottleneck. Rules run in a fixed order: conditions that invalidate the
+ * figures, then serial work in the members, then shared resources. The first match is the main
+ * cause, and later matches are listed with it.
+ *
+ * <p>Slow syncs and commits also occur on a busy machine, so they count only if nothing else
+ * matches. A throttled leader's timings are ignored, because throttling looks like a slow disk or
+ * network.
  */
 public final class Causes {
 
-  /** What looks for one kind of cause; tells its evidence if it finds it. */
+  /** Checks for one kind of cause, and returns the evidence if present. */
   private record Rule(Kind kind, Function<Evidence, Optional<String>> look) {}
 
   private static final List<Rule> RULES =
@@ -67,7 +67,7 @@ public final class Causes {
     List<Kind> kinds = new ArrayList<>();
     List<String> texts = new ArrayList<>();
     look(RULES, evidence, kinds, texts);
-    // among causes, what is no more than a hint is told and not counted
+    // if a cause was found, hints are mentioned but not counted as causes
     look(HINTS, evidence, kinds.isEmpty() ? kinds : new ArrayList<>(), texts);
     if (kinds.isEmpty()) {
       boolean watched = evidence.watchedMembers();
@@ -108,7 +108,7 @@ public final class Causes {
     return "no bottleneck found: " + load + evidence.figures() + evidence.unwatched();
   }
 
-  /** Of each indicator the median over the runs that have it. */
+  /** Returns each indicator's median over the runs that recorded it. */
   private static Map<Indicator, Double> medians(List<RunResult> runs) {
     Map<Indicator, List<Double>> all = new EnumMap<>(Indicator.class);
     for (RunResult run : runs) {

@@ -40,35 +40,35 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Consistency;
 import org.jspecify.annotations.Nullable;
 
-/** What speaks for each cause; each method tells its evidence, or nothing. */
+/** The checks for each cause. Each returns its evidence, or empty if the cause is absent. */
 final class Evidence {
-  /** A serial worker that is busy for more of the time has no room for what comes unevenly. */
+  /** Above this utilization, a serial worker cannot absorb bursts. */
   static final double BUSY_LIMIT_PCT = 90;
 
-  /** etcd's FAQ. */
+  /** The limit recommended by etcd's FAQ. */
   static final double FSYNC_P99_LIMIT_MS = 10;
 
-  /** etcd's FAQ. */
+  /** The limit recommended by etcd's FAQ. */
   static final double COMMIT_P99_LIMIT_MS = 25;
 
   /**
-   * Of fewer events the p99 is the slowest of them, and that one was slow may be chance: a member
-   * commits ten times a second, so that short windows hold a few dozen.
+   * With fewer samples, p99 is just the maximum. A member commits ten times per second, so a short
+   * window has only a few dozen.
    */
   private static final long FEWEST_FOR_P99 = 100;
 
   static final double CPU_LIMIT_PCT = 85;
 
-  /** In most periods. */
+  /** The share of throttled scheduler periods that marks a member as CPU-limited. */
   private static final double THROTTLED_LIMIT_PCT = 50;
 
-  /** What an operating system does besides needs less. */
+  /** Normal background activity of the operating system stays below this. */
   private static final double OTHERS_LIMIT_PCT = 10;
 
-  /** Fewer that wait to be applied are usual between two scrapes. */
+  /** A smaller backlog of unapplied proposals is normal. */
   private static final double FEW_UNAPPLIED = 100;
 
-  /** Share of the mean response time that the way to the quorum may take. */
+  /** The share of mean latency above which the quorum round trip is the bottleneck. */
   static final double NETWORK_LIMIT_PCT = 50;
 
   private static final double PERCENT = 100;
@@ -135,7 +135,7 @@ final class Evidence {
         .map(text -> text + logged(LogEvents.Kind.LEADER_LOST));
   }
 
-  /** What members logged of a kind, as further evidence; empty if they did not. */
+  /** Returns supporting evidence from member logs, or an empty string. */
   private String logged(LogEvents.Kind kind) {
     return Logged.of(result, kind).map(logged -> "; " + logged.sentence()).orElse("");
   }
@@ -154,7 +154,7 @@ final class Evidence {
         .orElse("");
   }
 
-  /** Unless all that failed is explained by the causes before it. */
+  /** Reports failures, unless a full database or request throttling explains all of them. */
   Optional<String> errors() {
     Optional<String> others = failures(text -> !text.contains(FULL) && !text.contains(TOO_MANY));
     return others.isEmpty() && failures(any -> true).isPresent()
@@ -163,18 +163,18 @@ final class Evidence {
             .map(text -> text + others.map(most -> "; " + most).orElse(""));
   }
 
-  /** Whether its share of the CPUs made the leader stand still, so that its times are not real. */
+  /** Whether CPU throttling made the leader's timings unreliable. */
   boolean leaderHeldBack() {
     return above(LEADER_THROTTLED_PCT, Cause.HELD_BACK_LIMIT_PCT).isPresent();
   }
 
-  /** Where CPUs are short, and most of what members send is large answers. */
+  /** Matches if CPU is the limit and large responses make up most of the traffic. */
   Optional<String> largeRanges() {
     boolean shortOfCpu = Stream.of(leaderCpu(), apply(), cpu()).anyMatch(Optional::isPresent);
     return shortOfCpu ? LargeRanges.of(result.scenario()) : Optional.empty();
   }
 
-  /** A leader that has used up what it may have of the CPUs. */
+  /** Matches if the leader exhausted its CPU quota. */
   Optional<String> leaderCpu() {
     Double used = indicators.get(LEADER_CPU_PCT);
     Double most = indicators.get(LEADER_CPU_LIMIT_PCT);
@@ -196,7 +196,7 @@ final class Evidence {
             + logged(LogEvents.Kind.LATE_HEARTBEAT));
   }
 
-  /** Whether the CPU limit is the one that etcd-bench set, and so is no discovery. */
+  /** Whether etcd-bench itself set the CPU limit. */
   private boolean ownQuota() {
     return finding(Set.of(Code.THROTTLED_LATENCY)).isPresent();
   }
@@ -216,7 +216,7 @@ final class Evidence {
                     + logged(LogEvents.Kind.SLOW_APPLY));
   }
 
-  /** Syncs that leave no time for more of them, or that are most of what a write takes. */
+  /** Matches if WAL syncs saturate the disk or dominate write latency. */
   Optional<String> walFsync() {
     if (!writes() || leaderHeldBack() || quorum.slowDisks().isPresent()) {
       return Optional.empty();
@@ -249,9 +249,8 @@ final class Evidence {
   }
 
   /**
-   * How much of a write is its sync, if that is more than half, or more than any other part where a
-   * single client waits for one write after the other. Other clients wait for each other, which
-   * says nothing of the disk.
+   * Matches if the sync takes over half of the write latency or, with a single client, is its
+   * largest part. With more clients, queueing obscures the disk's share.
    */
   private Optional<String> share() {
     double responseMs = responseMs();
@@ -275,7 +274,7 @@ final class Evidence {
     return result.ok().meanNs() / NS_PER_MS;
   }
 
-  /** A hint only: a sync on a machine without a free CPU is as slow as one on a slow disk. */
+  /** Only a hint, because a CPU shortage also slows syncs. */
   Optional<String> slowSyncs() {
     if (!writes() || leaderHeldBack() || walFsync().isPresent() || quorum.slowDisks().isPresent()) {
       return Optional.empty();
@@ -297,7 +296,7 @@ final class Evidence {
 
   Optional<String> cpu() {
     if (leaderCpu().isPresent()) {
-      // it would be no faster on a machine of its own
+      // a leader at its CPU quota would be no faster on a dedicated machine
       return Optional.empty();
     }
     Optional<String> follower = heldBackMember();
@@ -331,7 +330,7 @@ final class Evidence {
     return Optional.empty();
   }
 
-  /** A member that its share of the CPUs made stand still in most of the scheduler's periods. */
+  /** Finds a member that was throttled in most scheduler periods. */
   private Optional<String> heldBackMember() {
     return result.measuredRuns().stream()
         .flatMap(run -> run.observations().stream())
@@ -384,14 +383,14 @@ final class Evidence {
         : Optional.empty();
   }
 
-  /** A hint only, for the same reason; besides, no write waits for one. */
+  /** Only a hint: a CPU shortage also slows commits, and writes do not wait for them. */
   Optional<String> slowCommits() {
     return above(COMMIT_P99_MS, COMMIT_P99_LIMIT_MS)
         .filter(ms -> !leaderHeldBack() && enough(MetricNames.BACKEND_COMMIT))
         .map(ms -> "slow backend commits: p99 " + Figures.ms(ms));
   }
 
-  /** Whether the busiest member did this so often, over all runs, that its p99 says something. */
+  /** Whether any member has enough samples across all runs for a meaningful p99. */
   private boolean enough(String metric) {
     Map<String, Long> counts = new HashMap<>();
     result.measuredRuns().stream()
@@ -405,7 +404,7 @@ final class Evidence {
     return counts.values().stream().anyMatch(count -> count >= FEWEST_FOR_P99);
   }
 
-  /** Those figures that are known, for a reader to judge himself; begins with a comma. */
+  /** Returns the known CPU and fsync figures as a suffix in parentheses. */
   String figures() {
     List<String> known = new ArrayList<>();
     add(known, "leader CPU ", LEADER_CPU_PCT, leaderLimit());
@@ -417,14 +416,14 @@ final class Evidence {
     return known.isEmpty() ? "" : " (" + String.join(", ", known) + ")";
   }
 
-  /** What could have been at its limit and was not watched; begins with a semicolon. */
+  /** Returns a suffix that names a possible bottleneck that was not monitored. */
   String unwatched() {
     return sharesWithGenerator() && !indicators.containsKey(MACHINE_BUSY_PCT)
         ? "; CPU usage of the host that members share with the generator is unknown"
         : "";
   }
 
-  /** Of how much it is; a machine that is shared and watched has its own figure. */
+  /** Describes the leader's CPU limit. An unknown limit is omitted if host usage is known. */
   private String leaderLimit() {
     Double most = indicators.get(LEADER_CPU_LIMIT_PCT);
     if (most != null) {
@@ -458,7 +457,7 @@ final class Evidence {
         .findFirst();
   }
 
-  /** The most frequent of the failures that this holds for, with its number. */
+  /** Describes the most frequent matching error and its count. */
   private Optional<String> failures(Predicate<String> of) {
     Map<String, Long> counts = new HashMap<>();
     for (RunResult run : result.measuredRuns()) {

@@ -2,7 +2,7 @@ package org.etcdbench.core.cause;
 
 import java.util.Locale;
 
-/** Figures within sentences. */
+/** Formats numbers for cause descriptions. */
 final class Figures {
   private static final double TENTH = 0.1;
   private static final double TEN = 10;
@@ -10,18 +10,17 @@ final class Figures {
 
   private Figures() {}
 
-  /** A time with three digits or so. */
+  /** Formats milliseconds with about three significant digits. */
   static String ms(double ms) {
     String form = ms < TENTH ? "%.3f ms" : ms < TEN ? "%.2f ms" : "%.1f ms";
     return String.format(Locale.ROOT, form, ms);
   }
 
-  /** A whole percentage. */
   static String pct(double pct) {
     return String.format(Locale.ROOT, "%.0f%%", pct);
   }
 
-  /** A percentage that is above a limit, with the decimals that show it, up to two. */
+  /** Formats a percentage with enough decimals (up to two) to show that it exceeds a limit. */
   static String pctAbove(double pct, double limit) {
     for (int digits = 0; digits < MOST_DIGITS; digits++) {
       String text = String.format(Locale.ROOT, "%." + digits + "f", pct);

@@ -8,14 +8,12 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.result.HostUse;
 import org.etcdbench.core.result.ScenarioResult;
 
-/**
- * What the observation of the members' hosts says about a test; each method returns its evidence.
- */
+/** Checks host metrics for bottlenecks; each method returns its evidence. */
 final class HostEvidence {
   /** Framing takes 6% of an Ethernet link, and a load does not fill it evenly. */
   private static final double LINK_LIMIT_PCT = 85;
 
-  /** Of the samples. A burst after a pause fills the queues only briefly. */
+  /** The share of samples that must show a backlog, which excludes brief bursts. */
   private static final double BACKLOG_LIMIT_PCT = 60;
 
   /** Unacknowledged data is normal for one round trip; it must wait several times as long. */
@@ -38,7 +36,7 @@ final class HostEvidence {
     this.result = result;
   }
 
-  /** The first host of each run for which this holds, if there is one in most runs. */
+  /** Returns each run's first matching host, provided that most runs have one. */
   private List<HostRun> inMostRuns(Predicate<HostRun> holds) {
     List<HostRun> found =
         result.measuredRuns().stream()

@@ -10,16 +10,16 @@ import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Whether most bytes that a load reads come in answers of megabytes. */
+/** Detects loads that read most of their bytes in responses of 1 MiB or more. */
 final class LargeRanges {
-  /** A member reads, copies and sends each answer as a whole. */
+  /** A member reads, copies and sends each response as a whole. */
   private static final double LEAST_BYTES = 1 << 20;
 
   private static final double MOST_OF_ALL = 0.5;
 
   private LargeRanges() {}
 
-  /** One kind of answer: how large, and how often among all. */
+  /** The size of one kind of response, and its share of all requests. */
   private record Answers(double bytes, double share) {
     double all() {
       return bytes * share;

@@ -11,29 +11,22 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.RunResult;
 
-/** The learners of a run's cluster: members that a leader sends entries to and never waits for. */
+/** Identifies a run's learners, which receive entries but are not part of the quorum. */
 final class Learners {
   private final RunResult run;
   private final List<MemberMetrics> members;
 
-  /**
-   * Of this run.
-   *
-   * @param members all whose metrics were to be read
-   */
   Learners(RunResult run, List<MemberMetrics> members) {
     this.run = run;
     this.members = members;
   }
 
-  /** Whether a member said that it was one. */
+  /** Whether the member's metrics identify it as a learner. */
   static boolean is(MemberMetrics member) {
     return member.gauge(MetricNames.IS_LEARNER).filter(learner -> learner.max() > 0).isPresent();
   }
 
-  /**
-   * A leader's round trips to members that vote; empty if it is not known which of its peers do.
-   */
+  /** Returns the leader's round trips to voters; empty if the voters cannot be identified. */
   Optional<List<MetricReading.Histogram>> voters(MemberMetrics leader) {
     Set<String> learners = new HashSet<>(run.before().learnerIds());
     learners.addAll(run.after().learnerIds());

@@ -11,13 +11,12 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 
 /**
- * What members logged of one kind while a scenario was measured: the worst of it, and how much
- * there is.
+ * A summary of one kind of log event during a scenario.
  *
- * @param member whose log has the one that took longest
- * @param run in which that was
- * @param worst what that member logged in that run
- * @param total events in all logs of all runs
+ * @param member the member that logged the longest event
+ * @param run the run with the longest event
+ * @param worst that member's events in that run
+ * @param total the event count across all members and runs
  */
 public record Logged(String member, int run, LogEvents worst, long total) {
 
@@ -43,7 +42,7 @@ public record Logged(String member, int run, LogEvents worst, long total) {
     return tookNs == null ? 0 : tookNs;
   }
 
-  /** What was logged, as part of a sentence. */
+  /** Describes the events as a sentence fragment. */
   public String sentence() {
     String more = total > worst.count() ? "; " + total + " such events across all logs" : "";
     return member + " logged in run " + run + " that " + worst.describe() + more;

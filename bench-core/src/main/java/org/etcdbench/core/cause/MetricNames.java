@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 
-/** The metrics that causes are found from, and how their series are looked up. */
+/** Names and lookups for the metrics used in bottleneck analysis. */
 final class MetricNames {
   static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
   static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
@@ -17,10 +17,10 @@ final class MetricNames {
   static final String IS_LEARNER = "etcd_server_is_learner";
   static final String PROPOSALS_COMMITTED = "etcd_server_proposals_committed_total";
 
-  /** Of our own: what is committed and not applied, at each scrape. */
+  /** Derived by etcd-bench: proposals committed but not yet applied, at each scrape. */
   static final String PROPOSALS_UNAPPLIED = "proposals_unapplied";
 
-  /** Threads that may run at the same time; members of etcd 3.6 and later tell it. */
+  /** GOMAXPROCS, reported by etcd 3.6 and later. */
   static final String GO_MAX_PROCS = "go_sched_gomaxprocs_threads";
 
   private MetricNames() {}

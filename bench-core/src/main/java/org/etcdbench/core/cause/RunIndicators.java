@@ -24,7 +24,7 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.RunResult;
 
-/** Draws the indicators from one run. */
+/** Extracts bottleneck indicators from one run. */
 final class RunIndicators {
   private static final double PERCENT = 100;
   private static final double P99 = 0.99;
@@ -33,7 +33,7 @@ final class RunIndicators {
 
   private RunIndicators() {}
 
-  /** What this run tells; nothing of members whose metrics were not read. */
+  /** Returns the run's indicators, omitting members without metrics. */
   static Map<Indicator, Double> of(RunResult run) {
     RunIndicators indicators = new RunIndicators();
     indicators.generator(run);
@@ -72,14 +72,14 @@ final class RunIndicators {
               found.put(Indicator.MACHINE_BUSY_PCT, machine.busyPct());
               found.put(Indicator.MACHINE_STOLEN_PCT, machine.stolenPct());
             });
-    // of a member that started again, differences say too little
+    // a restart resets a member's counters
     List<MemberMetrics> members =
         observed.members().stream().filter(m -> !m.restarted() && seconds(m) > 0).toList();
     members.stream()
         .filter(MemberMetrics::leader)
         .findFirst()
         .ifPresent(leader -> leader(leader, new Learners(run, observed.members())));
-    // where they were measured, they replace etcd's own, which is too low on young members
+    // prefer measured round trips, because etcd's are too low on newly started members
     Optional.ofNullable(observed.roundTrips()).ifPresent(trips -> measured(trips, observed, run));
     members.stream()
         .filter(member -> fsyncMeanMs(member).isPresent())
@@ -90,7 +90,7 @@ final class RunIndicators {
     most(Indicator.MEMBER_CPU_WAIT_PCT, members.stream().map(MemberMetrics::waitedForOthersPct));
     List<MemberMetrics> followers = members.stream().filter(m -> !m.leader()).toList();
     most(Indicator.FOLLOWER_CPU_PCT, followers.stream().map(MemberMetrics::cpuPct));
-    // of one that nobody watched it is not known whether it was among the fastest
+    // an unmonitored member might be part of the fastest quorum
     if (members.size() == observed.members().size() && run.before().others().isEmpty()) {
       put(
           Indicator.QUORUM_FSYNC_MEAN_MS,
@@ -124,7 +124,7 @@ final class RunIndicators {
         .forEach(ms -> found.put(Indicator.QUORUM_ROUND_TRIP_MS, ms));
   }
 
-  /** What remains of the machine's work if members and generator are taken off. */
+  /** Computes the machine's CPU usage excluding the members and the generator. */
   private void others(RunResult run, Observations observed, List<MemberMetrics> members) {
     Double generatorPct = found.get(Indicator.GENERATOR_CPU_PCT);
     Optional<MachineUse> machine = observed.machineUse();
@@ -142,7 +142,7 @@ final class RunIndicators {
         Math.max(0, machine.get().busyPct() - otherRunsPct - ownPct / machine.get().cpus()));
   }
 
-  /** Whether all members, also those that we have no endpoint of, run here and were watched. */
+  /** Whether every member, including any without an endpoint, is local and monitored. */
   private static boolean allHere(RunResult run, Observations observed) {
     Set<String> watched =
         observed.members().stream().map(MemberMetrics::member).collect(Collectors.toSet());
@@ -158,14 +158,14 @@ final class RunIndicators {
         .orElse(OptionalDouble.empty());
   }
 
-  /** 0 of one that had no limit, or did not use it up. */
+  /** Returns 0 if the member had no CPU limit or never reached it. */
   private static double throttledPct(MemberMetrics member) {
     return gaugeMax(member, MemberMetrics.CPU_THROTTLED).orElse(0);
   }
 
   private void leader(MemberMetrics leader, Learners learners) {
     put(Indicator.LEADER_CPU_PCT, leader.cpuPct());
-    // Go's threads may be more than the kernel lets run
+    // GOMAXPROCS can exceed the CPU quota
     put(
         Indicator.LEADER_CPU_LIMIT_PCT,
         Stream.of(MetricNames.GO_MAX_PROCS, MemberMetrics.CPU_LIMIT)
@@ -219,8 +219,8 @@ final class RunIndicators {
   }
 
   /**
-   * A leader and n − 1 followers that vote commit what ⌊n ÷ 2⌋ followers have: the slowest of the
-   * fastest so many is what the leader waits for. Empty if one of them is unknown.
+   * Returns the time of the follower that completes the quorum: with n voters, the ⌊n ÷ 2⌋-th
+   * fastest. Empty if any follower's time is unknown.
    */
   private static OptionalDouble completesQuorum(List<OptionalDouble> followers) {
     if (followers.isEmpty() || followers.stream().anyMatch(OptionalDouble::isEmpty)) {
@@ -261,7 +261,7 @@ final class RunIndicators {
         .orElse(OptionalDouble.empty());
   }
 
-  /** What all series took together, as a share of the time: they are done one after the other. */
+  /** Returns the share of time spent in all series of a metric, whose work is serial. */
   private static OptionalDouble busyPct(MemberMetrics member, String name) {
     List<MetricReading.Histogram> series = MetricNames.histograms(member, name);
     double sum = series.stream().mapToDouble(MetricReading.Histogram::sum).sum();

@@ -14,10 +14,9 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
- * Splits the mean response time of an operation into what is known to be on its way. A leader syncs
- * its log while followers receive and sync theirs, so a write waits for the slower of the two; then
- * it is applied. What is left is waiting: for a batch to begin, in queues, for a CPU, and, where a
- * follower is asked, for the way to the leader.
+ * Breaks mean latency down into its known parts. The leader syncs its log while followers receive
+ * and sync theirs, so a write waits for the slower of the two, and is then applied. The remainder
+ * is batching, queueing, waiting for a CPU, and forwarding to the leader.
  */
 final class TimeSplit {
   private final Scenario scenario;
@@ -29,7 +28,7 @@ final class TimeSplit {
   }
 
   /**
-   * The split in words; empty where metrics tell nothing.
+   * Describes the breakdown; empty if the metrics are missing.
    *
    * @param responseMs mean response time; NaN if nothing succeeded
    */
@@ -45,22 +44,21 @@ final class TimeSplit {
   }
 
   /**
-   * What is known to be on the way of a write, one behind the other, in milliseconds.
+   * The sequential parts of a write, in milliseconds.
    *
-   * @param syncMs the sync that it waits for: the leader's, or that of the quorum if with the way
-   *     there it takes longer
-   * @param wayMs to the quorum and back, if it is that one
-   * @param applyMs to apply it; 0 if that is not known
+   * @param syncMs the leader's sync, or the quorum's if that finishes later
+   * @param wayMs the quorum round trip; 0 if the leader's sync finishes later
+   * @param applyMs the apply time; 0 if unknown
    */
   record Parts(double syncMs, double wayMs, double applyMs) {
-    /** Whether a write of this mean takes longer to sync than to do anything else, waiting too. */
+    /** Whether the sync is the largest part of this latency, including time spent waiting. */
     boolean syncIsLargestOf(double responseMs) {
       double waitingMs = responseMs - syncMs - wayMs - applyMs;
       return syncMs > waitingMs && syncMs > wayMs && syncMs > applyMs;
     }
   }
 
-  /** The parts of a write; empty where metrics tell nothing. */
+  /** Returns the parts of a write; empty if the metrics are missing. */
   Optional<Parts> write() {
     Double leaderMs = indicators.get(FSYNC_MEAN_MS);
     if (leaderMs == null) {

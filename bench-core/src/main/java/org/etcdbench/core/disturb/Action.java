@@ -4,54 +4,52 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** What can be done to a cluster under load. */
+/** An action that an event applies to a cluster under load. */
 public enum Action {
   /** A new member joins as a learner. */
   ADD("add-member", Of.NOBODY),
   /** A learner becomes a voter. */
   PROMOTE("promote", Of.LEARNER),
-  /** A member is taken out of the cluster, and ends. */
+  /** Removes a member from the cluster and stops it. */
   REMOVE("remove", Of.VOTER),
-  /** The same, and a new member joins as a learner in its place. */
+  /** Removes a member and adds a learner in its place. */
   REPLACE("replace", Of.VOTER),
-  /** Another one leads. */
+  /** Transfers leadership to another member. */
   MOVE_LEADER("move-leader", Of.NOBODY),
-  /** A member is told to end, and does so in order. */
+  /** Stops a member gracefully. */
   STOP("stop", Of.VOTER),
-  /** A member ends without warning. */
+  /** Kills a member without a graceful shutdown. */
   KILL("kill", Of.VOTER),
-  /** A member stands still, as on a host that hangs. */
+  /** Suspends a member, as if its host had hung. */
   PAUSE("pause", Of.VOTER),
-  /** A paused member goes on. */
+  /** Resumes a paused member. */
   RESUME("resume", Of.ONE_THAT_IS_DOWN),
-  /** A member is started again with its data; one that runs is told to end first. */
+  /** Restarts a member with its data, stopping it first if it is running. */
   RESTART("restart", Of.ONE_THAT_IS_DOWN),
-  /** The network between a member and all others is cut; clients reach it. */
+  /** Partitions a member from its peers; clients can still reach it. */
   CUT_OFF("cut-off", Of.VOTER),
-  /** All members reach each other again. */
+  /** Heals all partitions. */
   RECONNECT("reconnect", Of.NOBODY),
   /** Each member in turn is restarted with another version of etcd, the leader last. */
   UPGRADE("upgrade", Of.NOBODY),
-  /** A member copies its database without what is free, and serves nothing meanwhile. */
+  /** Defragments a member's database, which blocks its requests. */
   DEFRAGMENT("defragment", Of.VOTER),
   /** Members drop the history of all keys. */
   COMPACT("compact", Of.NOBODY),
-  /** A member sends all of its data, as to a backup. */
+  /** Downloads a snapshot from a member, as a backup does. */
   SNAPSHOT("snapshot", Of.VOTER),
   /** A member serves a large list repeatedly, each in one response. */
   LIST("list", Of.VOTER),
-  /** The same in pages. */
+  /** Like {@link #LIST}, but paginated. */
   PAGED_LIST("paged-list", Of.VOTER);
 
-  /** To whom something is done if nobody is named. */
+  /** The member that an action targets if the event names none. */
   enum Of {
-    /** It is not done to one member. */
+    /** The action does not target a single member. */
     NOBODY,
-    /** To a follower. */
     VOTER,
-    /** To the one that joined last. */
     LEARNER,
-    /** To the one that went down last. */
+    /** The member that went down most recently. */
     ONE_THAT_IS_DOWN
   }
 
@@ -63,12 +61,12 @@ public enum Action {
     this.of = of;
   }
 
-  /** Its name on the command line and in profiles. */
+  /** Returns the name used on the command line and in profiles. */
   public String label() {
     return label;
   }
 
-  /** Whether it is done to one member, who may be named. */
+  /** Whether the action targets a specific member. */
   boolean ofOne() {
     return of != Of.NOBODY;
   }
@@ -77,7 +75,7 @@ public enum Action {
     return of;
   }
 
-  /** The one that a text begins with, such as {@code kill-leader}; the longest that does. */
+  /** Returns the action with the longest label that prefixes a text like {@code kill-leader}. */
   static Optional<Action> beginning(String text) {
     return Arrays.stream(values())
         .filter(action -> text.equals(action.label) || text.startsWith(action.label + "-"))

@@ -6,21 +6,20 @@ import java.util.Deque;
 import java.util.OptionalLong;
 
 /**
- * Says when a member that joined had all data. etcd lets a learner become a voter as soon as it has
- * nine tenths of the leader's log, counted from the cluster's very beginning, so that may be long
- * before it has caught up. Times are in nanoseconds, from whatever beginning.
+ * Detects when a new member has caught up. etcd allows promotion once a learner reaches 90% of the
+ * leader's log index, which can be much earlier. Times are in nanoseconds from any fixed origin.
  */
 public final class CatchUp {
-  /** As etcd's source has it, in {@code server.go}: {@code readyPercent}. */
+  /** {@code readyPercent} in etcd's {@code server.go}. */
   static final double READY = 0.9;
 
-  /** It is behind by no more than what is written in this time. */
+  /** The maximum replication lag of a member that has caught up. */
   static final Duration MOST_BEHIND = Duration.ofSeconds(1);
 
-  /** For so long. */
+  /** How long the lag must stay within the maximum. */
   static final Duration STEADY = Duration.ofSeconds(2);
 
-  /** What the leader had at a moment. */
+  /** A sample of the leader's commit index. */
   private record Leader(long atNs, long index) {}
 
   private final Deque<Leader> leader = new ArrayDeque<>();
@@ -28,7 +27,7 @@ public final class CatchUp {
   private OptionalLong nearSinceNs = OptionalLong.empty();
   private OptionalLong caughtUpNs = OptionalLong.empty();
 
-  /** The leader has committed up to this index. */
+  /** Records the leader's commit index. */
   public void leader(long atNs, long index) {
     leader.addLast(new Leader(atNs, index));
     while (leader.size() > 1 && leader.getFirst().atNs() < atNs - 2 * MOST_BEHIND.toNanos()) {
@@ -36,12 +35,7 @@ public final class CatchUp {
     }
   }
 
-  /**
-   * The member that joined answers.
-   *
-   * @param index what it has of the log
-   * @param applied what of that is in its data
-   */
+  /** Records the new member's raft index and applied index. */
   public void learner(long atNs, long index, long applied) {
     if (leader.isEmpty()) {
       return;
@@ -68,12 +62,12 @@ public final class CatchUp {
     }
   }
 
-  /** When etcd would have let it become a voter; empty if it would not yet. */
+  /** Returns when the learner became eligible for promotion; empty if it is not yet. */
   public OptionalLong promotableNs() {
     return promotableNs;
   }
 
-  /** Since when it has all data but for the last second's; empty if it has not. */
+  /** Returns when the lag settled at one second or less; empty if it has not. */
   public OptionalLong caughtUpNs() {
     return caughtUpNs;
   }

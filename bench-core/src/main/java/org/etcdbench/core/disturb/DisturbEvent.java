@@ -10,25 +10,23 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.scenario.Durations;
 
 /**
- * Something that is to be done to a cluster under load.
+ * A scheduled action on a cluster under load.
  *
- * @param action what
- * @param who to a member of this name, to several as {@code m1+m2} where they are cut off, to the
- *     {@link #LEADER} or a {@link #FOLLOWER}; empty for whom the action is made for
- * @param version of etcd, for an upgrade; empty for all else
- * @param when it is to be done
+ * @param who a member name, several such as {@code m1+m2} for a partition, {@link #LEADER} or
+ *     {@link #FOLLOWER}; empty for the action's default target
+ * @param version the etcd version of an upgrade; empty for other actions
  */
 public record DisturbEvent(Action action, String who, String version, When when) {
-  /** Whoever leads. */
+  /** Selects the current leader. */
   public static final String LEADER = "leader";
 
-  /** Somebody who does not. */
+  /** Selects any follower. */
   public static final String FOLLOWER = "follower";
 
   /** The learner that joined first. */
   public static final String LEARNER = "learner";
 
-  /** Long enough to see what the step before did. */
+  /** The default delay between events, long enough to observe the previous one's effect. */
   static final Duration USUAL_PAUSE = Duration.ofSeconds(20);
 
   private static final Pattern VERSION = Pattern.compile("v?\\d+(\\.\\d+){1,2}");
@@ -43,10 +41,10 @@ public record DisturbEvent(Action action, String who, String version, When when)
   }
 
   /**
-   * Reads an event: what, to whom, and when, as in {@code kill-leader@2m}, {@code add-member@30s},
-   * {@code promote@caught-up}, {@code restart-m2@+10s} or {@code upgrade=3.5.16@1m}.
+   * Parses an event such as {@code kill-leader@2m}, {@code add-member@30s}, {@code
+   * promote@caught-up}, {@code restart-m2@+10s} or {@code upgrade=3.5.16@1m}.
    *
-   * @throws IllegalArgumentException saying what would be right, if it is none
+   * @throws IllegalArgumentException if the text is invalid
    */
   public static DisturbEvent parse(String text) {
     String plain = text.strip().toLowerCase(Locale.ROOT);
@@ -111,19 +109,19 @@ public record DisturbEvent(Action action, String who, String version, When when)
             + "; a member and a time may follow the action, as in kill-leader@2m");
   }
 
-  /** Their names, if any are given. */
+  /** Returns the named target members, if any. */
   public List<String> members() {
     return who.isEmpty() ? List.of() : List.of(who.split("\\+", -1));
   }
 
-  /** What is to be done, without when. */
+  /** Returns the event's text without its time. */
   public String label() {
     return action.label()
         + (who.isEmpty() ? "" : "-" + who)
         + (version.isEmpty() ? "" : "=" + version);
   }
 
-  /** All of it; {@link #parse} reads it back. */
+  /** Returns the full text, in the format of {@link #parse}. */
   public String text() {
     return label() + "@" + when.label();
   }

@@ -20,22 +20,20 @@ import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads off the requests of one operation what their senders noticed of a step.
- *
- * @param operation of all of them
- * @param log when each was due and how it ended, in nanoseconds after the load began
+ * Computes a step's impact on the clients of one operation. Times are in nanoseconds since the load
+ * started.
  */
 public record Impacts(Operation operation, RequestLog log) {
-  /** So many seconds in a row must be as fast as before. */
+  /** Recovery requires this many consecutive seconds of normal latency. */
   static final int STEADY_SECONDS = 5;
 
-  /** As fast as before is what takes no longer than so many times the median of before. */
+  /** Latency is normal up to this multiple of the earlier median. */
   static final double TOLERANCE = 1.25;
 
-  /** Medians of idle clusters are so short that a busy machine's noise is more than a quarter. */
+  /** The minimum tolerance, because noise can exceed 25% of an idle cluster's median. */
   private static final long NOISE_NS = Duration.ofMillis(1).toNanos();
 
-  /** A 99th percentile with fewer than ten requests beyond it is one of these. */
+  /** A meaningful p99 needs at least ten requests above it. */
   private static final int LEAST_FOR_P99 = 1000;
 
   /** The share of undisturbed seconds whose median latency counts as usual. */
@@ -58,19 +56,19 @@ public record Impacts(Operation operation, RequestLog log) {
   private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * Of a step.
+   * Computes the impact of a step.
    *
-   * @param calmFromNs from here to the step nothing else happened
-   * @param atNs when it began
-   * @param untilNs when the next one began, or the load ended
+   * @param calmFromNs the start of the undisturbed period before the step
+   * @param atNs when the step started
+   * @param untilNs when the next step started, or the load ended
    */
   public RequestImpact of(long calmFromNs, long atNs, long untilNs) {
     return of(new Span(calmFromNs, atNs), calmFromNs, atNs, untilNs);
   }
 
   /**
-   * Of a step that may follow others. Latency that was usual before the first step also counts as
-   * recovered.
+   * Computes the impact of a step that may follow others. Latency that was usual before the first
+   * step also counts as recovered.
    *
    * @param baseline the undisturbed period before the first step
    */
@@ -157,12 +155,12 @@ public record Impacts(Operation operation, RequestLog log) {
         : Optional.of(longestGap(member, period.fromNs(), period.toNs()));
   }
 
-  /** A 99th percentile takes some requests, also where all is over in a second. */
+  /** Returns the end of the disturbed period, extended to collect enough requests for a p99. */
   private static long meanwhileNs(long atNs, long recoveredNs) {
     return Math.max(recoveredNs, atNs + LEAST_MEANWHILE.toNanos());
   }
 
-  /** Response times of successes that were due in a time, ascending. */
+  /** Returns the sorted response times of successful requests scheduled in a period. */
   private long[] responses(long fromNs, long toNs) {
     LongStream.Builder found = LongStream.builder();
     log.read(
@@ -189,7 +187,7 @@ public record Impacts(Operation operation, RequestLog log) {
     return ascending[(int) Math.ceil(0.99 * ascending.length) - 1] / NS_PER_MS;
   }
 
-  /** The longest time without a success, of a member or of all; its ends count as successes. */
+  /** Finds the longest gap between successes. The period's bounds count as successes. */
   private Span longestGap(String member, long fromNs, long toNs) {
     Span longest = new Span(fromNs, fromNs);
     long lastNs = fromNs;
@@ -236,7 +234,7 @@ public record Impacts(Operation operation, RequestLog log) {
     return OptionalLong.empty();
   }
 
-  /** The median of each whole second; endless if it has no requests, or most of them failed. */
+  /** Returns each second's median, or {@code Long.MAX_VALUE} if it is empty or mostly failed. */
   private long[] mediansNs(long fromNs, long toNs) {
     int seconds = (int) Math.max(0, (toNs - fromNs) / SECOND_NS);
     List<LongStream.Builder> bySecond = new ArrayList<>();

@@ -12,19 +12,18 @@ import java.util.stream.LongStream;
 import org.etcdbench.core.scenario.Outcome;
 
 /**
- * All requests of one operation, each with when it was due and how it ended, so that questions can
- * be answered that nobody knew beforehand. Written by several threads without a lock, read when
- * they are done. Takes 16 bytes for each request.
+ * Records the scheduled time and outcome of every request of one operation, in 16 bytes each.
+ * Threads append without locking; read only after they have finished.
  */
 public final class RequestLog {
-  /** 320 MB of memory. */
+  /** The maximum number of requests, which take 320 MB. */
   public static final int MOST = 20_000_000;
 
   private static final int CHUNK = 1 << 15;
   private static final int LONGS = 2;
   private static final long NS_PER_US = 1000;
 
-  /** The lowest bit says whether it succeeded, the next ones who was asked. */
+  /** The width of the member number, which is stored above the success bit. */
   private static final int MEMBER_BITS = 8;
 
   private static final int MEMBER_MASK = (1 << MEMBER_BITS) - 1;
@@ -35,11 +34,11 @@ public final class RequestLog {
   private final List<Pause> pauses = new CopyOnWriteArrayList<>();
 
   /**
-   * A request has ended; one beyond {@link #MOST} is forgotten.
+   * Records a completed request, unless the log already has {@link #MOST}.
    *
-   * @param member who was asked; at most 256 of them
-   * @param dueNs when it was due, after the beginning
-   * @param responseNs how long it took from then on
+   * @param member the target member; at most 256 distinct names
+   * @param dueNs the scheduled time, relative to the start of the load
+   * @param responseNs measured from the scheduled time
    */
   public void add(String member, long dueNs, Outcome outcome, long responseNs) {
     int index = size.getAndIncrement();
@@ -76,10 +75,9 @@ public final class RequestLog {
   }
 
   /**
-   * All requests to the microsecond, in numbers that compress well, for another log to {@link
-   * #addAll}.
+   * Serializes the log for {@link #addAll}, in microseconds and delta-encoded to compress well.
    *
-   * @param names of all members that were asked
+   * @param names all target members
    */
   public ByteBuffer packed(List<String> names) {
     int[] places = new int[MEMBER_MASK + 1];
@@ -99,7 +97,7 @@ public final class RequestLog {
     return out.flip();
   }
 
-  /** Adds what another has {@link #packed} with the same names, and counted from this moment. */
+  /** Adds a log that was {@link #packed} with the same names, offset by {@code beganNs}. */
   public void addAll(ByteBuffer packed, List<String> names, long beganNs) {
     for (long dueNs = beganNs; packed.hasRemaining(); ) {
       String member = names.get(packed.get());
@@ -112,7 +110,7 @@ public final class RequestLog {
     }
   }
 
-  /** From here to there nothing was due, as the load was paused. */
+  /** Records a period in which the load was paused. */
   public void paused(long fromNs, long toNs) {
     pauses.add(new Pause(fromNs, toNs));
   }
@@ -132,29 +130,28 @@ public final class RequestLog {
         .sum();
   }
 
-  /** When the load was paused or went on, within a time. */
+  /** Returns the times in a period at which the load paused or resumed. */
   LongStream edges(long fromNs, long toNs) {
     return pauses.stream()
         .flatMapToLong(pause -> LongStream.of(pause.fromNs(), pause.toNs()))
         .filter(atNs -> atNs >= fromNs && atNs < toNs);
   }
 
-  /** How many there are. */
   public int size() {
     return Math.min(MOST, size.get());
   }
 
-  /** The members that were asked. */
+  /** Returns the members that received requests. */
   public Iterable<String> members() {
     return members.keySet().stream().sorted().toList();
   }
 
-  /** Told of requests one by one. */
+  /** A visitor of logged requests. */
   interface Reader {
     void read(int member, long dueNs, boolean ok, long responseNs);
   }
 
-  /** Shows all that were due in a time. */
+  /** Visits the requests scheduled in a period. */
   void read(long fromNs, long toNs, Reader reader) {
     for (int i = 0; i < size(); i++) {
       long[] chunk = chunk(i / CHUNK);
@@ -168,7 +165,7 @@ public final class RequestLog {
     }
   }
 
-  /** How many requests of a member failed that were due in a time, and how many there were. */
+  /** Returns a member's failed and total request counts in a period. */
   long[] failures(String member, long fromNs, long toNs) {
     int only = members.getOrDefault(member, MEMBER_MASK);
     long[] counts = new long[2];
@@ -182,7 +179,7 @@ public final class RequestLog {
     return counts;
   }
 
-  /** When successes were answered, ascending, of a member or of all; those within a time alone. */
+  /** Returns the sorted success times in a period; an empty name selects all members. */
   long[] successes(String member, long fromNs, long toNs) {
     int only = member.isEmpty() ? -1 : members.getOrDefault(member, MEMBER_MASK);
     LongStream.Builder answered = LongStream.builder();

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is to be done to a cluster under load, in its order.
+ * An ordered list of events to apply to a cluster under load.
  *
  * @param events at least one
  */
 public record Script(List<DisturbEvent> events) {
-  /** Copies the list; the times must be in its order. */
+  /** Checks that the events are in time order. */
   public Script {
     events = List.copyOf(events);
     if (events.isEmpty()) {
@@ -33,17 +33,15 @@ public record Script(List<DisturbEvent> events) {
     }
   }
 
-  /** Reads events in their order. */
   public static Script parse(List<String> events) {
     return new Script(events.stream().map(DisturbEvent::parse).toList());
   }
 
   /**
-   * Goes through it as far as that can be done beforehand.
+   * Validates the script with a dry run.
    *
-   * @param members of the cluster at its beginning, called m1, m2, …
-   * @param mayLoseQuorum whether fewer than a majority may be left
-   * @throws IllegalArgumentException naming the first event that cannot be
+   * @param members the initial cluster size; members are named m1, m2, …
+   * @throws IllegalArgumentException for the first invalid event
    */
   public void check(int members, boolean mayLoseQuorum) {
     check(members, mayLoseQuorum, new JoinRules(Integer.MAX_VALUE, true));
@@ -57,7 +55,7 @@ public record Script(List<DisturbEvent> events) {
    */
   public record JoinRules(int maxLearners, boolean whileVoterIsDown) {}
 
-  /** The same, and checks that the cluster would accept each new member. */
+  /** Like {@link #check(int, boolean)}, and also checks that each new member could join. */
   public void check(int members, boolean mayLoseQuorum, JoinRules rules) {
     Rehearsal rehearsal = new Rehearsal(members, rules);
     for (DisturbEvent event : events) {
@@ -85,7 +83,7 @@ public record Script(List<DisturbEvent> events) {
     return (int) events.stream().filter(event -> event.action() == Action.ADD).count();
   }
 
-  /** Follows who would be there; leader and follower stand for somebody who is not named. */
+  /** Simulates the membership. "leader" and "follower" stand for an unknown member. */
   private static final class Rehearsal {
     private final Set<String> voters = new LinkedHashSet<>();
     private final Set<String> learners = new LinkedHashSet<>();
@@ -156,7 +154,7 @@ public record Script(List<DisturbEvent> events) {
         case RESUME -> back(event, unnamed, true);
         case RESTART -> back(event, unnamed, false);
         case MOVE_LEADER, UPGRADE, DEFRAGMENT, COMPACT, SNAPSHOT, LIST, PAGED_LIST -> {
-          // whoever is there stays there
+          // these actions do not change which members are available
         }
       }
     }
@@ -205,7 +203,7 @@ public record Script(List<DisturbEvent> events) {
       }
     }
 
-    /** The greater part goes on. */
+    /** Marks the smaller side of the partition as down. */
     private void cutOff(List<String> apart) {
       List<String> others = voters.stream().filter(name -> !apart.contains(name)).toList();
       List<String> fewer = apart.size() > others.size() ? others : apart;

@@ -27,7 +27,6 @@ record Variation(long lengthNs, long gapNs, long longestNs, long medianNs, long 
     private long errors;
   }
 
-  /** Measures it in the given periods. */
   static Variation of(Symptoms symptoms, List<Span> undisturbed) {
     List<Window> all = new ArrayList<>();
     LongStream.Builder mediansNs = LongStream.builder();

@@ -3,12 +3,12 @@ package org.etcdbench.core.disturb;
 import java.time.Duration;
 import org.etcdbench.core.scenario.Durations;
 
-/** When something is to be done. */
+/** The time at which an event runs. */
 public sealed interface When {
-  /** As profiles write it. */
+  /** Returns the time in profile syntax. */
   String label();
 
-  /** So long after the load began. */
+  /** A fixed time after the start of the load. */
   record At(Duration sinceBegin) implements When {
     @Override
     public String label() {
@@ -16,7 +16,7 @@ public sealed interface When {
     }
   }
 
-  /** So long after the step before was done, or after the load began. */
+  /** A delay after the previous event finished, or after the load started if there is none. */
   record After(Duration pause) implements When {
     @Override
     public String label() {
@@ -24,7 +24,7 @@ public sealed interface When {
     }
   }
 
-  /** As soon as the member that joined last has all data. */
+  /** The moment at which the learner has caught up with the leader. */
   record CaughtUp() implements When {
     static final String LABEL = "caught-up";
 

@@ -9,8 +9,8 @@ import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.scenario.Outcome;
 
 /**
- * What members said of writes that each went to a key of its own, numbered from 0, and what is
- * there afterwards. Safe for use by several threads.
+ * Tracks the outcomes of numbered writes, each to its own key, and compares them with the keys
+ * found afterwards. Thread-safe.
  */
 public final class WriteLedger {
   private static final int MOST_EXAMPLES = 10;
@@ -23,7 +23,7 @@ public final class WriteLedger {
   private final List<String> examples = new ArrayList<>();
   private final List<String> asked = new ArrayList<>();
 
-  /** A write has ended. */
+  /** Records the outcome of a write. */
   public synchronized void ended(int number, Outcome outcome) {
     if (outcome == Outcome.OK) {
       acknowledged.set(number);
@@ -35,9 +35,9 @@ public final class WriteLedger {
   }
 
   /**
-   * What a member has.
+   * Records which writes a member has.
    *
-   * @param present numbers of the writes that are there with the value that was written
+   * @param present the numbers of the writes found with the correct value
    */
   public synchronized void found(String member, BitSet present) {
     asked.add(member);
@@ -58,7 +58,7 @@ public final class WriteLedger {
         .forEach(number -> examples.add(before + number + behind));
   }
 
-  /** All of it. */
+  /** Returns the audit result. */
   public synchronized WriteAudit audit() {
     return new WriteAudit(
         acknowledged.cardinality(),

@@ -59,7 +59,7 @@ final class ActiveLoad implements AutoCloseable {
   private Connections renewals = Connections.NONE;
 
   /**
-   * What a load sends.
+   * The parameters of a load.
    *
    * @param run number of the repetition, which seeds the arrival times
    * @param watch sees the requests of a measured open load, and may stop it
@@ -95,7 +95,7 @@ final class ActiveLoad implements AutoCloseable {
     this.limits = limits.apply(() -> made.sent() * workers);
   }
 
-  /** A guarded load that is not connected yet. It closes the driver. */
+  /** Creates a guarded, unconnected load that takes ownership of the driver. */
   static ActiveLoad open(Spec spec, Driver driver, GuardMonitor monitor) {
     return new ActiveLoad(
         spec,
@@ -104,7 +104,7 @@ final class ActiveLoad implements AutoCloseable {
         sent -> monitor.limits(spec.scenario(), spec.iterationLimit(), sent));
   }
 
-  /** The exemption for workers 2 and above: worker 1 guards the cluster, and stops all workers. */
+  /** Creates an unguarded load for a secondary worker. Worker 1 runs the guards for all workers. */
   static ActiveLoad guardedByFirstWorker(Spec spec, Driver driver, Time time) {
     return new ActiveLoad(
         spec,
@@ -119,7 +119,7 @@ final class ActiveLoad implements AutoCloseable {
                 UnaryOperator.identity()));
   }
 
-  /** A guarded load that is connected to those of the given members that its scenario targets. */
+  /** Creates a guarded load and connects it to its target members. */
   static ActiveLoad connected(Spec spec, List<Endpoint> members, GuardMonitor monitor)
       throws ClusterException, InterruptedException {
     Cluster cluster = monitor.guards().cluster();

@@ -10,8 +10,8 @@ import org.etcdbench.core.verdict.ClusterEdges;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run, from taking its cluster to its last iteration. It keeps its outcome instead of throwing,
- * because it may be measured on a thread of its own.
+ * One run, from acquiring its cluster to its last iteration. Stores failures instead of throwing
+ * them, because it may run on its own thread.
  */
 final class Attempt {
 
@@ -25,9 +25,9 @@ final class Attempt {
   private @Nullable Exception failure;
 
   /**
-   * A run that has not started.
+   * Creates a task.
    *
-   * @param next the run that is meant to use its cluster afterwards, if any
+   * @param next the run that will reuse this run's cluster, if any
    */
   Attempt(
       Plan plan,
@@ -43,10 +43,9 @@ final class Attempt {
   }
 
   /**
-   * Measures it.
+   * Measures the run.
    *
-   * @param position of all runs, from 1
-   * @param total number of all runs
+   * @param position its position among all runs, starting at 1
    */
   void measure(int position, int total, RunListener listener, Lockstep lockstep) {
     try {
@@ -80,29 +79,28 @@ final class Attempt {
     return entry;
   }
 
-  /** Whether the next run is meant to use its cluster. */
+  /** Whether the next run will reuse this run's cluster. */
   boolean goesOn() {
     return lent != null && Sharing.goesOn(lent, entry, next);
   }
 
-  /** Whether it failed or was interrupted. */
+  /** Whether the run failed or was interrupted. */
   boolean endedEarly() {
     return measured == null
         || measured.run().findings().stream()
             .anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED);
   }
 
-  /** What it measured; empty if it failed. */
+  /** Returns the measurements; empty if the run failed. */
   Optional<MeasuredRun> measured() {
     return Optional.ofNullable(measured);
   }
 
-  /** Replaces what it measured. */
   void correct(MeasuredRun corrected) {
     measured = corrected;
   }
 
-  /** What it measured, or else the failure. */
+  /** Returns the measurements, or throws the stored failure. */
   MeasuredRun result() throws ClusterException, InterruptedException {
     if (failure instanceof ClusterException cluster) {
       throw cluster;
@@ -116,14 +114,14 @@ final class Attempt {
     return Objects.requireNonNull(measured, "the run's thread ended with an error");
   }
 
-  /** Hands over its cluster, which the caller must keep or close. */
+  /** Transfers ownership of the cluster to the caller. */
   Sharing.Lent releaseCluster() {
     Sharing.Lent released = Objects.requireNonNull(lent);
     lent = null;
     return released;
   }
 
-  /** Closes its cluster, unless that was handed over. */
+  /** Closes the cluster unless it was released. */
   void closeAfter(Exception cause) {
     if (lent != null) {
       releaseCluster().held().closeAfter(cause);

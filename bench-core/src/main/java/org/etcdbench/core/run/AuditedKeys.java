@@ -23,11 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes to keys that are written once, so that each of them can be asked for afterwards: where a
- * key is overwritten, the next write hides that one was lost.
+ * A load that detects lost writes. It writes each key only once, because an overwrite would hide a
+ * loss.
  */
 final class AuditedKeys {
-  /** Stands before them. */
   static final String PREFIX = "audited/";
 
   private static final Logger log = LoggerFactory.getLogger(AuditedKeys.class);
@@ -41,7 +40,7 @@ final class AuditedKeys {
     return plan.scenarios().stream().filter(Scenario::writes).findFirst().map(AuditedKeys::of);
   }
 
-  /** A load of a tenth as many writes, whose keys are the numbers of its requests. */
+  /** Returns a load at a tenth of the rate, with request numbers as keys. */
   static Scenario of(Scenario writes) {
     OpenLoad load = (OpenLoad) writes.load();
     OpenLoad fewer =
@@ -86,10 +85,9 @@ final class AuditedKeys {
   }
 
   /**
-   * Reads them from each member, with one retry because a leader change drops a pending read. A
-   * member that cannot serve a linearizable read is left out: it may only be behind.
+   * Reads the audited keys from each member, with one retry because a leader change drops a pending
+   * read. Skips members that cannot serve a linearizable read, which may just be lagging.
    *
-   * @param audited the load that wrote them
    * @throws ClusterException if no member could be read
    */
   static void check(

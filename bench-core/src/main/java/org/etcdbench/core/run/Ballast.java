@@ -22,7 +22,7 @@ record Ballast(Database database, ControlPlane control, BulkWriter writer, Time 
 
   private static final long MOST_KEYS = 1L << 40;
 
-  /** What etcd and bbolt add to a revision, at most. */
+  /** The maximum overhead of etcd and bbolt per revision. */
   private static final int RECORD_BYTES = 100;
 
   /** Before the first measurement, assume that pages are less than half full. */

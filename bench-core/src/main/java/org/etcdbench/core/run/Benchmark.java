@@ -30,9 +30,8 @@ import org.etcdbench.core.workers.Crew;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a plan, run by run. What has been measured is kept whatever happens: each run hands
- * over a result before what it left in members is removed, and at its end, and an interruption or a
- * failure ends the benchmark with a result that says so.
+ * Executes the runs of a plan. Each run reports a partial result before and after cleanup, and an
+ * interruption or failure still returns everything measured so far.
  */
 public final class Benchmark {
   private final Plan plan;
@@ -46,14 +45,10 @@ public final class Benchmark {
   private final @Nullable Integer repetition;
 
   /**
-   * A benchmark, not yet started.
+   * Creates a benchmark.
    *
-   * @param plan what to run
-   * @param id names the result
-   * @param clusters where members come from
-   * @param toolVersion version of this harness, for the result
-   * @param time clock and waiting
-   * @param listener is told how it gets on
+   * @param id the result's ID
+   * @param toolVersion the etcd-bench version to record in the result
    */
   public Benchmark(
       Plan plan,
@@ -66,9 +61,9 @@ public final class Benchmark {
   }
 
   /**
-   * One repetition of a benchmark of which others have processes of their own.
+   * Creates a benchmark that can be limited to one repetition.
    *
-   * @param repetition its number, from 1; null if all are carried out here
+   * @param repetition the repetition to run, starting at 1; null to run all
    * @see Forks
    */
   public Benchmark(Plan plan, Session session, @Nullable Integer repetition) {
@@ -93,24 +88,22 @@ public final class Benchmark {
   }
 
   /**
-   * How a benchmark ended.
+   * The outcome of a benchmark.
    *
-   * @param result all that was measured
-   * @param failure why it failed, complete for the user; null if it did not, see {@link #failed()}
+   * @param failure the user-facing error message; null if there was no failure
    */
   public record End(BenchResult result, @Nullable String failure) {
-    /** Why it failed, complete for the user; empty if it did not. */
+    /** Returns the user-facing error message, if the benchmark failed. */
     public Optional<String> failed() {
       return Optional.ofNullable(failure);
     }
   }
 
-  /** Carries it out; an interruption of the calling thread ends it with what was measured. */
+  /** Runs the benchmark. If interrupted, returns the results so far. */
   public End run() {
     return InTurn.run(List.of(this)).get(0);
   }
 
-  /** Begins it, with nothing measured yet. */
   Course begin() {
     List<RunOrder.Turn> order =
         RunOrder.of(plan.scenarios(), plan.runs(), plan.freshMembers(), clusters.memberCpus())
@@ -120,7 +113,7 @@ public final class Benchmark {
     return new Course(time.now(), order);
   }
 
-  /** A benchmark under way, which may stand still while others have their turns. */
+  /** A benchmark in progress, which advances one turn at a time so that it can be interleaved. */
   final class Course {
     private final Instant startedAt;
     private final List<RunOrder.Turn> order;
@@ -135,27 +128,27 @@ public final class Benchmark {
       this.order = order;
     }
 
-    /** How it ended; empty while there is more to do. */
+    /** Returns the outcome; empty while runs remain. */
     Optional<End> ended() {
       return Optional.ofNullable(end);
     }
 
-    /** The number of the repetition that is next, from 1. */
+    /** Returns the number of the next repetition, starting at 1. */
     int repetition() {
       return order.get(Math.min(done, order.size() - 1)).run();
     }
 
-    /** Warms the generator up, which is as warm then for other benchmarks of this process. */
+    /** Warms up the load generator for all benchmarks in this process. */
     void warmUp() {
       guard(() -> Benchmark.this.warmUp(order.get(0).entries().get(0)));
     }
 
-    /** Carries out the next run, and those that share its cluster. */
+    /** Executes the next run and the runs that share its cluster. */
     void turn() {
       guard(this::runTurn);
     }
 
-    /** Ends it with what was measured, as another ended before its time. */
+    /** Stops with the results so far, because another benchmark ended early. */
     void stopAfter(End other) {
       ClusterException reason =
           new ClusterException("stopped because another benchmark ended early");
@@ -164,7 +157,7 @@ public final class Benchmark {
       end = new End(result(startedAt, other.result().status()), left);
     }
 
-    /** Closes what it holds, as somebody gave up. */
+    /** Closes all open clusters after a failure. */
     void closeAfter(Exception failure) {
       sharing.closeAfter(failure);
     }
@@ -182,7 +175,7 @@ public final class Benchmark {
       } catch (ClusterException e) {
         end = after(e);
       } catch (RuntimeException e) {
-        // a listener gave up between two runs
+        // for example, a listener threw between two runs
         sharing.closeAfter(e);
         throw e;
       }
@@ -191,7 +184,7 @@ public final class Benchmark {
     private End after(ClusterException failure) {
       sharing.closeAfter(failure);
       String left = leftBehind(failure);
-      // a call to a member that was interrupted fails like any other
+      // an interrupted RPC also throws ClusterException
       return Thread.interrupted()
           ? new End(result(startedAt, Status.INTERRUPTED), left)
           : new End(
@@ -291,7 +284,7 @@ public final class Benchmark {
     /** Ends the benchmark if these runs were the last, or if no other may follow them. */
     private void conclude(RunOrder.Turn turn, List<RunResult> runs, Optional<RunOrder.Turn> next) {
       RunResult run = runs.get(0);
-      // a short run may be over before anything of it notices
+      // a short run can finish without noticing the interrupt
       if (runs.stream().anyMatch(Benchmark::interrupted)
           || (next.isPresent() && Thread.interrupted())) {
         InterruptedException reason = new InterruptedException();
@@ -323,7 +316,7 @@ public final class Benchmark {
     }
   }
 
-  /** What could not be removed after this failure; null if nothing is left. */
+  /** Describes the cleanup errors suppressed by a failure; null if there are none. */
   static @Nullable String leftBehind(Exception failure) {
     String left =
         Stream.of(failure.getSuppressed())
@@ -346,12 +339,12 @@ public final class Benchmark {
     }
     listener.generatorWarmup(plan.generatorWarmup());
     if (plan.warmUntilSteady() && plan.security().equals(EtcdSecurity.NONE)) {
-      // a server of our own answers more requests in less time than members can
+      // the in-process server responds faster than real members, so warm-up is quicker
       warmUpAlone(sharing.prepare(first), first.scenario().members());
       if (!takesCpusFromMembers()) {
         return;
       }
-      // members answer in other ways, and the code that met none yet is compiled once more
+      // real members exercise other code paths, which the JIT must also compile
     }
     int smallest = plan.sizes().stream().min(Integer::compare).orElseThrow();
     Cluster cluster = clusters.openUnlimited(smallest, "warmup");
@@ -361,13 +354,13 @@ public final class Benchmark {
       }
       return;
     }
-    // that it can be measured is known now; others use it, so it gets nothing of the warm-up
+    // the existing cluster passed its checks, but must not receive the warm-up load
     List<String> members = cluster.endpoints().stream().map(Endpoint::member).toList();
     cluster.close();
     warmUpAlone(members, smallest);
   }
 
-  /** Whether members of ours get less done while the generator needs more CPU time. */
+  /** Whether the generator competes with managed members for CPU time. */
   private boolean takesCpusFromMembers() {
     return sharing.waits()
         && clusters.hosts().isEmpty()
@@ -400,7 +393,7 @@ public final class Benchmark {
     return tidied.run();
   }
 
-  /** Data that differs after the last test on a cluster may have differed since an earlier one. */
+  /** Flags earlier runs on a shared cluster, because the data may have diverged in any of them. */
   private void differing(RunResult last) {
     last.sharing()
         .filter(shared -> has(last, Code.DATA_DIFFERS))
@@ -425,7 +418,7 @@ public final class Benchmark {
       }
       return run;
     } catch (ClusterException e) {
-      // what was measured is good; that something was left behind must be known, and at once
+      // the measurements remain valid, but report the failed cleanup immediately
       String left = String.valueOf(e.getMessage());
       listener.aftermath(left);
       MeasuredRun run = measured.with(new Finding(Code.LEFT_BEHIND, left));

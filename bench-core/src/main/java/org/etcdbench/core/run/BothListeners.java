@@ -12,7 +12,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Tells two listeners, one after the other. */
+/** Forwards each event to two listeners, in order. */
 record BothListeners(RunListener first, RunListener second) implements RunListener {
   @Override
   public void generatorWarmup(Duration duration) {

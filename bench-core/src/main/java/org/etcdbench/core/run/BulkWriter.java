@@ -24,7 +24,7 @@ final class BulkWriter implements AutoCloseable {
   /** Below etcd's default {@code --max-txn-ops}. */
   private static final int BATCH_KEYS = 100;
 
-  /** Written between two checks for an interruption. */
+  /** The number of batches between checks for an interrupt. */
   private static final int BATCHES_PER_SLAB = 128;
 
   private final ControlPlane control;
@@ -69,7 +69,7 @@ final class BulkWriter implements AutoCloseable {
     }
   }
 
-  /** The first failure ends the others, each of which could otherwise wait for its own deadline. */
+  /** Runs the batches. The first failure cancels the rest, so they do not wait for deadlines. */
   private long run(List<Callable<Long>> batches) throws ClusterException, InterruptedException {
     List<Future<Long>> futures = batches.stream().map(threads::submit).toList();
     try {

@@ -39,15 +39,14 @@ import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.verdict.Judge;
 
 /**
- * Searches the capacity of each test of a plan, on one cluster each. The trials are runs like any
- * other, so their requests, and what members did meanwhile, are in the result. What has been
- * measured is kept whatever happens.
+ * Searches for the capacity of each test in a plan, each on its own cluster. Trials are stored as
+ * ordinary runs, with their requests and member metrics, even after a failure.
  */
 public final class CapacityBenchmark {
   /** On an existing cluster, a search begins at this share of the highest allowed rate. */
   private static final double FIRST_SHARE = 0.1;
 
-  /** On managed members, it begins at this share of the closed-loop throughput. */
+  /** On managed members, a search begins at this share of the closed-loop throughput. */
   private static final double GUESS_SHARE = 0.6;
 
   private static final String INTERRUPTED = "the search was interrupted";
@@ -68,10 +67,10 @@ public final class CapacityBenchmark {
   private boolean warm;
 
   /**
-   * Searches that have not begun.
+   * Creates a benchmark.
    *
-   * @param session its listener is told what each run measured
-   * @param listener is told how the searches get on
+   * @param session its listener receives the measurements of each run
+   * @param listener receives the progress of the searches
    */
   public CapacityBenchmark(CapacityPlan capacity, Session session, CapacityListener listener) {
     this.capacity = capacity;
@@ -85,7 +84,7 @@ public final class CapacityBenchmark {
     this.rows = new MeasuredRows(new Judge(plan.maxErrorPct(), equalMembers), List.of());
   }
 
-  /** The same test under this load. */
+  /** Returns a copy of the test with the given load. */
   static Scenario at(Scenario test, OpenLoad load) {
     return at(test, load, test.measurement());
   }
@@ -94,7 +93,7 @@ public final class CapacityBenchmark {
     return test.with(load, WARMUP, measurement);
   }
 
-  /** Carries them out; an interruption of the calling thread ends them with what was measured. */
+  /** Runs all searches. If interrupted, returns the results so far. */
   public Benchmark.End run() {
     Instant startedAt = time.now();
     int total = plan.scenarios().size() * capacity.effort().repetitions();
@@ -118,7 +117,7 @@ public final class CapacityBenchmark {
     } catch (InterruptedException e) {
       return new Benchmark.End(result(startedAt, Status.INTERRUPTED), null);
     } catch (ClusterException e) {
-      // a call to a member that was interrupted fails like any other
+      // an interrupted RPC also throws ClusterException
       return Thread.interrupted()
           ? new Benchmark.End(result(startedAt, Status.INTERRUPTED), null)
           : new Benchmark.End(result(startedAt, Status.FAILED), String.valueOf(e.getMessage()));
@@ -191,14 +190,14 @@ public final class CapacityBenchmark {
     return test.apiServers().isPresent() ? search.withoutLongTrials() : search;
   }
 
-  /** What was known before a search was cut short is kept. */
+  /** Runs the trials, returning a failure or interrupt as an outcome to keep earlier results. */
   private static RateTrials.Ended carryOut(RateTrials trials, Search rates) {
     try {
       return trials.run(rates);
     } catch (InterruptedException e) {
       return new RateTrials.Ended(End.INTERRUPTED, INTERRUPTED);
     } catch (ClusterException e) {
-      // a call to a member that was interrupted fails like any other
+      // an interrupted RPC also throws ClusterException
       return Thread.interrupted()
           ? new RateTrials.Ended(End.INTERRUPTED, INTERRUPTED)
           : new RateTrials.Ended(End.FAILED, String.valueOf(e.getMessage()));
@@ -246,7 +245,7 @@ public final class CapacityBenchmark {
     return trials.get(trials.size() - 1);
   }
 
-  /** The row of a rate: however long each of its trials was. */
+  /** Returns the scenario that identifies a rate's row, regardless of trial length. */
   private static Scenario atRate(Scenario test, double perSec) {
     OpenLoad most = (OpenLoad) test.load();
     return at(

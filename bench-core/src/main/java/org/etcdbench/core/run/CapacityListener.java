@@ -6,25 +6,24 @@ import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Told how a search for the capacity gets on, by the thread that carries it out. */
+/** Receives the progress of capacity searches, on the thread that runs them. */
 public interface CapacityListener {
   /**
-   * A search begins.
+   * Called when a search starts.
    *
-   * @param position of all searches, from 1
-   * @param total number of all searches
+   * @param position its position among all searches, starting at 1
    */
   default void searchStarted(Scenario scenario, int position, int total) {}
 
-  /** A trial begins; this is known so far. */
+  /** Called when a trial starts, with the bounds known so far. */
   default void trialStarted(Proposal trial, Bounds known) {}
 
-  /** The cluster was overloaded, and is waited for until it is as fast as before. */
+  /** Called when the search starts waiting for the cluster to recover from an overload. */
   default void recovering() {}
 
-  /** A trial is over. */
+  /** Called when a trial ends. */
   default void trialEnded(CapacityTrial trial) {}
 
-  /** A search is over. */
+  /** Called when a search ends. */
   default void searchEnded(CapacityResult result) {}
 }

@@ -10,12 +10,11 @@ import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A search for the capacity of each test of a plan.
+ * A capacity search for each test of a plan.
  *
- * @param plan its scenarios are the tests, with open loads whose rate is the highest allowed
- * @param targets to be held, at least one for each test
- * @param effort how exact the answer is to be
- * @param atLeastPerSec the one rate to try; null to search the highest, see {@link #asked}
+ * @param plan the tests, as open loads at the maximum allowed rate
+ * @param targets at least one for each test
+ * @param atLeastPerSec a single rate to check; null to search for the highest
  */
 public record CapacityPlan(
     Plan plan, List<Slo> targets, Effort effort, @Nullable Double atLeastPerSec) {
@@ -30,14 +29,12 @@ public record CapacityPlan(
     return Optional.ofNullable(atLeastPerSec);
   }
 
-  /** The targets that a test has. */
   List<Slo> targets(Scenario test) {
     return targets.stream()
         .filter(slo -> slo.only().stream().allMatch(test.operations()::contains))
         .toList();
   }
 
-  /** What these ask of single requests. */
   static List<Criterion> criteria(List<Slo> targets) {
     return targets.stream().map(Criterion::of).toList();
   }

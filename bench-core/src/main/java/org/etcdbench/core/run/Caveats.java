@@ -13,13 +13,12 @@ import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Says of a cluster what its numbers are good for. */
+/** Finds properties of a cluster that limit what its measurements mean. */
 final class Caveats {
   private static final Set<String> MEMORY_FILE_SYSTEMS = Set.of("tmpfs", "ramfs");
 
   private Caveats() {}
 
-  /** What limits the use of all numbers from this cluster. */
   static List<Finding> of(ClusterProvider clusters, Cluster cluster, Scenario scenario) {
     List<Finding> caveats = new ArrayList<>();
     cluster

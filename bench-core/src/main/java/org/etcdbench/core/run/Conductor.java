@@ -24,15 +24,12 @@ import org.etcdbench.core.run.StepRecord.Work;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Does to a cluster what events ask for, one after the other, as whoever runs it would: waits until
- * it is time, and tries again while the cluster refuses.
- */
+/** Applies events to a cluster at their scheduled times, retrying refused membership changes. */
 final class Conductor {
-  /** As long as kubeadm tries to promote a member. */
+  /** Matches kubeadm's timeout for promoting a member. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** A large database takes its time to be copied and read. */
+  /** Long enough to transfer and load a large database. */
   private static final Duration CATCH_UP = Duration.ofMinutes(30);
 
   /** A learner responds only after it has loaded its snapshot; this is a very slow transfer. */
@@ -54,17 +51,17 @@ final class Conductor {
   /** The member that the current event added. */
   private @Nullable String joined;
 
-  /** When the current event was done, if it then went on to measure something. */
+  /** When the current event finished, excluding any follow-up measurement. */
   private OptionalLong doneNs = OptionalLong.empty();
 
-  /** What the current event cost the cluster. */
+  /** The maintenance work that the current event caused. */
   private @Nullable Work work;
 
   /**
-   * Of a cluster that is followed.
+   * Creates an executor.
    *
-   * @param binaries of etcd, by version
-   * @param originNs when the load began
+   * @param binaries etcd binaries by version
+   * @param originNs when the load started
    */
   Conductor(
       Time time,
@@ -82,7 +79,7 @@ final class Conductor {
     this.lastDoneNs = originNs;
   }
 
-  /** Waits until it is time for an event, and carries it out. */
+  /** Waits until the event is due, then applies it. */
   StepRecord carryOut(DisturbEvent event) throws InterruptedException {
     long fromNs = time.nanoTime();
     joined = null;
@@ -95,7 +92,7 @@ final class Conductor {
       lastDoneNs = doneNs.orElseGet(time::nanoTime);
       return step(event, what, null, fromNs);
     } catch (ClusterException | IllegalArgumentException e) {
-      // the latter of a member that an earlier event removed
+      // IllegalArgumentException means that an earlier event removed the member
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
@@ -230,12 +227,12 @@ final class Conductor {
         list.bytes() / BYTES_PER_MB);
   }
 
-  /** Something that a cluster refuses while it is not well. */
+  /** A change that an unhealthy cluster may refuse temporarily. */
   private interface Attempt<T> {
     T run() throws ClusterException, InterruptedException;
   }
 
-  /** Tries again and again; returns what came of it and, beyond the first, at which attempt. */
+  /** Retries until the timeout. Returns the result and a suffix such as " on attempt 3". */
   private <T> Map.Entry<T, String> persist(Attempt<T> attempt)
       throws ClusterException, InterruptedException {
     long deadlineNs = time.nanoTime() + PATIENCE.toNanos();
@@ -324,7 +321,7 @@ final class Conductor {
   private String restart(String who) throws ClusterException, InterruptedException {
     String named = named(who);
     down.remove(who);
-    // one that is paused still runs
+    // a paused member's process still exists
     changes.stop(who);
     long fromNs = time.nanoTime();
     changes.start(who);
@@ -375,7 +372,7 @@ final class Conductor {
     return PATIENCE.plusSeconds(timeline.largestDatabaseBytes() / SLOWEST_BYTES_PER_SEC);
   }
 
-  /** Such as {@code m1, the leader,}. */
+  /** Returns the member's name for messages, such as {@code m1, the leader,}. */
   private String named(String who) {
     return timeline.leader().filter(who::equals).map(leads -> who + ", the leader,").orElse(who);
   }
@@ -402,7 +399,7 @@ final class Conductor {
     return unnamed ? follower() : event.who();
   }
 
-  /** The one that was named, or else the one that went down last, or else a follower. */
+  /** Returns the named member, or else the last one to go down, or else a follower. */
   private String downOr(DisturbEvent event) throws ClusterException {
     return event.who().isEmpty() && !down.isEmpty() ? down.get(down.size() - 1) : one(event);
   }

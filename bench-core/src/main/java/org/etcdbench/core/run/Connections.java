@@ -51,7 +51,7 @@ final class Connections implements AutoCloseable {
     await(CompletableFuture.allOf(ready), all.size() + " connections");
   }
 
-  /** Waits until something is established, and says why if it is not. */
+  /** Waits for connections or watches to be established, with a descriptive failure. */
   static void await(CompletableFuture<?> ready, String what)
       throws ClusterException, InterruptedException {
     try {

@@ -32,7 +32,7 @@ record DatabaseTimes(double bytes, double revisions, int members) {
 
   private static final double PACKING = 1.2;
 
-  /** Of loads that share one cluster. */
+  /** Returns the estimates for loads that share one cluster. */
   static DatabaseTimes of(List<Scenario> scenarios) {
     Scenario first = scenarios.get(0);
     List<Data> sets = scenarios.stream().flatMap(ScenarioWrites::prefilled).toList();
@@ -60,7 +60,7 @@ record DatabaseTimes(double bytes, double revisions, int members) {
     return bytes > 0;
   }
 
-  /** Building the database once, unless it is cached. */
+  /** Returns the time to build the database if it is not cached. */
   Duration build() {
     return duration(
         restored()
@@ -68,7 +68,7 @@ record DatabaseTimes(double bytes, double revisions, int members) {
             : 0);
   }
 
-  /** Copying it to the members of one cluster, which then load it. */
+  /** Returns the time to copy the database to all members and load it. */
   Duration restore(boolean grows) {
     double load = members * revisions / LOAD_REVISIONS_PER_SEC;
     return duration(

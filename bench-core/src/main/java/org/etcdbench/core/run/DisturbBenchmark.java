@@ -33,7 +33,7 @@ public final class DisturbBenchmark {
   private final DisturbListener listener;
 
   /**
-   * A benchmark that has not started.
+   * Creates a benchmark.
    *
    * @param session its listener receives what each load measured
    * @param listener receives the events
@@ -45,7 +45,7 @@ public final class DisturbBenchmark {
     this.listener = listener;
   }
 
-  /** Runs it. Interrupting the calling thread ends it with what was measured. */
+  /** Runs the benchmark. If interrupted, returns the results so far. */
   public Benchmark.End run() {
     return inTurn(List.of(this)).get(0);
   }

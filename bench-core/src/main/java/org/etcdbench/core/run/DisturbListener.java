@@ -5,7 +5,7 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.scenario.Database;
 
-/** Told how a cluster is disturbed, by the thread that does it. */
+/** Receives the progress of a disturbance, on the thread that runs it. */
 public interface DisturbListener {
   /**
    * New members are about to start for a run of the script.
@@ -18,25 +18,25 @@ public interface DisturbListener {
   /** The members of the run that has just started get this database. */
   default void databaseChosen(Database database) {}
 
-  /** All loads run. */
+  /** Called once all loads have started. */
   default void loadStarted() {}
 
   /**
-   * A step is done, or could not be.
+   * Called when a step finishes or fails.
    *
-   * @param step without what clients noticed: that is known when the next one begins
+   * @param step the step, without its client impact, which is not known yet
    */
   default void stepEnded(DisturbStep step) {}
 
-  /** A member did something by itself, or somebody did it to the cluster. */
+  /** Called when a change in the cluster is observed. */
   default void seen(SeenChange change) {}
 
-  /** Other clients have to wait, so the load is paused; why, as a sentence. */
+  /** Called when the load pauses to protect other clients, with the reason as a sentence. */
   default void paused(String why) {}
 
-  /** Nothing more is done; the load goes on for so long. */
+  /** Called after the last event, with the remaining duration of the load. */
   default void calm(Duration length) {}
 
-  /** Members are asked for the writes that they had acknowledged. */
+  /** Called when the audit for lost writes starts. */
   default void auditStarted() {}
 }

@@ -20,29 +20,27 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.SteadyLoads;
 
 /**
- * A cluster that is to be disturbed under load.
+ * A plan for applying events to a cluster under load.
  *
- * @param plan its scenarios are the load, all of them at once
- * @param script what is to be done
- * @param binaries of etcd, by the versions that upgrades name
- * @param sizesStorage whether the answer is the figures of each database rather than the impact of
- *     each event
+ * @param plan the loads, which run concurrently
+ * @param binaries etcd binaries for upgrade events, by version
+ * @param sizesStorage whether to report figures per database instead of per event
  */
 public record DisturbPlan(
     Plan plan, Script script, Map<String, Path> binaries, boolean sizesStorage) {
-  /** Nothing happens after the last event for so long, so that it shows what came of that. */
+  /** How long the load continues after the last event, to measure its effect. */
   static final Duration CALM = Duration.ofSeconds(20);
 
   /** The figures of a database end with the last event; this lets its requests complete. */
   private static final Duration SHORT_CALM = Duration.ofSeconds(7);
 
-  /** The audit, starting new members, and the warm-up. */
+  /** The time for the audit, starting new members, and the warm-up. */
   private static final Duration BETWEEN_RUNS = Duration.ofSeconds(15);
 
-  /** What an event may take that waits for members, or longer. */
+  /** The assumed duration of an event that waits for members. */
   private static final Duration EACH = Duration.ofSeconds(10);
 
-  /** Copies the map, and checks that the load goes on whatever happens to a member. */
+  /** Checks that the loads can continue through member failures. */
   public DisturbPlan {
     Objects.requireNonNull(script, "script is null");
     binaries = Map.copyOf(binaries);
@@ -56,7 +54,7 @@ public record DisturbPlan(
     }
   }
 
-  /** A plan whose answer is the impact of each event. */
+  /** Creates a plan that measures the impact of each event. */
   public DisturbPlan(Plan plan, Script script, Map<String, Path> binaries) {
     this(plan, script, binaries, false);
   }
@@ -96,9 +94,9 @@ public record DisturbPlan(
   }
 
   /**
-   * Checks that the loads of a plan go on whatever happens to a member, for so long.
+   * Checks that a plan's loads can run for this long and survive member failures.
    *
-   * @throws IllegalArgumentException naming the first that does not
+   * @throws IllegalArgumentException for the first load that cannot
    */
   static Plan requireLoads(Plan asked, Duration length) {
     Plan plan = steady(asked);

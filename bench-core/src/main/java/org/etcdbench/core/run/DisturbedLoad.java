@@ -40,13 +40,13 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
   private volatile boolean over;
 
   /**
-   * What it sends, and where that is recorded.
+   * The requests to send and where to record them.
    *
-   * @param prefix of its keys, after the cluster's prefix
-   * @param ledger records the writes, each of which then goes to its own key; null for none
-   * @param first index of its first request
-   * @param team the workers that send it
-   * @param position how often the loads have been started
+   * @param prefix the key prefix, appended to the cluster's
+   * @param ledger records audited writes; null if the load is not audited
+   * @param first the index of the first request
+   * @param team the workers that send the load
+   * @param position the number of times that the loads have been started
    */
   record Part(
       Scenario scenario,
@@ -125,7 +125,7 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
     }
   }
 
-  /** Tells it to stop; {@link #results} waits until it has. */
+  /** Requests a stop; {@link #results} waits for it. */
   void end() {
     over = true;
   }

@@ -67,7 +67,7 @@ final class DisturbedLoads implements AutoCloseable {
   }
 
   /**
-   * Loads that have not started.
+   * Creates the loads without starting them.
    *
    * @param originNs the clock reading from which request times are counted
    */

@@ -67,16 +67,16 @@ final class DisturbedRun {
       long originNs) {}
 
   /**
-   * The place of a run.
+   * Identifies a run.
    *
-   * @param run the number of the repetition, from 1
-   * @param ordinal among the runs on all databases, from 1
+   * @param run the repetition number, starting at 1
+   * @param ordinal the position among the runs on all databases, starting at 1
    */
   record Turn(int run, int ordinal) {
     static final Turn ONLY = new Turn(1, 1);
   }
 
-  /** What changes the cluster: the events of a script, or its operator. */
+  /** The source of cluster changes: a script or an operator. */
   interface Changes {
 
     /** Starts the loads, and returns when they are to end. */
@@ -108,7 +108,6 @@ final class DisturbedRun {
     StepImpacts steps(Stage stage, long endNs);
   }
 
-  /** A run that has not started. */
   DisturbedRun(Plan plan, Session session, DisturbListener listener, Changes changes, Turn turn) {
     this.turn = turn;
     this.storage = changes.sizesStorage() ? List.of() : null;
@@ -119,7 +118,7 @@ final class DisturbedRun {
     this.changes = changes;
   }
 
-  /** Runs it on a cluster of this name. */
+  /** Opens a cluster with the given name and measures it. */
   Benchmark.End run(String name) {
     Instant startedAt = time.now();
     String failure = null;
@@ -139,7 +138,7 @@ final class DisturbedRun {
       failure = Benchmark.leftBehind(e);
     } catch (ClusterException e) {
       String left = Benchmark.leftBehind(e);
-      // an interrupted call to a member fails like any other
+      // an interrupted RPC also throws ClusterException
       boolean byInterruption = Thread.interrupted();
       interrupted |= byInterruption;
       failure = byInterruption ? left : e.getMessage() + (left == null ? "" : "; " + left);
@@ -242,7 +241,7 @@ final class DisturbedRun {
     }
   }
 
-  /** Only its operator can bring back a member of an existing cluster, so nothing waits for it. */
+  /** Stops the loads without waiting for an existing cluster's unavailable members. */
   private void endLoads(Stage stage) throws InterruptedException {
     if (stage.cluster() instanceof AwaitsMembers existing) {
       stage.loads().stopSending();

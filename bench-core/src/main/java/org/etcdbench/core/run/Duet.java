@@ -71,7 +71,7 @@ final class Duet {
     }
   }
 
-  /** Tells the listener the events of this run that it has not seen yet. */
+  /** Delivers a run's deferred events to the listener. */
   void report(Attempt attempt) {
     deferred.get(attempts.indexOf(attempt)).replay();
   }

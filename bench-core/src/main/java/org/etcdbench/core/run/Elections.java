@@ -7,7 +7,7 @@ import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.cluster.Leadership;
 import org.etcdbench.core.time.Time;
 
-/** Asks who leads, with patience for an election that is under way. */
+/** Finds the leader, waiting for any election in progress. */
 final class Elections {
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(100);
@@ -15,9 +15,9 @@ final class Elections {
   private Elections() {}
 
   /**
-   * Who leads, as soon as the members agree on somebody.
+   * Waits until the members agree on a leader.
    *
-   * @param hopeless says that nobody will
+   * @param hopeless returns true to stop waiting
    * @throws ClusterException if they do not agree in time
    */
   static Leadership await(ControlPlane control, Time time, BooleanSupplier hopeless)

@@ -12,7 +12,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.scenario.DriverKind;
 
-/** Describes where and with what a benchmark runs. */
+/** Builds the environment description that a result records. */
 final class Environments {
   private final ClusterProvider clusters;
   private final List<DriverKind> drivers;

@@ -15,20 +15,20 @@ import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
- * How long a plan is expected to take, before anything of it has been measured. Iterations by
- * requests rest on an assumed rate, which is that of a small machine with members on it.
+ * Estimates a plan's duration. Iterations with a fixed request count assume the throughput of local
+ * members on a small machine.
  */
 public final class Estimate {
-  /** Start, connections and end of a cluster of ours: mostly its first election. */
+  /** The time to start, connect to and stop a managed cluster; mostly its first election. */
   private static final Duration CLUSTER = Duration.ofMillis(2700);
 
-  /** What of that remains between two runs on one cluster: connections, and looks at members. */
+  /** The time to reconnect and read member status between runs on a shared cluster. */
   private static final Duration BETWEEN = Duration.ofMillis(500);
 
   /** How much longer throttled members take to connect, to drain and to report their state. */
   private static final Duration THROTTLED = Duration.ofMillis(200);
 
-  /** What a generator needs that is warmed up until it is steady. */
+  /** The typical duration of an adaptive generator warm-up. */
   private static final Duration UNTIL_STEADY = Duration.ofSeconds(4);
 
   private static final double PUT_MS = 1.0;
@@ -37,19 +37,19 @@ public final class Estimate {
   private static final double MOST_PUTS_PER_SEC = 6_000;
   private static final double MOST_RANGES_PER_SEC = 12_000;
 
-  /** So many keys of a list take as long as the request itself. */
+  /** Listing this many keys costs as much as one single-key range request. */
   private static final double KEYS_LIKE_A_RANGE = 50;
 
   private Estimate() {}
 
-  /** The whole plan. */
+  /** Estimates the duration of the whole plan. */
   public static Duration of(Plan plan) {
     return ofRuns(plan)
         .plus(ofGeneratorWarmup(plan).multipliedBy(plan.forked() ? plan.runs() : 1))
         .plus(ofDatabases(plan));
   }
 
-  /** Building each large database once, which the cache may make unnecessary. */
+  /** Estimates the time to build each large database, assuming that none is cached. */
   public static Duration ofDatabases(Plan plan) {
     return plan.scenarios().stream()
         .collect(
@@ -62,7 +62,7 @@ public final class Estimate {
         .reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** Starting a cluster with its data. */
+  /** Estimates the time to restore a cluster's initial data. */
   public static Duration ofRestore(Scenario scenario) {
     return DatabaseTimes.of(List.of(scenario)).restore(false);
   }
@@ -77,7 +77,7 @@ public final class Estimate {
         : plan.generatorWarmup().multipliedBy(plan.drivers().size()).plus(CLUSTER);
   }
 
-  /** All its runs. */
+  /** Estimates the total duration of a plan's runs. */
   public static Duration ofRuns(Plan plan) {
     return plan.scenarios().stream()
         .map(scenario -> ofRun(plan, scenario))
@@ -85,14 +85,14 @@ public final class Estimate {
         .multipliedBy(plan.runs());
   }
 
-  /** One run of a scenario that has a cluster for itself. */
+  /** Estimates the duration of one run on a dedicated cluster. */
   public static Duration ofRun(Scenario scenario) {
     return CLUSTER.plus(ofRestore(scenario)).plus(ofLoad(scenario));
   }
 
   /**
-   * One run of a plan's scenario, with its part of the time that it shares with other runs. It
-   * assumes that the machine has CPU quotas, without which sizes cannot be loaded at the same time.
+   * Estimates the duration of one run, with its share of common overhead. Assumes that CPU quotas
+   * are available, so that cluster sizes can run simultaneously.
    */
   public static Duration ofRun(Plan plan, Scenario scenario) {
     CpuDemand demand = plan.cpuDemand();
@@ -140,7 +140,7 @@ public final class Estimate {
         .truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** One warm-up iteration of a scenario. */
+  /** Estimates the duration of one warm-up iteration. */
   public static Duration ofWarmup(Scenario scenario) {
     return Duration.ofMillis(Math.round(1000 * seconds(scenario, scenario.warmup().length())));
   }
@@ -151,13 +151,12 @@ public final class Estimate {
     double requestMs = put ? PUT_MS + PUT_MS_PER_MEMBER * scenario.members() : RANGE_MS;
     double mostReads = MOST_RANGES_PER_SEC / (1 + scenario.listed().orElse(0) / KEYS_LIKE_A_RANGE);
     double most = put ? MOST_PUTS_PER_SEC / Math.sqrt(scenario.members()) : mostReads;
-    // an open load has a time; only its warm-up may have requests, at the rate that it offers
+    // an open load uses a request count only for warm-up, which runs at its initial rate
     return scenario.load() instanceof ClosedLoad closed
         ? Math.min(most, closed.clients() * 1000 / requestMs)
         : ((OpenLoad) scenario.load()).warmupPerSec();
   }
 
-  /** So many iterations of a scenario. */
   static Duration of(Scenario scenario, Iterations iterations) {
     double seconds = seconds(scenario, iterations.length());
     return Duration.ofMillis(Math.round(iterations.count() * seconds * 1000));

@@ -1,12 +1,12 @@
 package org.etcdbench.core.run;
 
 /**
- * How members of ours are secured.
+ * The security settings of managed members.
  *
- * @param tls whether they speak TLS and demand certificates
- * @param auth whether they let in users with a password only
+ * @param tls whether they use TLS and require client certificates
+ * @param auth whether they require a user name and password
  */
 public record EtcdSecurity(boolean tls, boolean auth) {
-  /** Everybody is let in. */
+  /** No TLS and no authentication. */
   public static final EtcdSecurity NONE = new EtcdSecurity(false, false);
 }

@@ -3,7 +3,7 @@ package org.etcdbench.core.run;
 import java.time.Duration;
 import org.etcdbench.core.time.Time;
 
-/** Reports how much of a prefill is written, if it takes long enough to wonder. */
+/** Reports prefill progress at most every five seconds. */
 final class FillProgress {
   private static final Duration PERIOD = Duration.ofSeconds(5);
 

@@ -21,10 +21,7 @@ import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.WorkerShare;
 import org.etcdbench.core.workload.Workload;
 
-/**
- * The part that a worker other than the first has in one run: its connections stay from iteration
- * to iteration.
- */
+/** A secondary worker's share of one run. Connections stay open between iterations. */
 final class FollowedLoad implements AutoCloseable {
   private final LoadWatch watch;
   private final ActiveLoad load;
@@ -63,7 +60,7 @@ final class FollowedLoad implements AutoCloseable {
             ((IterationLength.Time) load.scenario().measurement().length()).duration());
   }
 
-  /** Sends its part of an iteration, and reports. */
+  /** Runs this worker's share of an iteration and reports the result. */
   void carryOut(Order order, Round round) throws ClusterException, InterruptedException {
     if (!load.pinned().equals(order.pinned())) {
       load.connect(order.pinned());

@@ -15,8 +15,8 @@ import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.verdict.Judge;
 
 /**
- * Puts together what processes of their own measured, one repetition each: so that a result does
- * not rest on how one of them happened to compile its code.
+ * Merges repetitions that ran in separate processes. Forking averages out differences in JIT
+ * compilation.
  */
 public final class Forks {
   private final Plan plan;
@@ -25,9 +25,9 @@ public final class Forks {
   private final List<BenchResult> repetitions = new ArrayList<>();
 
   /**
-   * Of a benchmark of which nothing is measured yet.
+   * Creates an empty collection of repetitions.
    *
-   * @param id names the result
+   * @param id the ID of the merged result
    */
   public Forks(Plan plan, String id, Instant startedAt) {
     this.plan = plan;
@@ -55,11 +55,7 @@ public final class Forks {
     repetitions.add(repetition);
   }
 
-  /**
-   * All that has been measured so far; empty if nothing was.
-   *
-   * @param status whether that is all that was asked for
-   */
+  /** Returns the merged result so far; empty if nothing was measured. */
   public Optional<BenchResult> result(Status status, Instant endedAt) {
     if (repetitions.isEmpty()) {
       return Optional.empty();

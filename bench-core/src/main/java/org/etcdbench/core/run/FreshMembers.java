@@ -3,9 +3,9 @@ package org.etcdbench.core.run;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** What members of ours are started afresh for. */
+/** How often managed members are replaced with fresh ones. */
 public enum FreshMembers {
-  /** Every run has a cluster of its own, so that nothing of one test is left in the next. */
+  /** Every run gets a new cluster, so tests cannot affect each other. */
   TEST("test"),
   /**
    * All tests of a repetition that have the same number of members run on one cluster, one after
@@ -19,15 +19,15 @@ public enum FreshMembers {
     this.label = label;
   }
 
-  /** How it is written in profiles. */
+  /** Returns the name used in profiles. */
   public String label() {
     return label;
   }
 
   /**
-   * Reads what {@link #label} writes.
+   * Parses a {@link #label}.
    *
-   * @throws IllegalArgumentException if it is none of these
+   * @throws IllegalArgumentException if the label is unknown
    */
   public static FreshMembers parse(String text) {
     return Arrays.stream(values())

@@ -25,7 +25,7 @@ import org.etcdbench.core.workers.SharedLoad;
 import org.etcdbench.core.workload.WorkerShare;
 import org.jspecify.annotations.Nullable;
 
-/** A worker other than the first: sends its part of whatever that orders, and decides nothing. */
+/** A secondary worker, which sends its share of the load as directed by worker 1. */
 public final class FurtherWorker {
   private final Crew crew;
   private final List<URI> existing;
@@ -37,16 +37,15 @@ public final class FurtherWorker {
   private final List<GrpcControlPlane> controls = new ArrayList<>();
 
   /**
-   * One that has not begun.
+   * Creates a worker.
    *
-   * @param existing the only members that it sends to; empty for those that the first starts on
-   *     this machine
+   * @param existing the allowed client URLs; empty for local members that worker 1 starts
    */
   public FurtherWorker(Crew crew, List<URI> existing, Access access, Time time) {
     this(crew, existing, access, null, time);
   }
 
-  /** One for managed members on other machines. */
+  /** Creates a worker for managed members on other machines. */
   public FurtherWorker(Crew crew, Published members, Time time) {
     this(crew, List.of(), Access.OPEN, members, time);
   }
@@ -63,16 +62,16 @@ public final class FurtherWorker {
   /** The client URLs that members can have, and how to authenticate to them. */
   public record Members(List<URI> urls, Access access) {}
 
-  /** Fetches what the first worker has published, which it does before its first order. */
+  /** Fetches the member details that worker 1 publishes before its first order. */
   public interface Published {
     /** Called at most once if it succeeds. */
     Members fetch() throws ClusterException, InterruptedException;
   }
 
   /**
-   * Works until the first is done.
+   * Executes orders until worker 1 finishes.
    *
-   * @throws ClusterException saying why, if the run did not come to its end
+   * @throws ClusterException if the run ended early
    */
   public void run(Plan plan) throws ClusterException, InterruptedException {
     ExecutorService threads = Executors.newCachedThreadPool();
@@ -100,7 +99,7 @@ public final class FurtherWorker {
     void run() throws ClusterException, InterruptedException;
   }
 
-  /** It stays after a failure, until the first has kept what was measured. */
+  /** Reports a failure instead of throwing, so that worker 1 can save the result first. */
   private void attempt(Step step) {
     try {
       step.run();
@@ -135,8 +134,8 @@ public final class FurtherWorker {
   }
 
   /**
-   * Whoever can write to where workers meet must not get their credentials, or their load,
-   * elsewhere.
+   * Rejects unexpected targets, so that write access to the rendezvous cluster cannot redirect a
+   * worker's load or credentials.
    */
   private void requireMeant(Order order) throws ClusterException {
     Stream<URI> urls = order.pinned().stream().map(Endpoint::uri);

@@ -27,10 +27,9 @@ import org.etcdbench.core.steady.FallingCost;
 import org.etcdbench.core.time.Time;
 
 /**
- * Lets the Java runtime compile the generator before anything is measured, so that the first runs
- * are not slower than the last. That takes requests rather than seconds, so the plan's heaviest
- * load of each operation is used, and never fewer than {@link #LEAST_CLIENTS} clients: one client
- * would not send enough in a minute. Each driver is given the whole time.
+ * Lets the JIT compile the load generator before measuring starts. Compilation depends on request
+ * counts, so this uses each operation's heaviest load, with at least {@link #LEAST_CLIENTS}
+ * clients. Each driver gets the full warm-up time.
  */
 final class GeneratorWarmup {
   private static final Duration SHORTEST = IterationLength.Time.SHORTEST;
@@ -43,15 +42,14 @@ final class GeneratorWarmup {
   private static final long SET_BYTES = 1 << 20;
 
   /**
-   * All operations once: costs are compared by three of these, and less than a second is too short
-   * to tell that the compiler has finished from that it has not begun with what costs most.
+   * One pass over all operations. Costs are compared over three rounds, because less than a second
+   * cannot show that compilation has finished.
    */
   private static final Duration ROUND = Duration.ofMillis(350);
 
   /**
-   * Of each operation, before the next has its turn: long enough for its CPU time to be known
-   * within some percent, which Linux counts in hundredths of a second. Taking turns, all operations
-   * are compiled together, and none finds code that was made for the one before it.
+   * The minimum time per operation, since Linux counts CPU time in 10 ms ticks. Operations
+   * alternate so that the JIT does not specialize the code for one of them.
    */
   private static final Duration SHORTEST_TURN = Duration.ofMillis(100);
 
@@ -60,9 +58,9 @@ final class GeneratorWarmup {
   private final Prefill prefill;
 
   /**
-   * A warm-up.
+   * Creates a warm-up.
    *
-   * @param cluster gets the load at full speed, so nobody else may use it
+   * @param cluster receives load at full speed, so it must have no other clients
    */
   GeneratorWarmup(Time time, Cluster cluster) {
     this.time = time;
@@ -70,11 +68,7 @@ final class GeneratorWarmup {
     this.prefill = new Prefill(cluster);
   }
 
-  /**
-   * Warms it up for loads that follow each other on one cluster, unless the plan wants none.
-   *
-   * @param cluster where they will run
-   */
+  /** Warms up the generator for loads on the given cluster, unless the plan disables warm-up. */
   static void before(Plan plan, Session session, Cluster cluster, int members)
       throws ClusterException, InterruptedException {
     if (plan.generatorWarmup().isZero()) {
@@ -87,16 +81,16 @@ final class GeneratorWarmup {
     }
     boolean sharesCpus = session.clusters().memberCpus().flatMap(MemberCpus::equalShare).isEmpty();
     if (cluster.managed() && sharesCpus && !plan.drivers().contains(DriverKind.LOOPBACK)) {
-      // members answer in other ways: until that code is compiled too, it takes CPUs from them
+      // real members exercise other code paths; compiling those later would take their CPU time
       new GeneratorWarmup(session.time(), cluster).run(plan, members);
     }
   }
 
   /**
-   * Warms it up on a cluster of its own if the measured one starts with large data, which the
-   * warm-up would change. No other cluster may be open.
+   * Warms up on a separate cluster if the measured one starts with large data, which the warm-up
+   * would change. No other cluster may be open.
    *
-   * @return false if {@link #before} has to do it instead
+   * @return false if the caller must use {@link #before} instead
    */
   static boolean apart(Plan plan, Session session, InitialData data)
       throws ClusterException, InterruptedException {
@@ -118,7 +112,7 @@ final class GeneratorWarmup {
     return LoopbackCluster.start(members.size() > 1 ? members : List.of(first, first + "-peer"));
   }
 
-  /** Warms it up against a server of its own, unless the plan wants none. */
+  /** Warms up against an in-process server, unless the plan disables warm-up. */
   static void alone(Plan plan, Time time) throws ClusterException, InterruptedException {
     if (plan.generatorWarmup().isZero()) {
       return;
@@ -154,7 +148,7 @@ final class GeneratorWarmup {
     }
   }
 
-  /** One operation after the other, each for its share of the time. */
+  /** Runs each operation for an equal share of the warm-up time. */
   private void warm(Plan plan, List<Scenario> heaviest, GuardMonitor monitor)
       throws ClusterException, InterruptedException {
     Duration share = plan.generatorWarmup().dividedBy(Math.max(1, heaviest.size()));
@@ -167,7 +161,7 @@ final class GeneratorWarmup {
     }
   }
 
-  /** All operations in turn, until a request costs no less than before. */
+  /** Alternates the operations until the CPU cost per request stops falling. */
   private void warmUntilSteady(Plan plan, List<Scenario> heaviest, GuardMonitor monitor)
       throws ClusterException, InterruptedException {
     List<ActiveLoad> lanes = new ArrayList<>();
@@ -189,7 +183,7 @@ final class GeneratorWarmup {
     }
   }
 
-  /** Runs each for a turn; returns what one request of each costs together. */
+  /** Runs each load once and returns the sum of their CPU microseconds per request. */
   private static double round(List<ActiveLoad> lanes)
       throws ClusterException, InterruptedException {
     Duration share = ROUND.dividedBy(lanes.size());
@@ -201,7 +195,7 @@ final class GeneratorWarmup {
     return us;
   }
 
-  /** A run asks members for their status too seldom for that ever to be compiled. */
+  /** Warms up status polling, which is too infrequent during a run to be JIT-compiled. */
   private void warmWatch() {
     long startNs = time.nanoTime();
     for (int i = 0; i < WATCH_LOOKS && time.nanoTime() - startNs < WATCH.toNanos(); i++) {
@@ -209,7 +203,7 @@ final class GeneratorWarmup {
     }
   }
 
-  /** What reads metrics costs many times as much until the runtime has compiled it. */
+  /** Warms up metrics scraping, which is many times slower until JIT-compiled. */
   private void warmObserver(ObserveSettings settings) throws ClusterException {
     List<MetricsTarget> targets = settings.targets(cluster.metricsUrls());
     if (targets.isEmpty()) {
@@ -218,11 +212,11 @@ final class GeneratorWarmup {
     Scraper scraper = new Scraper(time, targets, cluster.access().tls().sslContext());
     long startNs = time.nanoTime();
     while (time.nanoTime() - startNs < OBSERVER.toNanos() && scraper.scrape()) {
-      // once more
+      // the loop condition does the scraping
     }
   }
 
-  /** Of each operation the scenario with the most clients. */
+  /** Returns the scenario with the most clients for each operation. */
   private static List<Scenario> heaviest(Plan plan, int members, DriverKind driver) {
     Map<String, Scenario> heaviest = new LinkedHashMap<>();
     for (Scenario scenario : plan.scenarios()) {
@@ -243,7 +237,7 @@ final class GeneratorWarmup {
     return List.copyOf(heaviest.values());
   }
 
-  /** The compiler needs requests, not keys. */
+  /** Shrinks a large key set, which JIT warm-up does not need. */
   private static Scenario small(Scenario scenario) {
     return InitialData.of(List.of(scenario), List.of()).large()
         ? scenario.shrunkTo(SET_BYTES)

@@ -4,16 +4,14 @@ import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
- * By how much a plan will make each member's database grow, if nothing is compacted meanwhile: etcd
- * keeps every version of every key, also of those that are deleted. The generator's warm-up writes
- * nothing to members that others use.
+ * The expected growth of each member's database without compaction. etcd keeps every revision,
+ * including those of deleted keys. The generator's warm-up writes nothing to an existing cluster.
  *
- * @param bytes an upper estimate of what can be foreseen
- * @param atLeast whether there is more that cannot: how much a closed load writes in a given time,
- *     which only the cluster knows
+ * @param bytes an upper estimate of the predictable writes
+ * @param atLeast whether a timed closed load adds an unpredictable amount
  */
 public record Growth(long bytes, boolean atLeast) {
-  /** Of a whole plan. */
+  /** Estimates the growth for a whole plan. */
   public static Growth of(Plan plan) {
     long bytes = 0;
     boolean atLeast = false;

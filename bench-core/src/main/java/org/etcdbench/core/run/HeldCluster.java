@@ -9,7 +9,7 @@ import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.LeftBehindException;
 
-/** A cluster that is closed for good even if the thread is interrupted: members end, keys go. */
+/** Owns a cluster, and stops its members or deletes its keys even after an interrupt. */
 record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
     implements AutoCloseable {
   HeldCluster(Cluster cluster, RunListener listener) {
@@ -54,7 +54,7 @@ record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
     close(false);
   }
 
-  /** Closes it, without waiting long for silent members if the user has interrupted the run. */
+  /** Closes the cluster. With {@code hurry}, waits only briefly for unresponsive members. */
   void close(boolean hurry) throws ClusterException {
     try {
       tidyAndClose(hurry).forEach(listener::aftermath);
@@ -65,9 +65,9 @@ record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
   }
 
   /**
-   * Returns what was done to the members besides, and what is left to do.
+   * Cleans up and closes the cluster, and returns notes on completed and remaining maintenance.
    *
-   * @param hurry whether somebody waits for the end
+   * @param hurry whether to wait only briefly for unresponsive members
    */
   List<String> tidyAndClose(boolean hurry) throws ClusterException {
     boolean interrupted = Thread.interrupted();
@@ -75,7 +75,7 @@ record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
       try {
         return cluster.tidy(hurry || interrupted);
       } catch (ClusterException | InterruptedException e) {
-        // a call to a member that was interrupted fails like any other
+        // an interrupted RPC also throws ClusterException
         if (!Thread.interrupted() && !(e instanceof InterruptedException)) {
           throw e;
         }
@@ -92,7 +92,7 @@ record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
     }
   }
 
-  /** Closes it after a failure that matters more than one of closing. */
+  /** Closes the cluster, adding any error to the given failure as suppressed. */
   void closeAfter(Exception failure) {
     try {
       close(failure instanceof InterruptedException);

@@ -15,7 +15,7 @@ final class HeldSeries extends ForwardingListener {
     super(target);
   }
 
-  /** Passes on what was held back. */
+  /** Delivers the buffered events. */
   void release() {
     events.forEach(Runnable::run);
     events.clear();

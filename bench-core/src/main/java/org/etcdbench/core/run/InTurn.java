@@ -7,20 +7,17 @@ import java.util.Optional;
 import org.etcdbench.core.result.BenchResult.Status;
 
 /**
- * Carries out several benchmarks of the same tests together, such as of two versions of etcd: test
- * by test one after the other, forwards in one repetition and backwards in the next (A B B A), as
- * sizes are. So whatever the machine does over minutes or hours hits all of them alike, and their
- * runs can be compared as draws of one process.
+ * Interleaves benchmarks of the same tests, such as on two etcd versions. The order reverses in
+ * each repetition (A B B A), so that drift in machine speed affects all of them equally.
  */
 public final class InTurn {
   private InTurn() {}
 
   /**
-   * Carries them out; an interruption of the calling thread ends all of them with what was
-   * measured, and so does the failure of one.
+   * Runs the benchmarks. An interrupt or any failure ends all of them with their results so far.
    *
-   * @param benchmarks at least one, none of which was begun; the first warms the generator up
-   * @return how each ended, in their order
+   * @param benchmarks at least one, none yet started; the first warms up the generator
+   * @return the outcomes, in the same order
    */
   public static List<Benchmark.End> run(List<Benchmark> benchmarks) {
     List<Benchmark.Course> courses = benchmarks.stream().map(Benchmark::begin).toList();
@@ -51,7 +48,7 @@ public final class InTurn {
     }
   }
 
-  /** The end of one that ended before all was measured. */
+  /** Returns the first outcome that is incomplete, if any. */
   private static Optional<Benchmark.End> early(List<Benchmark.Course> courses) {
     return courses.stream()
         .flatMap(course -> course.ended().stream())

@@ -15,9 +15,9 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
 /**
- * What managed members hold before a run starts, if that is too much to write again for each run.
+ * The data that managed members start with. Large data is built once and reused.
  *
- * @param loads whose keys it includes
+ * @param loads the workloads whose keys are included
  * @param sets the keys of the loads and of the events
  */
 record InitialData(Optional<Database> database, List<Workload> loads, List<KeySet> sets) {
@@ -47,7 +47,7 @@ record InitialData(Optional<Database> database, List<Workload> loads, List<KeySe
         Stream.concat(loads.stream().map(KeySet::of), ofEvents.stream()).toList());
   }
 
-  /** Whether it is worth building once and copying. */
+  /** Whether the data is large enough to build once and copy. */
   boolean large() {
     return database.isPresent() || keyBytes() >= LARGE_BYTES;
   }
@@ -61,7 +61,7 @@ record InitialData(Optional<Database> database, List<Workload> loads, List<KeySe
     return Math.max((long) keyBytes(), database.map(Database::sizeBytes).orElse(0L));
   }
 
-  /** Equal for equal data. */
+  /** Returns a cache key that identifies the data. */
   String describe() {
     return Stream.of(
             Stream.of(LAYOUT),
@@ -71,7 +71,7 @@ record InitialData(Optional<Database> database, List<Workload> loads, List<KeySe
         .collect(Collectors.joining(" "));
   }
 
-  /** Writes it to an empty cluster. */
+  /** Writes the data to an empty cluster. */
   void writeTo(ControlPlane control, RunListener listener, Time time)
       throws ClusterException, InterruptedException {
     listener.prefilling(0, bytes());

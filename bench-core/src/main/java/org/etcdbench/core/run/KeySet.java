@@ -9,7 +9,7 @@ import org.etcdbench.core.workload.Workload;
 
 /** Numbered keys and their values. */
 record KeySet(Keys keys, Values values, Data data) {
-  /** What a workload's requests must find. */
+  /** Returns the keys that a workload expects to exist. */
   static KeySet of(Workload workload) {
     return new KeySet(workload.keys(), workload.values(), workload.data());
   }
@@ -35,7 +35,7 @@ record KeySet(Keys keys, Values values, Data data) {
     return value;
   }
 
-  /** Equal for sets with the same keys and values. The last key shows the radix of their digits. */
+  /** Returns a cache key for this set. The last key identifies the radix of the key digits. */
   String describe() {
     return new String(keys.key(data.keySpace() - 1), StandardCharsets.UTF_8)
         + "*"

@@ -31,7 +31,7 @@ record LargeList(double medianSeconds, long bytes) {
   private static final int VALUE_BYTES = 4500;
   private static final Duration PERIOD = Duration.ofMillis(500);
 
-  /** The keys that must be there. */
+  /** Returns the keys to prefill for the list. */
   static KeySet keys() {
     return KeySet.of("/listed/", DIGITS, VALUE_BYTES, KEYS);
   }

@@ -14,20 +14,19 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watching;
 
 /**
- * The most that a plan asks of an existing cluster, known before it starts.
+ * Upper bounds on the load that a plan puts on an existing cluster.
  *
- * @param peak what it asks for at any one time
- * @param prefill what it writes before its loads, over all runs
- * @param raftEntries an upper bound for the whole plan; empty if a closed load writes for a fixed
- *     time, and so writes as much as the cluster accepts
+ * @param peak the highest load at any one time
+ * @param prefill the initial writes of all runs
+ * @param raftEntries the total for the plan; empty if a timed closed load makes it unbounded
  * @param duration the expected time, including the paced prefill and cleanup
  */
 public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, Duration duration) {
 
-  /** Logins, alarm lists, the permission check and the run's lease. */
+  /** Raft entries for logins, alarm lists, the permission check and the run's lease. */
   private static final int ENTRIES_PER_RUN = 100;
 
-  /** Renewing the run's lease and tokens. */
+  /** Raft entries for renewing the run's lease and tokens. */
   private static final double ENTRIES_PER_SEC = 0.2;
 
   /**
@@ -69,12 +68,12 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
   public record Setup(
       long keys, long bytes, long largestBytes, double keysPerSec, double bytesPerSec) {}
 
-  /** Of a plan whose tests run one after the other. */
+  /** Computes the footprint of tests that run sequentially. */
   public static LoadFootprint of(Plan plan) {
     return of(plan, Math::max, Estimate.of(plan));
   }
 
-  /** Of a plan whose tests all run at the same time, for this long. */
+  /** Computes the footprint of tests that run concurrently for the given time. */
   public static LoadFootprint concurrent(Plan plan, Duration length) {
     return of(plan, Double::sum, length.plus(Estimate.ofGeneratorWarmup(plan)));
   }

@@ -14,21 +14,18 @@ import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Outcome;
 
-/** What became of an iteration's requests second by second, as points of the time series. */
+/** Converts an iteration's requests to a per-second time series. */
 final class LoadSeries {
   private static final long NS_PER_S = 1_000_000_000L;
 
   private LoadSeries() {}
 
-  /**
-   * A point for each second of the window, be it that no request ended in it; the last may be
-   * shorter.
-   */
+  /** Returns one point per second, including empty seconds; the last may be partial. */
   static List<SeriesPoint> of(IterationResult iteration, List<IntervalRecording> intervals) {
     Map<Long, List<IntervalRecording>> bySecond =
         intervals.stream().collect(Collectors.groupingBy(IntervalRecording::second));
     List<SeriesPoint> points = new ArrayList<>();
-    // failures that were still under way when the window closed lie behind its end
+    // failures recorded after the end of the window are omitted
     for (long second = 0; second * NS_PER_S < iteration.windowNs(); second++) {
       points.add(point(iteration, second, bySecond.getOrDefault(second, List.of())));
     }

@@ -11,7 +11,7 @@ final class Lockstep {
     this.phaser = new Phaser(runs);
   }
 
-  /** For a run that waits for no other. */
+  /** Returns a barrier that never blocks. */
   static Lockstep alone() {
     Lockstep alone = new Lockstep(1);
     alone.end();

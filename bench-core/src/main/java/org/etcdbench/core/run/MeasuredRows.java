@@ -14,20 +14,13 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.verdict.Judge;
 
-/**
- * What has been measured so far, row by row. A result is made of it after every run, and most rows
- * are as they were, so each is judged anew only when its runs have changed.
- */
+/** Collects runs by row. Caches verdicts, because a result is built after every run. */
 final class MeasuredRows {
   private final Judge judge;
   private final Map<Scenario, List<RunResult>> runs = new LinkedHashMap<>();
   private final Map<Scenario, List<ScenarioResult>> judged = new HashMap<>();
 
-  /**
-   * Nothing measured yet.
-   *
-   * @param scenarios the rows, in the order of the result
-   */
+  /** Creates empty rows, in the order of the given scenarios. */
   MeasuredRows(Judge judge, List<Scenario> scenarios) {
     this.judge = judge;
     for (Scenario scenario : scenarios) {
@@ -41,12 +34,11 @@ final class MeasuredRows {
     return runs.computeIfAbsent(scenario, row -> new ArrayList<>());
   }
 
-  /** How many runs a row has. */
   int count(Scenario scenario) {
     return runs.getOrDefault(scenario, List.of()).size();
   }
 
-  /** A run has been measured. */
+  /** Adds a run to the scenario's row and to the rows of its parts. */
   void add(Scenario scenario, MeasuredRun measured) {
     add(scenario, measured.run());
     List<Scenario> parts = scenario.parts();
@@ -55,12 +47,11 @@ final class MeasuredRows {
     }
   }
 
-  /** A run has been measured, of this row alone. */
+  /** Adds a run to this row only. */
   void add(Scenario scenario, RunResult run) {
     changing(scenario).add(run);
   }
 
-  /** More is known of the run that was added last to this row. */
   void replaceLast(Scenario scenario, MeasuredRun measured) {
     replaceLast(changing(scenario), measured.run());
     List<Scenario> parts = scenario.parts();
@@ -84,12 +75,11 @@ final class MeasuredRows {
         });
   }
 
-  /** All runs, row by row. */
   Collection<List<RunResult>> runs() {
     return runs.values();
   }
 
-  /** The rows that have runs, with what is to be thought of them. */
+  /** Returns the non-empty rows with their verdicts. */
   List<ScenarioResult> judged() {
     List<ScenarioResult> rows = new ArrayList<>();
     runs.forEach(

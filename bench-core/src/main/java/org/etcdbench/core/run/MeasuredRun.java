@@ -7,10 +7,10 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SharedCluster;
 
 /**
- * What one run measured.
+ * The measurements of one run.
  *
- * @param run the figures of all its requests
- * @param parts those of each of the scenario's parts, in their order; empty if it has none
+ * @param run the totals over all requests
+ * @param parts one result per part of the scenario, in order; empty if it has none
  */
 record MeasuredRun(RunResult run, List<RunResult> parts) {
 
@@ -18,17 +18,16 @@ record MeasuredRun(RunResult run, List<RunResult> parts) {
     parts = List.copyOf(parts);
   }
 
-  /** The same with one more finding. */
   MeasuredRun with(Finding finding) {
     return each(one -> one.with(finding));
   }
 
-  /** The same, on a cluster that several runs share. */
+  /** Returns a copy that records its shared cluster. */
   MeasuredRun on(SharedCluster shared) {
     return each(one -> one.on(shared));
   }
 
-  /** The same with this change to the run and each of its parts. */
+  /** Applies a change to the run and each of its parts. */
   MeasuredRun each(UnaryOperator<RunResult> change) {
     return new MeasuredRun(change.apply(run), parts.stream().map(change).toList());
   }

@@ -10,7 +10,7 @@ import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.time.Time;
 
-/** Asks a cluster a few times a second who belongs to it, as somebody else may change that. */
+/** Polls the member list to detect external membership changes. */
 final class MemberRoster implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(300);
 
@@ -31,10 +31,10 @@ final class MemberRoster implements AutoCloseable {
   }
 
   /**
-   * Starts to ask.
+   * Starts polling.
    *
-   * @param asked any of these members
-   * @param listener is told what they say, by another thread
+   * @param asked the members to query; any one may respond
+   * @param listener receives each member list on the polling thread
    */
   static MemberRoster start(
       List<Endpoint> asked, Access access, Time time, Consumer<List<ListedMember>> listener) {
@@ -54,7 +54,7 @@ final class MemberRoster implements AutoCloseable {
     }
   }
 
-  /** While nobody leads, nobody knows either. */
+  /** Polls once. Failures are ignored, because they are expected without a leader. */
   private void ask(GrpcControlPlane control) {
     try {
       listener.accept(control.listed());

@@ -24,13 +24,13 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks every member ten times a second what it is, each from a thread and over a connection of its
- * own, so that one that stands still delays no other. Safe for use by several threads.
+ * Polls each member's status ten times per second. Each member has its own thread and connection,
+ * so a hung member delays no other. Thread-safe.
  */
 final class MemberTimeline implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(100);
 
-  /** A busy member may miss a question. */
+  /** The time without a response after which a member is down; a busy one may miss a poll. */
   private static final long SILENT_NS = Duration.ofSeconds(2).toNanos();
 
   /** A new member publishes itself within 7 s ({@code ReqTimeout} in etcd's {@code config.go}). */
@@ -53,7 +53,7 @@ final class MemberTimeline implements AutoCloseable {
   private long term;
 
   /**
-   * Follows no member yet. All polls share the cluster's token: a learner refuses logins, and a
+   * Creates an empty timeline. All polls share the cluster's token: a learner refuses logins, and a
    * member that is down cannot issue one.
    *
    * @param originNs reading of the clock that all times are counted from
@@ -65,7 +65,7 @@ final class MemberTimeline implements AutoCloseable {
     this.originNs = originNs;
   }
 
-  /** A member, and what was last heard of it. */
+  /** A polled member and its latest status. */
   private static final class Followed {
     private final Thread thread;
     private final CatchUp catchUp = new CatchUp();
@@ -83,9 +83,9 @@ final class MemberTimeline implements AutoCloseable {
   }
 
   /**
-   * Follows a member from now on.
+   * Starts polling a member.
    *
-   * @param joins whether it is new, and has to catch up
+   * @param joins whether the member is new and must catch up
    */
   synchronized void follow(Endpoint member, boolean joins) {
     follow(member, joins, false);
@@ -103,7 +103,7 @@ final class MemberTimeline implements AutoCloseable {
     thread.start();
   }
 
-  /** A member does not belong to the cluster any more. */
+  /** Stops polling a member that was removed. */
   synchronized void forget(String member) {
     Followed followed = members.remove(member);
     if (followed != null) {
@@ -113,7 +113,7 @@ final class MemberTimeline implements AutoCloseable {
 
   private void ask(Endpoint member, Tokens as) {
     try {
-      // a member that is asked by an interrupted thread seems silent
+      // polling from an interrupted thread would make the member look unresponsive
       while (!Thread.currentThread().isInterrupted()) {
         askWhileItAnswers(member, as);
         time.sleep(PERIOD);
@@ -225,18 +225,15 @@ final class MemberTimeline implements AutoCloseable {
   }
 
   /**
-   * Follows whoever belongs to the cluster from now on, where somebody else may change that.
+   * Starts tracking external membership changes.
    *
-   * @param asked any of these members is asked for the others
+   * @param asked the members to query for the member list
    */
   synchronized void followList(List<Endpoint> asked) {
     roster = MemberRoster.start(asked, access, time, this::listed);
   }
 
-  /**
-   * What the cluster says who belongs to it, where somebody else may change that: new members are
-   * followed from now on.
-   */
+  /** Records changes in the member list, and starts polling new members. */
   synchronized void listed(List<ListedMember> now) {
     long nowNs = time.nanoTime();
     for (ListedMember member : now) {
@@ -266,12 +263,12 @@ final class MemberTimeline implements AutoCloseable {
     listKnown = true;
   }
 
-  /** Who was last seen leading; empty if nobody was yet. */
+  /** Returns the last known leader, if any. */
   synchronized Optional<String> leader() {
     return leader.isEmpty() ? Optional.empty() : Optional.of(leader);
   }
 
-  /** Whether a member has answered since a reading of the clock. */
+  /** Whether a member has responded since the given time. */
   synchronized boolean answeredSince(String member, long sinceNs) {
     Followed followed = members.get(member);
     return followed != null && followed.last != null && followed.answeredNs - sinceNs > 0;
@@ -336,7 +333,7 @@ final class MemberTimeline implements AutoCloseable {
         .orElse(0);
   }
 
-  /** The learners among those that answered, in the order in which they came. */
+  /** Returns the learners in the order in which they joined. */
   synchronized List<String> learners() {
     return members.entrySet().stream()
         .filter(
@@ -359,14 +356,14 @@ final class MemberTimeline implements AutoCloseable {
   }
 
   /**
-   * How far a member is that joined, by readings of the clock.
+   * A new member's progress, as clock readings.
    *
-   * @param promotableNs when etcd would have let it become a voter; null if not yet
-   * @param caughtUpNs since when it has all data; null if it has not
+   * @param promotableNs when it became eligible for promotion; null if not yet
+   * @param caughtUpNs when it caught up; null if not yet
    */
   record Joining(@Nullable Long promotableNs, @Nullable Long caughtUpNs) {}
 
-  /** What was seen of members by themselves so far, in the order of time. */
+  /** Returns the changes observed so far, in order of detection. */
   synchronized List<SeenChange> seen() {
     return List.copyOf(seen);
   }

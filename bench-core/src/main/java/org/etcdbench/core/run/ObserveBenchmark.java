@@ -40,7 +40,7 @@ public final class ObserveBenchmark {
   private int reported;
 
   /**
-   * A benchmark that has not started.
+   * Creates a benchmark.
    *
    * @param plan its scenarios run at the same time, and must be open loads
    * @param length how long to observe, unless the calling thread is interrupted
@@ -64,7 +64,7 @@ public final class ObserveBenchmark {
     return plan.with(DisturbPlan.loads(DisturbPlan.requireLoads(plan, length)));
   }
 
-  /** Runs it. Interrupting the calling thread ends the load, and the writes are still audited. */
+  /** Runs the observation. An interrupt ends the load, but the writes are still audited. */
   public Benchmark.End run() {
     return new DisturbedRun(plan, session, listener, new Observed(), DisturbedRun.Turn.ONLY)
         .run("observed");
@@ -102,7 +102,7 @@ public final class ObserveBenchmark {
     return time.nanoTime() - stage.originNs() < length.toNanos() && !stage.loads().stopped();
   }
 
-  /** Waits until requests succeed and the state of each member is known, and then decides. */
+  /** Whether an outage explains the slow reads. First waits for requests to succeed again. */
   private boolean explainedByOutage(DisturbedRun.Stage stage) throws InterruptedException {
     long slowNs = time.nanoTime();
     reportChanges(stage, MAX_OUTAGE, () -> stage.loads().succeededSince(slowNs));

@@ -13,19 +13,19 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 
 /**
- * What is observed of members while they are measured.
+ * The settings for scraping member metrics.
  *
- * @param metrics whether their metrics are read
- * @param metricsUrls where, if not at their client URLs: each {@code URL} in the order of the
- *     members, or each {@code member=URL}
+ * @param metrics whether to scrape metrics
+ * @param metricsUrls overrides the client URLs: either URLs in member order, or {@code member=URL}
+ *     pairs
  */
 public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
-  /** Metrics are read, at the client URLs. */
+  /** Scrapes metrics from the client URLs. */
   public static final ObserveSettings DEFAULT = new ObserveSettings(true, List.of());
 
   private static final String PATH = "/metrics";
 
-  /** Copies the list, and checks its form. */
+  /** Validates the URLs. */
   public ObserveSettings {
     metricsUrls = List.copyOf(metricsUrls);
     long named = metricsUrls.stream().filter(ObserveSettings::isNamed).count();
@@ -49,7 +49,7 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
     return equals > 0 && !text.substring(0, equals).contains(":");
   }
 
-  /** A URL without a path means the usual one. */
+  /** Parses a metrics URL; the path defaults to {@code /metrics}. */
   private static MetricsTarget target(String member, String url) {
     try {
       URI full = URI.create(url);
@@ -61,9 +61,9 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
   }
 
   /**
-   * Where a member's metrics are, if that was said.
+   * Returns a member's configured metrics URL, if any.
    *
-   * @param position in the order of the members, from 0
+   * @param position the member's index, starting at 0
    */
   public Optional<URI> urlOf(String member, int position) {
     boolean named = !metricsUrls.isEmpty() && isNamed(metricsUrls.get(0));
@@ -75,10 +75,10 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
   }
 
   /**
-   * Where to read the metrics of these members.
+   * Returns the metrics endpoints to scrape.
    *
-   * @param discovered where they are if nothing else was said
-   * @throws ClusterException if what was said does not fit the members
+   * @param discovered the default URL of each member
+   * @throws ClusterException if the configured URLs do not match the members
    */
   public List<MetricsTarget> targets(Map<String, URI> discovered) throws ClusterException {
     if (!metrics) {

@@ -31,7 +31,7 @@ import org.etcdbench.core.verdict.MemberChecks;
 import org.etcdbench.core.verdict.ServerCounts;
 import org.jspecify.annotations.Nullable;
 
-/** Has the measured part of a run observed, from its first measured iteration to its last. */
+/** Collects metrics, logs and host usage across a run's measured iterations. */
 final class Observing implements AutoCloseable {
   private final Time time;
   private final Cluster cluster;
@@ -83,7 +83,7 @@ final class Observing implements AutoCloseable {
   }
 
   /**
-   * A measured iteration is about to begin; no load runs.
+   * Starts observing, unless already started. Call while no load is running.
    *
    * @param sent requests that were sent so far
    */
@@ -101,13 +101,13 @@ final class Observing implements AutoCloseable {
     }
   }
 
-  /** A measured iteration has ended. */
+  /** Adds a measured iteration to the time series. */
   void measured(IterationResult iteration, List<IntervalRecording> intervals) {
     load.addAll(LoadSeries.of(iteration, intervals));
   }
 
   /**
-   * The last iteration has ended; no load runs. Does nothing if none was measured.
+   * Stops observing, if started. Call after the last iteration.
    *
    * @param sent requests that were sent so far
    */
@@ -159,7 +159,7 @@ final class Observing implements AutoCloseable {
     }
   }
 
-  /** What must be known of the members. */
+  /** Returns findings from member metrics and CPU throttling. */
   List<Finding> findings(List<Finding> known) {
     List<MemberMetrics> members = observed == null ? List.of() : observed.members();
     List<Finding> findings = new ArrayList<>(MemberChecks.of(members, known));
@@ -189,13 +189,13 @@ final class Observing implements AutoCloseable {
                         + " CPU, so latency includes waiting for the quota"));
   }
 
-  /** Whether it is the limit that members were given, so that sizes can be compared. */
+  /** Whether the throttling comes from the CPU quota that etcd-bench set. */
   private boolean meant(CpuThrottling throttling) {
     return cluster.memberCpus().flatMap(MemberCpus::equalShare).isPresent()
         && cluster.processIds().keySet().containsAll(throttling.processes());
   }
 
-  /** Second by second what members, generator and load did, in order. */
+  /** Returns the per-second series of the members, generator and load, sorted by time. */
   List<SeriesPoint> points() {
     List<SeriesPoint> points = new ArrayList<>(load);
     if (observed != null) {
@@ -205,7 +205,6 @@ final class Observing implements AutoCloseable {
     return points;
   }
 
-  /** Ends observing if that has not been done. */
   @Override
   public void close() {
     if (hostWatch != null) {

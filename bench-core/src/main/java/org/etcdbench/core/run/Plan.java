@@ -15,25 +15,22 @@ import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
- * All that one invocation is to run: a profile, read and checked.
+ * A parsed and validated profile.
  *
- * @param source the profile as it was given
- * @param scenarios the rows, without duplicates, at least one
+ * @param source the profile as given
+ * @param scenarios at least one, without duplicates
  * @param runs independent repetitions of each scenario, 1..1000
- * @param etcdVersion version that members of ours must have: a full one or its beginning ({@code
- *     3.5}); empty for any
- * @param etcdArgs further arguments for members of ours
- * @param maxErrorPct share of failed requests, in percent, above which a run is invalid, 0..100
- * @param generatorWarmup for how long the generator itself is warmed before the first run
- * @param iterationLimit an iteration that takes longer is cut off
- * @param security how members of ours are secured
- * @param observe what is observed of the members meanwhile
- * @param stopRules when a load on an existing cluster ends for the sake of its other clients
- * @param machine what each managed member gets of this machine
- * @param freshMembers what managed members are started afresh for
- * @param warmUntilSteady whether the generator's warm-up is over as soon as a request costs no less
- *     than before; {@code generatorWarmup} is the most that it takes then
- * @param forked whether each repetition is to have a process of its own, which is warmed up anew
+ * @param etcdVersion the version of managed members, or a prefix such as {@code 3.5}; empty for any
+ * @param etcdArgs extra arguments for managed members
+ * @param maxErrorPct the percentage of failed requests above which a run is invalid, 0..100
+ * @param generatorWarmup the load generator's warm-up time before the first run
+ * @param iterationLimit the maximum duration of an iteration
+ * @param stopRules when to stop a load to protect an existing cluster's other clients
+ * @param machine the resources of each managed member
+ * @param freshMembers how often managed members are replaced
+ * @param warmUntilSteady whether the generator's warm-up ends early once the cost per request stops
+ *     falling
+ * @param forked whether each repetition runs in a new process, with its own warm-up
  */
 public record Plan(
     ProfileSource source,
@@ -56,8 +53,8 @@ public record Plan(
   public static final int MAX_RUNS = 1000;
 
   /**
-   * What is recorded second by second of a run is held until its end: some 30 MB an hour with seven
-   * members.
+   * The maximum run length. Per-second data stays in memory until a run ends, and takes about 30 MB
+   * per hour with seven members.
    */
   public static final Duration LONGEST_RUN = Duration.ofHours(6);
 
@@ -118,7 +115,7 @@ public record Plan(
         : Duration.ZERO;
   }
 
-  /** All of whose repetitions run in this process. */
+  /** Creates a plan that runs all repetitions in this process. */
   public Plan(
       ProfileSource source,
       List<Scenario> scenarios,
@@ -152,7 +149,7 @@ public record Plan(
         false);
   }
 
-  /** With fresh members for each test, and a generator that is warmed up for a fixed time. */
+  /** Creates a plan with fresh members for each test and a fixed generator warm-up. */
   public Plan(
       ProfileSource source,
       List<Scenario> scenarios,
@@ -183,7 +180,7 @@ public record Plan(
         false);
   }
 
-  /** Whose managed members share this machine as it is. */
+  /** Creates a plan whose managed members share this machine without limits. */
   public Plan(
       ProfileSource source,
       List<Scenario> scenarios,
@@ -211,7 +208,7 @@ public record Plan(
         MemberMachine.SHARED);
   }
 
-  /** Whose load goes on whatever other clients suffer. */
+  /** Creates a plan that never stops to protect other clients. */
   public Plan(
       ProfileSource source,
       List<Scenario> scenarios,
@@ -237,7 +234,7 @@ public record Plan(
         StopRules.NEVER);
   }
 
-  /** With members of ours that let everybody in. */
+  /** Creates a plan whose managed members use neither TLS nor authentication. */
   public Plan(
       ProfileSource source,
       List<Scenario> scenarios,
@@ -261,7 +258,7 @@ public record Plan(
         observe);
   }
 
-  /** The same with other scenarios. */
+  /** Returns a copy with different scenarios. */
   public Plan with(List<Scenario> others) {
     return new Plan(
         source,
@@ -286,7 +283,7 @@ public record Plan(
     return Replacements.limit(this, runs);
   }
 
-  /** The same with a further run for each possible replacement: the most that it can cost. */
+  /** Returns the worst case: a copy with one extra run for each possible replacement. */
   public Plan withAllReplacements() {
     return new Plan(
         source,
@@ -306,7 +303,7 @@ public record Plan(
         forked);
   }
 
-  /** What the plan needs of the machine's CPUs. */
+  /** Returns the plan's CPU requirements. */
   public CpuDemand cpuDemand() {
     List<Scenario> saturating = scenarios.stream().filter(Scenario::saturates).toList();
     boolean together = sizes().size() > 1 && saturating.stream().allMatch(Plan::canRunInStep);
@@ -339,7 +336,7 @@ public record Plan(
   }
 
   /**
-   * The same for members with a host each, which need no share of this machine's CPUs.
+   * Returns a copy for members on dedicated hosts, which need no CPU limits.
    *
    * @param added applies in addition to the profile's security
    */

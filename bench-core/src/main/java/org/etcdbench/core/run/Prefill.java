@@ -17,18 +17,15 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
-/**
- * Writes the keys that requests must find on one cluster, before anything is measured. Those that
- * are there from an earlier load are not written again.
- */
+/** Writes the keys that a load needs before it is measured, reusing those of earlier loads. */
 final class Prefill {
   private final Cluster cluster;
   private final RunListener listener;
 
-  /** By prefix. */
+  /** The key sets already written, by prefix. */
   private final Map<String, Pairs> there = new HashMap<>();
 
-  /** Prefixes of keys that come and go, and that no load has used since they were written. */
+  /** Prefixes that no load has used yet, so none of their keys were created or deleted. */
   private final Set<String> untouched = new HashSet<>();
 
   Prefill(Cluster cluster) {

@@ -14,7 +14,7 @@ record PrefillPace(double keysPerSec, double bytesPerSec) {
   /** The time between two batches. */
   static final Duration PERIOD = Duration.ofMillis(100);
 
-  /** What an unpaced prefill is assumed to reach on managed members. */
+  /** The assumed speed of an unpaced prefill on managed members. */
   static final PrefillPace MANAGED = new PrefillPace(20_000, 15 << 20);
 
   private static final double KEYS_PER_SEC = 1_000;
@@ -34,7 +34,7 @@ record PrefillPace(double keysPerSec, double bytesPerSec) {
     return new PrefillPace(factor * keys, factor * BYTES_PER_SEC);
   }
 
-  /** The least time that this many keys of a set take. */
+  /** Returns the minimum time to write this many keys. */
   Duration time(long keys, Data data) {
     double bytes = keys * (data.keySizeBytes() + data.meanValueBytes());
     return Duration.ofNanos(Math.round(1e9 * Math.max(keys / keysPerSec, bytes / bytesPerSec)));

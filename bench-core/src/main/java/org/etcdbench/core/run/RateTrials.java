@@ -30,9 +30,9 @@ import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
-/** Carries out the trials of a search, one after the other, on one cluster. */
+/** Runs the trials of a search sequentially on one cluster. */
 final class RateTrials {
-  /** After these no further trial would show anything of the load. */
+  /** Findings that end a search, because further trials would be meaningless. */
   private static final Set<Code> FATAL =
       EnumSet.of(
           Code.MEMBER_LOST,
@@ -47,7 +47,7 @@ final class RateTrials {
           Code.DATA_DIFFERS,
           Code.TIMED_OUT);
 
-  /** A 99th percentile with fewer than ten requests beyond it is one of these. */
+  /** A meaningful p99 needs at least ten requests above it. */
   private static final int LEAST_FOR_P99 = 1000;
 
   private final Time time;
@@ -60,12 +60,12 @@ final class RateTrials {
   private final BiConsumer<CapacityTrial, RunResult> keep;
   private final TrialExclusions exclusions;
 
-  /** Carries out one run at a rate. */
+  /** Executes one run at a given rate. */
   interface Runner {
-    /** The row of this rate. */
+    /** Returns the scenario for a proposed rate. */
     Scenario scenario(Proposal proposal);
 
-    /** One run in a row, which lasts so long unless the watch ends it. */
+    /** Runs the scenario for the given time, unless the watch stops it sooner. */
     RunResult run(Scenario scenario, Duration longest, LoadWatch watch)
         throws ClusterException, InterruptedException;
 
@@ -74,10 +74,10 @@ final class RateTrials {
   }
 
   /**
-   * Trials on a cluster that is as fast as usual.
+   * Creates the trials for an idle cluster.
    *
-   * @param usual median response time of a trickle
-   * @param keep is given each trial with its run
+   * @param usual the probe's median response time on the idle cluster
+   * @param keep receives each trial with its run
    */
   RateTrials(
       Time time,
@@ -102,11 +102,11 @@ final class RateTrials {
   /**
    * Why the trials ended.
    *
-   * @param why as a sentence; empty if the search knew enough
+   * @param why a sentence; empty if the search completed
    */
   record Ended(End end, String why) {}
 
-  /** Carries out what the search proposes until it proposes nothing more, or something ends it. */
+  /** Runs proposed trials until the search completes or is aborted. */
   Ended run(Search search) throws ClusterException, InterruptedException {
     runner.betweenTrials();
     for (Optional<Proposal> next = search.next(); next.isPresent(); next = search.next()) {

@@ -42,7 +42,7 @@ public final class RepeatedBenchmark {
   }
 
   /**
-   * Starts nothing yet.
+   * Creates a benchmark.
    *
    * @param first for the first repetition in this process; its runs must cover every repetition
    * @param later the same without the generator's warm-up
@@ -72,7 +72,7 @@ public final class RepeatedBenchmark {
   }
 
   /**
-   * Measures. Interrupting the thread ends it with what was measured.
+   * Runs the repetitions. If interrupted, returns the results so far.
    *
    * @param before how many repetitions of the earlier result are kept
    */

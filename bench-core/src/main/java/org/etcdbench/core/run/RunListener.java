@@ -12,78 +12,65 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Scenario;
 
-/**
- * Told how a benchmark gets on, by the thread that carries it out. Who does not care for an event
- * does not implement it.
- */
+/** Receives the progress of a benchmark, on the thread that runs it. All methods are optional. */
 public interface RunListener {
-  /** Tells both of these, one after the other. */
+  /** Returns a listener that notifies both listeners, in order. */
   static RunListener both(RunListener first, RunListener second) {
     return new BothListeners(first, second);
   }
 
-  /** The generator is warmed up, for this long. */
+  /** Called when the load generator's warm-up starts. */
   default void generatorWarmup(Duration duration) {}
 
   /**
-   * Less was written to warm the generator up than the time allows; why, as a sentence.
+   * Never called.
    *
-   * @deprecated The warm-up writes to nobody's database any more, so nothing cuts it short.
+   * @deprecated The warm-up no longer writes to existing clusters, so it is never cut short.
    */
   @Deprecated(since = "0.1.0")
   default void generatorWarmupCut(String why) {}
 
-  /**
-   * Keys are being written before a measurement. It is called every few seconds, possibly by the
-   * thread of a simultaneous run.
-   */
+  /** Reports prefill progress every few seconds, possibly from a simultaneous run's thread. */
   default void prefilling(long doneBytes, long totalBytes) {}
 
   /**
-   * A run begins.
+   * Called when a run starts.
    *
-   * @param position of all runs, from 1
-   * @param total number of all runs
+   * @param position its position among all runs, starting at 1
    */
   default void runStarted(Scenario scenario, int run, int position, int total) {}
 
-  /** The cluster is ready and the connections are pinned, as {@code m1=50}. */
+  /** Reports the connection count per member, such as {@code m1=50}, once connected. */
   default void connected(List<String> pinned) {}
 
-  /** An iteration begins. */
+  /** Called when an iteration starts. */
   default void iterationStarted(Scenario scenario, IterationResult.Kind kind, int index) {}
 
-  /** Who is to be told of each request of the iteration that has begun. */
+  /** Returns the listener for the current iteration's requests. */
   default RequestListener requests(Scenario scenario, IterationResult.Kind kind) {
     return RequestListener.NONE;
   }
 
-  /** An iteration is over. */
+  /** Called when an iteration ends. */
   default void iterationEnded(Scenario scenario, IterationResult iteration) {}
 
-  /** What a measured iteration recorded second by second. */
+  /** Reports the per-second recordings of a measured iteration. */
   default void intervals(
       Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> intervals) {}
 
-  /** What members, generator and load did second by second while a run was measured, in order. */
+  /** Reports a run's per-second series of the members, generator and load, in time order. */
   default void observed(Scenario scenario, int run, List<SeriesPoint> points) {}
 
-  /** How long other clients of an existing cluster waited while a run's load ran; a sentence. */
+  /** Reports, as a sentence, the latency of an existing cluster's other clients during a run. */
   default void otherClients(String waited) {}
 
-  /**
-   * What was done to members that are not ours, or is left to do for whoever runs them, where no
-   * run's result says so; a sentence.
-   */
+  /** Reports completed or remaining cleanup that no run's result records, as a sentence. */
   default void aftermath(String sentence) {}
 
-  /** The run went wrong; the cluster is still there, so that its logs can be kept. */
+  /** Called for a failed or invalid run while its cluster is open, so that logs can be saved. */
   default void runWentWrong(Scenario scenario, int run, Cluster cluster) {}
 
-  /**
-   * A run has been measured, and what it left in members is yet to be removed, which may take its
-   * time or be cut short; all that has been measured so far is a result already.
-   */
+  /** Called after measuring and before cleanup, which may be slow or interrupted. */
   default void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {}
 
   /**
@@ -92,14 +79,13 @@ public interface RunListener {
    */
   default void runReplaced(Scenario scenario, ReplacedRun spoiled) {}
 
-  /** A run is over; all that has been measured so far is a result already. */
+  /** Called when a run has ended, with the partial result. */
   default void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {}
 
   /**
-   * All tests have been run once more; what has been measured so far is a result already, which
-   * gets better with each further repetition.
+   * Called when all tests have finished a repetition, with the partial result.
    *
-   * @param repetition its number, from 1
+   * @param repetition the repetition number, starting at 1
    */
   default void repetitionEnded(int repetition, BenchResult soFar) {}
 }

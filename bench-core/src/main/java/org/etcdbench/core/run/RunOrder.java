@@ -133,7 +133,7 @@ final class RunOrder {
     return ordered;
   }
 
-  /** What scenarios of one row share. */
+  /** Returns the keys that identify a row: all except cluster size and driver. */
   private static List<String> row(Scenario scenario) {
     List<String> row = new ArrayList<>();
     for (ScenarioKey key : ScenarioKey.values()) {

@@ -10,15 +10,15 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.watch.CatchUpDriver;
 
-/** Makes what sends the requests of a scenario. */
+/** Creates the driver for a scenario. */
 final class ScenarioDrivers {
   private ScenarioDrivers() {}
 
   /**
-   * A driver for a scenario on a cluster.
+   * Opens a driver on a cluster.
    *
-   * @param membersGoOn whether the cluster is used when the scenario is done: what its clients hold
-   *     is then given back
+   * @param membersGoOn whether the cluster outlives the scenario, so locks and leases must be
+   *     released
    */
   static Driver open(Scenario scenario, Cluster cluster, boolean membersGoOn, Time time) {
     return open(
@@ -29,7 +29,7 @@ final class ScenarioDrivers {
         time);
   }
 
-  /** The same where the cluster is another worker's. */
+  /** Opens a driver without a {@link Cluster}, as a secondary worker must. */
   static Driver open(
       Scenario scenario, DriverSettings settings, boolean managed, boolean membersGoOn, Time time) {
     Driver driver = Drivers.open(scenario, settings, managed);

@@ -41,7 +41,7 @@ import org.etcdbench.core.workers.Team;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out one run of a scenario on a cluster that is ready. */
+/** Executes one run of a scenario on a running cluster. */
 final class ScenarioRun {
   /** Fewer clients than this do not warm their connections in useful time. */
   private static final int FEW_CLIENTS = 32;
@@ -74,11 +74,11 @@ final class ScenarioRun {
   private List<Endpoint> pinned = List.of();
 
   /**
-   * A run that has not started.
+   * Creates a run.
    *
    * @param driver opens the driver, which the run closes
-   * @param load sees the requests of a measured open load, and may end it
-   * @param crew shares the load with this process; empty if nobody does
+   * @param load observes the requests of a measured open load, and may stop it
+   * @param crew the workers that share the load; empty for a single process
    */
   ScenarioRun(
       Time time,
@@ -112,13 +112,12 @@ final class ScenarioRun {
   }
 
   /**
-   * Carries it out.
+   * Executes the run.
    *
-   * @param position place in the order in which all runs are carried out, from 1
-   * @param caveats what limits the use of its numbers, whatever it measures
-   * @param edges looks at the cluster before and after
-   * @param prefill knows which keys the cluster has
-   * @param lockstep keeps it in step with simultaneous runs
+   * @param position its position among all runs, starting at 1
+   * @param caveats findings about the cluster that apply to any measurement
+   * @param edges checks the cluster before and after the run
+   * @param lockstep synchronizes simultaneous runs
    */
   MeasuredRun carryOut(
       int position, List<Finding> caveats, ClusterEdges edges, Prefill prefill, Lockstep lockstep)
@@ -258,12 +257,11 @@ final class ScenarioRun {
   }
 
   /**
-   * New connections are slow at first, and so is a member that has served little: few clients would
-   * take long to get over it, so many share the first moments. Nothing of it is kept. An existing
-   * cluster gets no more load than the profile says.
+   * Warms up new connections and members with an unrecorded burst, which a load with few clients
+   * would take long to do. Skipped on an existing cluster, which gets only the profile's load.
    */
   private void warmConnections(ActiveLoad load) throws InterruptedException {
-    // an open load may send little as well
+    // an open load counts as zero clients, since its rate may be low
     boolean fewClients = scenario.clients().orElse(0) < FEW_CLIENTS;
     boolean network =
         scenario.driver() != DriverKind.LOOPBACK
@@ -286,7 +284,7 @@ final class ScenarioRun {
     listener.connected(Pinning.describe(pinned));
   }
 
-  /** Returns what its last window measured. */
+  /** Runs one iteration and returns the result of its last window. */
   private LoopResult iterate(Step step, ActiveLoad load, Leadership before, ClusterWatch watch)
       throws ClusterException, InterruptedException {
     listener.iterationStarted(scenario, step.kind(), step.index());
@@ -318,10 +316,7 @@ final class ScenarioRun {
     return results.get(results.size() - 1);
   }
 
-  /**
-   * A load in phases is not meant to be steady, nor are leases that end at once, and one that was
-   * stopped cannot be.
-   */
+  /** Trims an unsteady start, except for phased loads, mass lease expiry and stopped loads. */
   private SteadyPart steadyPart(int index, LoopResult result) {
     boolean even = scenario.phases().isEmpty() && !scenario.operation().endsLeasesAtOnce();
     boolean asked = even && result.stopped().isEmpty();
@@ -368,7 +363,7 @@ final class ScenarioRun {
   }
 
   private boolean goesOn(Step step, LoopResult result, ClusterWatch watch) {
-    // an interrupted iteration does not wait for its last answers
+    // an interrupted iteration does not wait for requests in flight
     if (result.unanswered() > 0 && !result.interrupted()) {
       findings.add(
           new Finding(

@@ -6,13 +6,13 @@ import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.steady.SteadySeries;
 
-/** What one window or several after each other recorded, as a series of whole seconds. */
+/** Converts consecutive measurement windows to a per-second series. */
 final class SecondBySecond {
   private static final long NS_PER_S = 1_000_000_000L;
 
   private SecondBySecond() {}
 
-  /** The whole seconds of these results, one result after the other. */
+  /** Concatenates the results, dropping partial seconds. */
   static SteadySeries of(List<LoopResult> results) {
     int all = results.stream().mapToInt(SecondBySecond::wholeSeconds).sum();
     double[] ok = new double[all];
@@ -43,7 +43,7 @@ final class SecondBySecond {
     double[] meanNs = new double[ok.length];
     double[] badShare = new double[ok.length];
     for (int i = 0; i < ok.length; i++) {
-      // NaN where nothing ended
+      // NaN for a second without completed requests
       meanNs[i] = okNs[i] / ok[i];
       badShare[i] = bad[i] / (ok[i] + bad[i]);
     }

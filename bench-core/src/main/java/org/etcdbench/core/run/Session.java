@@ -22,15 +22,12 @@ import org.etcdbench.core.verdict.ClusterEdges;
 import org.etcdbench.core.workers.Crew;
 
 /**
- * With what a plan is measured, whoever says in which order.
+ * The services that a benchmark needs to run a plan.
  *
- * @param id names the result
- * @param clusters where members come from
- * @param toolVersion version of this harness, for the result
- * @param time clock and waiting
- * @param listener is told how it gets on
- * @param ownDrivers makes the driver of each run of a scenario whose driver is none of ours
- * @param crew the workers of which this process is the first; empty if it is alone
+ * @param id the result's ID
+ * @param toolVersion the etcd-bench version to record in the result
+ * @param ownDrivers creates the driver for each run of a custom operation
+ * @param crew the workers that this process leads; empty for a single process
  * @param images databases that the members can start from; empty to fill them through the API
  */
 public record Session(
@@ -42,7 +39,7 @@ public record Session(
     Function<Scenario, Driver> ownDrivers,
     Optional<Crew> crew,
     Optional<DatabaseImages> images) {
-  /** With members that are filled through the API. */
+  /** Creates a session that fills members through the API. */
   public Session(
       String id,
       ClusterProvider clusters,
@@ -54,7 +51,7 @@ public record Session(
     this(id, clusters, toolVersion, time, listener, ownDrivers, crew, Optional.empty());
   }
 
-  /** With our drivers alone. */
+  /** Creates a single-process session with only the built-in drivers. */
   public Session(
       String id, ClusterProvider clusters, String toolVersion, Time time, RunListener listener) {
     this(
@@ -70,24 +67,23 @@ public record Session(
         Optional.empty());
   }
 
-  /** The same as the first of these workers; empty for none. */
+  /** Returns a copy that leads the given workers, if any. */
   public Session leading(Optional<Crew> workers) {
     return new Session(id, clusters, toolVersion, time, listener, ownDrivers, workers, images);
   }
 
-  /** The same with another listener. */
   Session reportingTo(RunListener other) {
     return new Session(id, clusters, toolVersion, time, other, ownDrivers, crew, images);
   }
 
   /**
-   * Carries out one run on a cluster that is ready.
+   * Executes one run on a running cluster.
    *
-   * @param run number of the repetition, from 1
-   * @param position place in the order in which all runs are carried out, from 1
-   * @param edges looks at the cluster before and after
-   * @param load sees the requests, and may end it; {@link LoadWatch#NONE} if nobody does
-   * @param lockstep keeps it in step with simultaneous runs
+   * @param run the repetition number, starting at 1
+   * @param position the position among all runs, starting at 1
+   * @param edges checks the cluster before and after the run
+   * @param load observes the requests and may stop the load, or {@link LoadWatch#NONE}
+   * @param lockstep synchronizes simultaneous runs
    */
   MeasuredRun carryOut(
       Plan plan,
@@ -136,7 +132,7 @@ public record Session(
     }
   }
 
-  /** What was measured of a plan until now. */
+  /** Builds a result from the rows measured so far. */
   BenchResult result(Plan plan, Instant startedAt, Status status, List<ScenarioResult> rows) {
     return new BenchResult(
         BenchResult.SCHEMA_VERSION,

@@ -17,9 +17,8 @@ import org.etcdbench.core.verdict.Reusable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each run a cluster: one of its own, or, where the tests of a repetition share one, that
- * which the test before it has left in order. Members that others use are never shared in this way:
- * they are not fresh for any test, and what a test wrote to them is removed at once. Simultaneous
+ * Provides each run with a new cluster or, if tests share clusters, the previous test's healthy
+ * one. Existing clusters are never pooled, so their keys are deleted after each test. Simultaneous
  * runs may call {@link #take} from their own threads.
  */
 final class Sharing {
@@ -36,11 +35,11 @@ final class Sharing {
   }
 
   /**
-   * A cluster that a run may use.
+   * A cluster on loan to a run.
    *
-   * @param held closed by whoever carries out the run, unless it is kept
-   * @param place of the run on it; null if no other can share it
-   * @param left what the run before has left, or the initial data; null if the run must look
+   * @param held closed by the borrower unless it is returned to the pool
+   * @param place the run's position on the cluster; null if it cannot be shared
+   * @param left the cluster's latest snapshot; null if the run must take one
    */
   record Lent(HeldCluster held, @Nullable SharedCluster place, @Nullable ClusterSnapshot left) {
     Cluster cluster() {
@@ -49,8 +48,7 @@ final class Sharing {
   }
 
   /**
-   * Opens the first run's cluster before its time: what cannot be measured is known then. Members
-   * that others use are let go again until the run.
+   * Opens the first run's cluster early, to fail fast. An existing cluster is closed again.
    *
    * @return the members' names
    */
@@ -65,7 +63,7 @@ final class Sharing {
     return members;
   }
 
-  /** Whether members of ours are there for the next run. */
+  /** Whether a managed cluster is waiting for the next run. */
   boolean waits() {
     return !kept.isEmpty();
   }
@@ -77,7 +75,7 @@ final class Sharing {
       if (waiting.cluster().gone().isEmpty()) {
         return waiting;
       }
-      // a member has died since: this run gets others, and nothing of the last one is lost
+      // a member died after the previous run, so start a new cluster
       giveUp(waiting);
     }
     return open(entry);
@@ -122,15 +120,15 @@ final class Sharing {
     }
   }
 
-  /** Whether the next run is meant to use the cluster of this one. */
+  /** Whether the next run is scheduled to reuse this cluster. */
   static boolean goesOn(Lent lent, RunOrder.Entry entry, Optional<RunOrder.Entry> next) {
     return lent.place() != null && next.filter(entry::sharesClusterWith).isPresent();
   }
 
   /**
-   * Keeps the cluster for the next run, if that is meant to use it and may.
+   * Keeps a healthy cluster if the next run will reuse it.
    *
-   * @return whether it does; otherwise the cluster is to be closed
+   * @return false if the caller must close the cluster
    */
   boolean keep(RunOrder.Entry entry, Lent lent, RunResult run, boolean goesOn) {
     SharedCluster place = lent.place();
@@ -145,7 +143,7 @@ final class Sharing {
     return true;
   }
 
-  /** Closes what was kept, as no run will come any more. */
+  /** Closes all pooled clusters. */
   void closeAfter(Exception failure) {
     kept.values().forEach(waiting -> waiting.held().closeAfter(failure));
     kept.clear();

@@ -14,21 +14,20 @@ import org.etcdbench.core.steady.SteadyVerdict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What remains of an iteration without its unsteady beginning.
+ * An iteration with its unsteady start removed.
  *
- * @param result without the seconds that were cut off
- * @param trimmedNs how much was cut off
- * @param finding that it was not steady; null if it was
+ * @param trimmedNs the time removed
+ * @param finding set if the iteration never became steady; otherwise null
  */
 record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) {
   private static final long NS_PER_S = 1_000_000_000L;
 
-  /** All of it. */
+  /** Returns the iteration untrimmed. */
   static SteadyPart whole(LoopResult result) {
     return new SteadyPart(result, 0, null);
   }
 
-  /** What the rule leaves; all of it, with a finding, where it finds no steady state. */
+  /** Trims an iteration, or returns it whole with a finding if it never became steady. */
   static SteadyPart of(LoopResult result, int index, SteadyState rule) {
     SteadyVerdict verdict = rule.verdict(SecondBySecond.of(List.of(result)));
     if (verdict.steady()) {
@@ -38,7 +37,6 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
     return new SteadyPart(result, 0, new Finding(Finding.Code.NOT_STEADY, message));
   }
 
-  /** That it was not steady; empty if it was. */
   Optional<Finding> unsteady() {
     return Optional.ofNullable(finding);
   }
@@ -78,7 +76,7 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
         generator == null ? null : without(generator, cut));
   }
 
-  /** Requests under way were counted over the whole window, so they say nothing of a part. */
+  /** Removes trimmed requests, and the in-flight samples, which describe the whole window. */
   private static GeneratorResult without(GeneratorResult whole, long cut) {
     return new GeneratorResult(
         whole.elapsedNs(),

@@ -10,15 +10,15 @@ import org.etcdbench.core.result.StorageRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened to a cluster, before it is known what clients noticed.
+ * A cluster change whose client impact has not been computed yet.
  *
- * @param event as it was asked for
- * @param what in words
- * @param failure why it could not be done; null if it was
- * @param fromNs when it began, after the load did
- * @param toNs when it was done
- * @param joined the member that it added; null if none
- * @param work what it cost the cluster; null if it failed, or does not depend on the data
+ * @param event the event's text
+ * @param what a description for the user
+ * @param failure the error message; null on success
+ * @param fromNs the start, relative to the start of the load
+ * @param toNs the end, on the same scale
+ * @param joined the member that was added; null if none
+ * @param work null if the step failed, or its cost does not depend on the data
  */
 record StepRecord(
     String event,
@@ -48,7 +48,7 @@ record StepRecord(
     this(event, what, failure, fromNs, toNs, joined, null);
   }
 
-  /** With what clients noticed, and members did, until the next one. */
+  /** Completes the step with its client impact and the changes observed during it. */
   DisturbStep with(List<RequestImpact> impacts, List<SeenChange> seen) {
     return new DisturbStep(
         event,

@@ -14,12 +14,12 @@ import org.etcdbench.core.steady.SteadyGate;
 import org.etcdbench.core.steady.SteadyState;
 
 /**
- * The iterations of a run, one after the other. A warm-up that lasts until the cluster is steady is
- * as many iterations as its gate is asked times; how many shows only while they run.
+ * Generates a run's iterations. An adaptive warm-up adds one iteration per steadiness check, so
+ * their number is not known in advance.
  */
 final class Steps {
 
-  /** An iteration to come. */
+  /** An iteration to run. */
   record Step(Kind kind, int index, IterationLength length) {}
 
   private final Scenario scenario;
@@ -36,7 +36,7 @@ final class Steps {
     this.steady = rule(scenario);
   }
 
-  /** The rule by which a scenario is steady; empty if it does not ask. */
+  /** Returns the steady-state rule; empty if the warm-up has a fixed length. */
   static Optional<SteadyState> rule(Scenario scenario) {
     return scenario.warmup().length() instanceof IterationLength.Steady gate
         ? Optional.of(
@@ -53,7 +53,7 @@ final class Steps {
     }
   }
 
-  /** The next one; empty after the last. */
+  /** Returns the next iteration; empty after the last. */
   Optional<Step> next() {
     if (kind == Kind.WARMUP && !hasMoreWarmups()) {
       kind = Kind.MEASUREMENT;
@@ -77,7 +77,7 @@ final class Steps {
     return steady.isPresent() ? !settled : done < scenario.warmup().count();
   }
 
-  /** A step has been carried out. */
+  /** Records a finished iteration. */
   void done(Step step, LoopResult result) {
     done = step.index();
     if (step.kind() == Kind.WARMUP && steady.isPresent()) {
@@ -100,12 +100,11 @@ final class Steps {
     }
   }
 
-  /** Another member leads: what was seen before says nothing of what comes. */
+  /** Discards the warm-up history, which does not apply to a new leader. */
   void leaderChanged() {
     warmups.clear();
   }
 
-  /** What must be known of the warm-up. */
   List<Finding> findings() {
     return List.copyOf(findings);
   }

@@ -5,20 +5,18 @@ import java.util.List;
 import org.etcdbench.core.observe.probe.LatencyLimit;
 
 /**
- * When a load on an existing cluster must end, as the cluster's other clients suffer. On managed
- * members nobody else is there, and nothing of this applies.
+ * When to stop a load to protect an existing cluster's other clients. Ignored for managed members.
  *
- * @param leaderChange whether a change of the leader ends it: while a leader is elected nobody can
- *     write
- * @param latencies limits of the latency of a probe, each of which ends it
+ * @param leaderChange whether to stop on a leader change, since an election blocks all writes
+ * @param latencies probe latency limits; exceeding any one stops the load
  */
 public record StopRules(boolean leaderChange, List<LatencyLimit> latencies) {
-  /** It never ends for the sake of others. */
+  /** Never stops the load. */
   public static final StopRules NEVER = new StopRules(false, List.of());
 
   /**
-   * What etcd itself logs as a request that took too long ({@code --warning-apply-duration}): a
-   * healthy member answers a read within a few milliseconds.
+   * Stops on a leader change, or when p99 exceeds etcd's threshold for slow requests ({@code
+   * --warning-apply-duration}). A healthy member serves a read in a few milliseconds.
    */
   public static final StopRules DEFAULT =
       new StopRules(true, List.of(new LatencyLimit(99, Duration.ofMillis(100))));
@@ -30,10 +28,10 @@ public record StopRules(boolean leaderChange, List<LatencyLimit> latencies) {
   }
 
   /**
-   * Reads latency limits like {@code p99>100ms}, with which a change of the leader ends a load too;
-   * or {@code never}, alone.
+   * Parses {@code never}, or latency limits like {@code p99>100ms}, which also stop on a leader
+   * change.
    *
-   * @throws IllegalArgumentException if it is neither
+   * @throws IllegalArgumentException if the values are invalid
    */
   public static StopRules parse(List<String> texts) {
     if (texts.equals(List.of(OFF))) {

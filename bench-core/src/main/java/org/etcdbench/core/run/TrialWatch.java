@@ -10,7 +10,7 @@ import org.etcdbench.core.capacity.TrialRule.Decision;
 import org.etcdbench.core.load.StopReason;
 import org.jspecify.annotations.Nullable;
 
-/** Ends the load of a trial as soon as it has shown what it was to show. */
+/** Stops a trial's load as soon as its outcome is decided. */
 final class TrialWatch extends TallyWatch {
   private final Proposal proposal;
 
@@ -33,9 +33,9 @@ final class TrialWatch extends TallyWatch {
   }
 
   /**
-   * What the load has shown, when it is over.
+   * Returns the result of the finished trial.
    *
-   * @param fellBehind whether the load was stopped since too much was due and not sent
+   * @param fellBehind whether the load was stopped because of its unsent backlog
    */
   Trial trial(boolean fellBehind) {
     boolean overloaded = fellBehind || (decision != null && decision.overloaded());

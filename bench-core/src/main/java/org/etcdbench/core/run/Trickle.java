@@ -25,9 +25,9 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
-/** Asks a cluster between two trials, by a few requests a second, how fast it is. */
+/** Measures a cluster's latency and reference throughput between trials. */
 final class Trickle {
-  /** Enough for a median each second, and nothing to a cluster that works. */
+  /** Enough for a median each second, but negligible for a healthy cluster. */
   static final int MOST_PER_SEC = 50;
 
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -44,9 +44,9 @@ final class Trickle {
   private int second;
 
   /**
-   * Of a cluster that has no other load of ours.
+   * Creates a probe, for use while no trial is running.
    *
-   * @param test whose requests are sent, never more of them than it says
+   * @param test supplies the requests and caps the probe's rate
    */
   Trickle(Time time, HeldCluster held, Scenario test, Plan plan) {
     this.time = time;
@@ -76,14 +76,14 @@ final class Trickle {
     }
   }
 
-  /** What 64 clients get that wait for their answers, in requests per second. */
+  /** Measures the requests per second of 64 closed-loop clients. */
   double closedPerSec(Duration length) throws ClusterException, InterruptedException {
     return with(lane -> fullSpeedPerSec(lane, length));
   }
 
   /**
-   * The same for a load that leaves the test's keys unchanged: the test's own reads, or else small
-   * puts under another prefix.
+   * Measures closed-loop throughput without changing the test's keys. Uses the test's own reads, or
+   * else small puts under another prefix.
    */
   double referencePerSec(Duration length) throws ClusterException, InterruptedException {
     if (!scenario.writes()) {
@@ -123,7 +123,7 @@ final class Trickle {
     return ok(result).count() * NS_PER_S / Math.max(1, result.windowNs());
   }
 
-  /** The usual median response time, with nothing else to do. */
+  /** Measures the median response time of the idle cluster. */
   Duration usual() throws ClusterException, InterruptedException {
     return with(
         lane -> {
@@ -135,7 +135,7 @@ final class Trickle {
         });
   }
 
-  /** Waits until it is as fast as that again; returns for how long, or empty if it stays slower. */
+  /** Waits for latency to return to normal. Returns the time taken, or empty on timeout. */
   Optional<Duration> recover(Duration usual) throws ClusterException, InterruptedException {
     long beganNs = time.nanoTime();
     Recovery recovery = new Recovery(usual);
@@ -145,7 +145,7 @@ final class Trickle {
           while (!recovered && time.nanoTime() - beganNs < Recovery.LIMIT.toNanos()) {
             recovered = recovery.after(median(lane));
           }
-          // the last of these seconds only show that it stays so
+          // exclude the seconds that only confirmed the recovery
           Duration took = Duration.ofNanos(time.nanoTime() - beganNs).minus(Recovery.STEADY);
           return recovered
               ? Optional.of(took.isNegative() ? Duration.ZERO : took)
@@ -162,7 +162,7 @@ final class Trickle {
       throw new ClusterException("stopped between trials: " + stopped.get().message());
     }
     Latency ok = ok(result);
-    // nothing that was answered is as slow as can be
+    // a second without a success counts as a timeout
     return ok.count() == 0 ? scenario.timeout() : Duration.ofNanos(Math.round(ok.percentileNs(50)));
   }
 

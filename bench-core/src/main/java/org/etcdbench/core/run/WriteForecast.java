@@ -7,16 +7,15 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
- * What a plan will write to an existing cluster, told before it begins.
+ * An estimate of a plan's writes to an existing cluster.
  *
- * @param writes keys that are written, each time that they are
- * @param bytes by how much each member's database may grow
- * @param assumed whether that rests on an assumed rate: a closed load by time writes as much as the
- *     cluster takes
+ * @param writes the number of key writes, including overwrites
+ * @param bytes the possible growth of each member's database
+ * @param assumed whether the estimate assumes a rate for a timed closed load
  */
 public record WriteForecast(long writes, long bytes, boolean assumed) {
 
-  /** Of a whole plan. */
+  /** Estimates the writes of a whole plan. */
   public static WriteForecast of(Plan plan) {
     double writes = 0;
     double bytes = 0;
@@ -33,7 +32,7 @@ public record WriteForecast(long writes, long bytes, boolean assumed) {
     return new WriteForecast(Math.round(writes), Math.round(bytes), assumed > 0);
   }
 
-  /** How many writes of a run depend on how fast the cluster answers. */
+  /** Estimates the writes of a run whose number depends on the cluster's speed. */
   private static double unforeseen(Scenario scenario) {
     if (!scenario.writes() || !(scenario.load() instanceof ClosedLoad)) {
       return 0;

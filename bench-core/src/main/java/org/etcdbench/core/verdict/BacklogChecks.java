@@ -21,7 +21,7 @@ final class BacklogChecks {
   /** A backlog of this share of a window's requests is normal. */
   private static final double NORMAL_SHARE = 0.01;
 
-  /** So are the requests of the last 100 ms, because etcd calls a request slow only after that. */
+  /** A backlog of 100 ms of requests is normal, because that is etcd's slow-request threshold. */
   private static final double NORMAL_NS = 100e6;
 
   private BacklogChecks() {}

@@ -15,7 +15,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at a cluster before a run and after it, when nothing is measured. */
+/** Takes and checks cluster snapshots before and after a run. */
 public final class ClusterEdges {
   private final Cluster cluster;
   private final Time time;
@@ -23,18 +23,17 @@ public final class ClusterEdges {
   private final boolean goesOn;
   private ClusterSnapshot before = ClusterSnapshot.NONE;
 
-  /** Of a run that has its cluster for itself. */
+  /** Creates the checks for a run on a dedicated cluster. */
   public ClusterEdges(Cluster cluster, Time time) {
     this(cluster, time, null, false);
   }
 
   /**
-   * Of a run that may share its cluster with others.
+   * Creates the checks for a run that may share its cluster.
    *
-   * @param left what the run before has left, to which nobody has added anything since; null if
-   *     there was none
-   * @param goesOn whether another run is to follow on it: then members' data is compared after the
-   *     last one, as they read all of it for that
+   * @param left a snapshot that is still current; null to take a new one
+   * @param goesOn whether another run follows, which defers the costly data comparison to the last
+   *     run
    */
   public ClusterEdges(Cluster cluster, Time time, @Nullable ClusterSnapshot left, boolean goesOn) {
     this.cluster = cluster;
@@ -43,7 +42,7 @@ public final class ClusterEdges {
     this.goesOn = goesOn;
   }
 
-  /** The cluster before the load. */
+  /** Returns the snapshot before the load, and adds any findings to the list. */
   public ClusterSnapshot before(List<Finding> findings) throws InterruptedException {
     before = left == null ? cluster.snapshot(true) : left;
     if (!cluster.managed()) {
@@ -89,10 +88,8 @@ public final class ClusterEdges {
   }
 
   /**
-   * The cluster after the load, when members had time to catch up; never throws for a member.
-   *
-   * @param iterations what was measured
-   * @param findings gets what is to be said of it
+   * Returns a snapshot after members have had time to catch up. Member failures are added to the
+   * findings instead of being thrown.
    */
   public ClusterSnapshot after(List<IterationResult> iterations, List<Finding> findings) {
     boolean hurry = has(findings, Code.INTERRUPTED);

@@ -15,7 +15,7 @@ import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberStatus;
 
-/** Finds out afterwards whether the cluster was the same throughout. */
+/** Reports leader changes and member failures during a run as findings. */
 public final class ClusterFindings {
   private final Cluster cluster;
 
@@ -23,7 +23,7 @@ public final class ClusterFindings {
     this.cluster = cluster;
   }
 
-  /** What a trouble that the watch saw is to a run. */
+  /** Converts a problem detected by the cluster watch to a finding. */
   public static Finding of(Trouble trouble) {
     return new Finding(
         switch (trouble.kind()) {
@@ -37,7 +37,7 @@ public final class ClusterFindings {
         trouble.sentence());
   }
 
-  /** Members that did not answer for a while, but for the one that was lost. */
+  /** Reports members that were temporarily unresponsive, excluding a lost member. */
   public List<Finding> silences(ClusterWatch watch, List<IterationResult> iterations) {
     boolean lost = watch.trouble().filter(t -> t.kind() == Trouble.Kind.MEMBER_LOST).isPresent();
     return watch.silences().stream()
@@ -46,7 +46,7 @@ public final class ClusterFindings {
         .toList();
   }
 
-  /** The watch looks now and then: who was lost at the very end is only missed afterwards. */
+  /** Reports members that were lost after the watch's last poll. */
   List<Finding> lost(List<MemberStatus> after) {
     Map<String, String> lost = new TreeMap<>(cluster.gone());
     after.stream()
@@ -65,9 +65,9 @@ public final class ClusterFindings {
   }
 
   /**
-   * That another member leads than before an iteration, or by another election; empty if not.
+   * Reports a change of leader or term during an iteration.
    *
-   * @param changesBefore changes of leadership that the watch had seen before it
+   * @param changesBefore the number of leader changes seen before the iteration
    */
   public Optional<Finding> leaderChange(
       int iteration, Leadership before, ClusterWatch watch, int changesBefore) {

@@ -13,10 +13,7 @@ import org.etcdbench.core.result.member.DataHashes;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHash;
 
-/**
- * Whether a cluster was consistent at the edges of a run: the same members, which hold the same
- * data and raise no alarm.
- */
+/** Checks the snapshots around a run for alarms, membership changes and diverged data. */
 final class ConsistencyFindings {
   private final ClusterSnapshot before;
   private final ClusterSnapshot after;
@@ -27,7 +24,6 @@ final class ConsistencyFindings {
     this.after = after;
   }
 
-  /** What is to be said of it; nothing if it was. */
   static List<Finding> of(ClusterSnapshot before, ClusterSnapshot after) {
     ConsistencyFindings all = new ConsistencyFindings(before, after);
     all.alarms();
@@ -103,7 +99,7 @@ final class ConsistencyFindings {
   private void compared(DataHashes hashes, String when) {
     switch (hashes.verdict()) {
       case EQUAL -> {
-        // as it should be
+        // nothing to report
       }
       case DIFFERENT ->
           add(

@@ -12,7 +12,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Scenario;
 
-/** What a reader must know about the members' database and its compaction. */
+/** Checks the database size, and reports known compaction bugs. */
 public final class DatabaseChecks {
   /** Introduced in 3.5.16, and fixed in 3.5.19 (etcd's CHANGELOG-3.5.md). */
   private static final Pattern WITHOUT_PAUSE = Pattern.compile("3\\.5\\.1[678]");

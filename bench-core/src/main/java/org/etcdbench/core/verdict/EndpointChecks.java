@@ -18,7 +18,7 @@ public final class EndpointChecks {
 
   private EndpointChecks() {}
 
-  /** That the target includes members without an endpoint; empty if it does not. */
+  /** Reports targeted members that have no endpoint. */
   public static Optional<Finding> leftOut(Target target, ClusterSnapshot cluster) {
     String names =
         cluster.others().stream()
@@ -35,8 +35,8 @@ public final class EndpointChecks {
   }
 
   /**
-   * That members serve gRPC and HTTP on one TLS port, although their version can separate them.
-   * Only over TLS does etcd pass gRPC calls through Go's HTTP server (server/embed/serve.go).
+   * Reports members that serve gRPC and HTTP on one TLS port, although their version can separate
+   * them. Only over TLS does etcd pass gRPC calls through Go's HTTP server (server/embed/serve.go).
    *
    * @param servesHttp whether a client URL responds to HTTP requests
    */
@@ -46,7 +46,7 @@ public final class EndpointChecks {
   }
 
   /**
-   * The same, with advice that suits the members.
+   * Reports a shared TLS port, with advice that depends on how the members were started.
    *
    * @param onHosts whether they were started over SSH, where etcd-bench sets their addresses
    */

@@ -26,7 +26,7 @@ import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Slo;
 
-/** Asks of a row whether its numbers are the cluster's, or the load generator's own. */
+/** Checks whether the load generator limited or distorted a row's measurements. */
 public final class GeneratorChecks {
   /**
    * The share by which a figure must have changed before a check rejects it. Two starts of the same
@@ -34,27 +34,27 @@ public final class GeneratorChecks {
    */
   static final double MATERIAL_SHARE = 0.1;
 
-  /** Beyond this its queueing shows in latencies. */
+  /** Above this CPU usage, queueing in the generator affects latencies. */
   static final double BUSIEST_THREAD_LIMIT_PCT = 70;
 
   /** The limit on a machine without idle CPU time, where a thread gets only part of a CPU. */
   private static final double CONTENDED_THREAD_LIMIT_PCT = 50;
 
-  /** What a request may be late, unless it is little against the response time. */
+  /** The tolerated start delay; the limit is higher for long response times. */
   static final long START_DELAY_LIMIT_NS = 1_000_000;
 
   private static final double START_DELAY_SHARE_OF_P50 = 0.05;
 
-  /** Percentiles to judge start delay by: the highest that enough requests lie beyond. */
+  /** Start delay is judged at the highest of these percentiles that has enough samples. */
   private static final double[] START_DELAY_PERCENTILES = {99.9, 99, 90};
 
-  /** Requests that may wait for a slot before that, and not the generator, makes them late. */
+  /** If a larger share waits for a slot, delays are blamed on the cluster, not the generator. */
   private static final double FEW_WAITED = 0.001;
 
-  /** Looks at what is under way that say something. */
+  /** The minimum number of in-flight samples for checking Little's law. */
   private static final int LEAST_SAMPLES = 30;
 
-  /** How much later requests may be sent where members take the CPUs from the generator. */
+  /** Scales the tolerated start delay when members share the generator's CPUs. */
   private static final int SHARED_HOST_FACTOR = 10;
 
   /** Outages are reported in hundreds of milliseconds, so a start delay matters from 100 ms. */
@@ -63,10 +63,7 @@ public final class GeneratorChecks {
   /** How many standard errors a sampled mean may be off by chance. */
   private static final double CHANCE = 3;
 
-  /**
-   * What lasts for less than this many mean times between looks at random moments goes unseen in
-   * more than one case of a thousand: e⁻⁷.
-   */
+  /** Random sampling misses an event of this many mean intervals with probability e⁻⁷, or 0.1%. */
   private static final double UNSEEN_LOOKS = 7;
 
   private final List<IterationResult> measured;
@@ -142,7 +139,7 @@ public final class GeneratorChecks {
     return phases.stream().flatMap(phase -> check.apply(phase).stream()).findFirst();
   }
 
-  /** Little's law, L = X · W (1961), with L counted apart from what is recorded. */
+  /** Checks Little's law, L = X · W (1961), against independent samples of L. */
   private Optional<Finding> inFlight() {
     UnderWay all = new UnderWay();
     measured.forEach(all::add);
@@ -163,7 +160,7 @@ public final class GeneratorChecks {
                 all.sampledNs / all.windowsNs)));
   }
 
-  /** Requests under way, integrated over windows: as sampled, and as recorded. */
+  /** The time integral of requests in flight, both sampled and derived from service times. */
   private static final class UnderWay {
     private long samples;
     private double windowsNs;
@@ -171,15 +168,15 @@ public final class GeneratorChecks {
     private double recordedNs;
     private double varianceNs2;
 
-    /** A request at an edge of a window lies partly outside, by its own length at the most. */
+    /** The error bound for requests that lie partly outside the window. */
     private double edgesNs;
 
-    /** While it was late to look, as many requests may have ended as end in that time. */
+    /** The error bound for requests that completed while a sample was delayed. */
     private double lateNs;
 
     /**
-     * What no look may have met, and so is in no standard error either: one request more or less,
-     * and under an open load those that a stall held up.
+     * The error bound for events between samples, which the standard error omits: one request, plus
+     * those delayed by a stall under an open load.
      */
     private double unseenNs;
 
@@ -205,7 +202,7 @@ public final class GeneratorChecks {
       unseenNs = Math.max(unseenNs, betweenNs + duePerNs(iteration) * stallNs * stallNs / 2);
     }
 
-    /** Under a closed load no more requests wait in a stall than without. */
+    /** Returns the arrival rate; 0 for a closed load, which builds no backlog in a stall. */
     private static double duePerNs(IterationResult iteration) {
       return iteration.schedule().map(ScheduleResult::due).orElse(0L)
           / (double) Math.max(1, iteration.windowNs());

@@ -17,9 +17,9 @@ import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 
-/** Says whether the numbers of a row may be used. */
+/** Decides whether a row's measurements are valid. */
 public final class Judge {
-  /** These count the requests of all kinds, and so hold for none alone. */
+  /** Findings about a whole mix, which its parts do not inherit. */
   private static final Set<Code> OF_ALL_KINDS =
       EnumSet.of(
           Code.ERRORS, Code.SOME_ERRORS, Code.WORKERS, Code.WORKER_APART, Code.LATENCY_WITHHELD);
@@ -28,9 +28,9 @@ public final class Judge {
   private final boolean equalMembers;
 
   /**
-   * A judge.
+   * Creates a judge.
    *
-   * @param equalMembers whether each member was to have the same share of the CPUs
+   * @param equalMembers whether members were given equal CPU shares
    */
   public Judge(double maxErrorPct, boolean equalMembers) {
     this.maxErrorPct = maxErrorPct;
@@ -74,7 +74,7 @@ public final class Judge {
         scenario, runs, new Verdict(findings.stream().distinct().toList()), null, null);
   }
 
-  /** Of one kind of a run's requests: what is wrong with the run is wrong with each of them. */
+  /** Judges one request type of a mix, which inherits the findings of the whole run. */
   public ScenarioResult judgePart(Scenario part, List<RunResult> runs, ScenarioResult whole) {
     List<Finding> findings =
         new ArrayList<>(

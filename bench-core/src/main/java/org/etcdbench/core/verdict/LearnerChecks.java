@@ -13,13 +13,13 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 
 /**
- * Finds the learners of a cluster: etcd refuses them writes and linearizable reads, so they are
- * given no load that was not meant for them.
+ * Checks for learners, which refuse writes and linearizable reads, and so receive load only if they
+ * are targeted by name.
  */
 public final class LearnerChecks {
   private LearnerChecks() {}
 
-  /** The names of those that we have endpoints of. */
+  /** Returns the names of the learners that have an endpoint. */
   public static Set<String> names(ClusterSnapshot cluster) {
     return cluster.answered().stream()
         .filter(MemberStatus::learner)
@@ -27,7 +27,7 @@ public final class LearnerChecks {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** That a target would mean them if they had a vote; empty if it would not. */
+  /** Reports the learners that were excluded from a target. */
   public static Optional<Finding> leftOut(Target target, Set<String> learners) {
     boolean many = target.equals(Target.ALL) || target.equals(Target.FOLLOWERS);
     return learners.isEmpty() || !many

@@ -11,8 +11,8 @@ import org.etcdbench.core.result.LogEvents.Kind;
 import org.etcdbench.core.result.ScenarioResult;
 
 /**
- * What members logged that explains figures, each kind once for a row. Changes of the leader are
- * not among it: they are found otherwise, and invalidate.
+ * Reports slow operations from member logs, once per kind and row. Leader changes are detected
+ * elsewhere.
  */
 final class LogFindings {
   private static final Map<Kind, Code> CODES = new LinkedHashMap<>();
@@ -28,7 +28,6 @@ final class LogFindings {
 
   private LogFindings() {}
 
-  /** What must be known of the logs. */
   static List<Finding> of(ScenarioResult row) {
     List<Finding> findings = new ArrayList<>();
     CODES.forEach(

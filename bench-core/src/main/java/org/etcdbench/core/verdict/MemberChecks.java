@@ -8,16 +8,16 @@ import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 
-/** Asks of members' metrics whether they were the same throughout. */
+/** Checks member metrics for restarts and leader changes. */
 public final class MemberChecks {
   private static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
 
   private MemberChecks() {}
 
   /**
-   * What is wrong.
+   * Returns the new findings.
    *
-   * @param known what was found already: a change of the leader is told once
+   * @param known earlier findings, so that a leader change is reported only once
    */
   public static List<Finding> of(List<MemberMetrics> members, List<Finding> known) {
     List<Finding> findings = new ArrayList<>();

@@ -11,21 +11,19 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 
 /**
- * Asks whether members that were each to have the same share of the CPUs could use it. A share is a
- * cap, no reservation: followers get each write at the same moment, and where there are fewer CPUs
- * than followers they wait for each other, however idle the machine is in between. More of them
- * wait longer.
+ * Checks whether members with equal CPU shares could use them. A share is a cap, not a reservation:
+ * all followers receive a write at once, so they queue if there are fewer CPUs than followers, even
+ * on a mostly idle machine.
  */
 final class MemberCpuChecks {
-  /** Less than this hardly shows in what a member can do. */
+  /** A smaller share of time spent waiting for a CPU has little effect. */
   static final double LIMIT_PCT = 5;
 
   private MemberCpuChecks() {}
 
-  /** A member that waited, in a run. */
   private record Waited(int run, String member, double pct) {}
 
-  /** That members waited for each other; empty if none did for long, or nobody looked. */
+  /** Reports CPU contention between members; empty if it was low or not measured. */
   static Optional<Finding> of(ScenarioResult row) {
     return row.measuredRuns().stream()
         .flatMap(

@@ -17,7 +17,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 
 /** Reports the generator's pauses, and invalidates a closed load whose throughput they reduced. */
 final class PauseChecks {
-  /** Any machine has shorter pauses. */
+  /** Shorter pauses are normal on any machine. */
   private static final long NOTABLE_NS = 10_000_000;
 
   /** The shortest delay that the pause meter counts. */

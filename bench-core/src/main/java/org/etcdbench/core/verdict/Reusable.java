@@ -7,16 +7,16 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberStatus;
 
-/** Says whether a cluster of ours may serve another run. */
+/** Decides whether a managed cluster can be reused for another run. */
 public final class Reusable {
-  /** With more of its quota taken, a database may be filled by the next test for the last one. */
+  /** Above this share of the quota, earlier data could make the next test run out of space. */
   private static final int FULL_PCT = 50;
 
   private Reusable() {}
 
   /**
-   * Whether a run has left it so that the next one is measured as it would be on another: nothing
-   * went wrong, no request failed that members may still carry out, and databases have room.
+   * Whether a run left the cluster fit for reuse: no invalidating findings or alarms, no failed
+   * requests that might still be applied, and enough free space.
    */
   public static boolean after(
       ClusterSnapshot after, List<Finding> findings, List<IterationResult> iterations) {

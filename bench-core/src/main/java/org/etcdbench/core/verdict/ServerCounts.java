@@ -11,17 +11,17 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
-/** Holds our count of requests against that of the members. */
+/** Compares the generator's request count with the members' counters. */
 public final class ServerCounts {
   private static final String HANDLED = "grpc_server_handled_total{";
 
   private ServerCounts() {}
 
   /**
-   * Both counts; null where one of them is not known, as where no member counts requests at all.
+   * Returns both counts, or null if either is unknown.
    *
-   * @param sent requests that we sent while the members counted, at least 0
-   * @param members of which none was missed while load ran
+   * @param sent the requests sent between the first and last scrape
+   * @param members metrics that cover the whole load
    */
   public static @Nullable ServerCount of(
       Scenario scenario, long sent, List<MemberMetrics> members) {
@@ -49,7 +49,7 @@ public final class ServerCounts {
         Math.round(server));
   }
 
-  /** Whether it counted any requests: it keeps nothing of methods that nobody called. */
+  /** Whether the member has any request counter; unused methods have none. */
   private static boolean counts(MemberMetrics member) {
     return member.metrics().keySet().stream().anyMatch(key -> key.startsWith(HANDLED));
   }

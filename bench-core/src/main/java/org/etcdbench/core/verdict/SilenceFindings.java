@@ -8,11 +8,11 @@ import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.IterationResult.Kind;
 
-/** What it means for a run that a member did not answer for a while. */
+/** Reports periods in which a member was unresponsive. */
 final class SilenceFindings {
   private SilenceFindings() {}
 
-  /** Only a silence during what was measured makes its numbers useless. */
+  /** Returns a finding, which invalidates the run only if the period overlaps a measurement. */
   static Finding of(Silence silence, List<IterationResult> iterations) {
     List<IterationResult> touched =
         iterations.stream()

@@ -6,14 +6,14 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.IterationResult;
 
-/** Recognises by what requests were answered that a database is full. */
+/** Detects a full database from request errors. */
 public final class SpaceFindings {
-  /** What every etcd since 3.0 answers then. */
+  /** The error text of every etcd version since 3.0. */
   private static final String FULL = "mvcc: database space exceeded";
 
   private SpaceFindings() {}
 
-  /** That requests were refused for want of space, and how many; empty if none was. */
+  /** Reports how many requests failed because the database was full, if any. */
   public static Optional<Finding> of(List<IterationResult> iterations) {
     long refused =
         iterations.stream()

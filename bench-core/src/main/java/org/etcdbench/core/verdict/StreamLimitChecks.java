@@ -9,14 +9,13 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 
 /**
- * Finds out whether requests waited in the generator because a member lets only so many be under
- * way on one connection: 250 over TLS in etcd up to 3.4.19 and 3.5.4, and what its {@code
- * --max-concurrent-streams} says in later ones.
+ * Detects requests that queued because of a member's limit on concurrent streams per connection:
+ * 250 over TLS up to etcd 3.4.19 and 3.5.4, and {@code --max-concurrent-streams} in later versions.
  */
 public final class StreamLimitChecks {
   private StreamLimitChecks() {}
 
-  /** That they did, on at least one of these connections; empty if not. */
+  /** Returns a finding if any connection reached the limit. */
   public static Optional<Finding> of(List<Connection> connections) {
     int[] limits =
         connections.stream()

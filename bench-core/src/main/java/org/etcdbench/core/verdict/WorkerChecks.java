@@ -17,9 +17,9 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.WorkerResults;
 import org.etcdbench.core.result.WorkerResults.Worker;
 
-/** Sets the latency of each worker beside that of all, and names those that are far off. */
+/** Compares the workers' latencies and reports outliers. */
 public final class WorkerChecks {
-  /** Times the median of the others. */
+  /** A worker is an outlier above this multiple of the other workers' median. */
   private static final double FAR_OFF = 1.5;
 
   private static final int LEAST_FOR_P99 = 1000;
@@ -27,7 +27,7 @@ public final class WorkerChecks {
 
   private WorkerChecks() {}
 
-  /** Of the runs of a row; empty if one process sent all. */
+  /** Returns the findings for a row's runs; empty if no workers were used. */
   public static List<Finding> of(List<RunResult> runs) {
     List<WorkerResults> all = runs.stream().flatMap(run -> run.byWorker().stream()).toList();
     Map<Integer, Worker> workers = new TreeMap<>();

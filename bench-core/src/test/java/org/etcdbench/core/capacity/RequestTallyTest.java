@@ -22,7 +22,7 @@ class RequestTallyTest {
     return new RequestTally(criteria, Duration.ofSeconds(20));
   }
 
-  /** 1,000 requests a second for 10 s, those due in these milliseconds take 100 ms. */
+  /** 1,000 requests/s for 10 s; those scheduled at the given milliseconds take 100 ms. */
   private static RequestTally withSlow(long... slowMs) {
     RequestTally tally = tally("p99<20ms", "errors<1%");
     for (long ms = 0; ms < 10_000; ms++) {

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/**
- * One server with a queue before it, in virtual time: requests arrive at random and take an
- * exponential time each (M/M/1), so what it holds is known: p99 &lt; L up to μ − ln 100 ÷ L.
- */
+/** An M/M/1 queue in virtual time, whose capacity for p99 &lt; L is μ − ln 100 ÷ L. */
 final class VirtualServer {
   private static final double FEW_PER_SEC = 50;
 
@@ -24,10 +21,10 @@ final class VirtualServer {
   private double slowUntil;
 
   /**
-   * A server.
+   * Creates a server.
    *
-   * @param secondsBetweenStalls of 30 to 150 ms, on average; infinite for none
-   * @param slowSeconds how long it takes twice the time for everything after an overload
+   * @param secondsBetweenStalls the mean time between stalls of 30 to 150 ms; infinite for none
+   * @param slowSeconds how long the server runs at half speed after an overload
    */
   VirtualServer(long seed, double servicePerSec, double secondsBetweenStalls, double slowSeconds) {
     this.random = new SplittableRandom(seed);
@@ -41,7 +38,7 @@ final class VirtualServer {
     return -Math.log(1 - random.nextDouble()) * mean;
   }
 
-  /** Carries out a trial as a runner does; the queue is dropped at its end. */
+  /** Simulates a trial, and drops the queue at its end. */
   Trial run(Proposal proposal, List<Criterion> criteria) {
     RequestTally tally = new RequestTally(criteria, proposal.longest());
     TrialRule rule = new TrialRule(proposal.atLeast());
@@ -81,7 +78,7 @@ final class VirtualServer {
     return freeAt;
   }
 
-  /** Sends few requests until it is as fast as before, as a runner does. */
+  /** Simulates the recovery probe until latency is normal. */
   void recover(Duration usual) {
     Recovery recovery = new Recovery(usual);
     boolean recovered = false;
@@ -102,7 +99,7 @@ final class VirtualServer {
     return Duration.ofNanos(Math.round(responses.get(responses.size() / 2) * 1e9));
   }
 
-  /** Time since it was started. */
+  /** Returns the elapsed virtual time. */
   Duration elapsed() {
     return Duration.ofNanos(Math.round(now * 1e9));
   }

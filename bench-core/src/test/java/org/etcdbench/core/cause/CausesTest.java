@@ -82,7 +82,7 @@ class CausesTest {
   void saysThatOthersTookTheCpus() {
     Cause cause = onABusyMachine(3, ClusterSnapshot.NONE);
 
-    // three members and the generator take a fifth of a CPU each, of two
+    // three members and the generator each use 0.2 of the two CPUs
     assertThat(cause.indicator(Indicator.OTHERS_BUSY_PCT)).hasValue(56);
     assertThat(cause.text()).contains("including 56% from other processes");
   }
@@ -202,7 +202,7 @@ class CausesTest {
         .isEqualTo("limited by slow disks: m2 and m3 take 12 ms to sync, against 1.0 ms");
   }
 
-  /** As measured with 1 ms added to each sync of 3 members: 0.79 ms before, 2.97 ms then. */
+  /** Measured on 3 members: adding 1 ms per sync raised 0.79 ms to 2.97 ms. */
   @Test
   void blamesADiskThatHasBecomeSlowAndNotTheCommitsThatFollow() {
     Cause before = cause(PUT, slowDisk(0.79).commits(2, 100, 8));
@@ -560,7 +560,7 @@ class CausesTest {
     assertThat(cause.indicator(Indicator.QUORUM_FSYNC_MEAN_MS)).hasValue(2);
   }
 
-  /** Which of five are the two fastest followers, nobody knows who watches three. */
+  /** Metrics from three of five members cannot identify the two fastest followers. */
   @Test
   void doesNotGuessTheQuorumOfMembersThatNobodyWatches() {
     Watched watched = Watched.members(3).syncs(2, 9, 1.5).syncs(3, 9, 2.5);
@@ -574,7 +574,7 @@ class CausesTest {
     assertThat(cause.indicator(Indicator.QUORUM_FSYNC_MEAN_MS)).isEmpty();
   }
 
-  /** Three that vote need one follower, and four that vote would need two. */
+  /** Three voters need one follower for a quorum; four would need two. */
   @Test
   void doesNotCountALearnerForTheQuorum() {
     Watched watched =
@@ -591,7 +591,7 @@ class CausesTest {
     assertThat(known.indicator(Indicator.QUORUM_FSYNC_MEAN_MS)).hasValue(1.5);
     assertThat(known.indicator(Indicator.QUORUM_ROUND_TRIP_MS)).hasValue(0.5);
 
-    // of whose peers it is not known which of them is m4
+    // without member IDs, the learner m4 cannot be matched to a peer
     Cause unknown = cause(PUT, watched);
     assertThat(unknown.indicator(Indicator.QUORUM_FSYNC_MEAN_MS)).hasValue(1.5);
     assertThat(unknown.indicator(Indicator.QUORUM_ROUND_TRIP_MS)).isEmpty();

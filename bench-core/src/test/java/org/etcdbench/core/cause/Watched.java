@@ -18,7 +18,7 @@ import org.etcdbench.core.result.MetricReading.Bucket;
 import org.etcdbench.core.result.Observations;
 import org.jspecify.annotations.Nullable;
 
-/** Observations of ten seconds, of members that are at ease unless told otherwise. */
+/** Builds ten seconds of observations. Members are lightly loaded by default. */
 final class Watched {
   private static final Instant FROM = Instant.parse("2026-01-31T12:00:00Z");
   private static final Duration LENGTH = Duration.ofSeconds(10);
@@ -51,7 +51,7 @@ final class Watched {
     return this;
   }
 
-  /** So many members, from the first, run on the generator's machine. */
+  /** Places the first {@code count} members on the generator's machine. */
   Watched here(int count) {
     for (int i = 1; i <= count; i++) {
       here.add("m" + i);
@@ -59,13 +59,13 @@ final class Watched {
     return this;
   }
 
-  /** The machine does not tell how busy it is. */
+  /** Omits the machine's CPU usage. */
   Watched silentMachine() {
     machine = null;
     return this;
   }
 
-  /** This member logged so many events, the longest of this length. */
+  /** Adds log events for a member; the longest took {@code tookMs}. */
   Watched logged(int member, LogEvents.Kind kind, long count, long tookMs) {
     LogEvents.Sample longest =
         new LogEvents.Sample(FROM, "text", tookMs * 1_000_000, null, null, null, null);
@@ -83,9 +83,7 @@ final class Watched {
     return put(member, key, new MetricReading.Gauge(value, value, value, value, value));
   }
 
-  /**
-   * A limit made this member stand still in so many of the scheduler's periods; no page says it.
-   */
+  /** Sets the share of throttled scheduler periods, which is not a scraped metric. */
   Watched throttled(int member, double pct) {
     members
         .get(member - 1)
@@ -93,7 +91,7 @@ final class Watched {
     return this;
   }
 
-  /** Refuses what no member's page would ever bring. */
+  /** Adds a metric, after checking that the scraper would keep it. */
   private Watched put(int member, String key, MetricReading reading) {
     assertThat(KeptMetrics.keeps(key)).as(key).isTrue();
     members.get(member - 1).put(key, reading);
@@ -117,7 +115,7 @@ final class Watched {
         member, "etcd_server_apply_duration_seconds{op=Put,success=true}", count, meanMs);
   }
 
-  /** The leader's way to this member and back. */
+  /** Sets the round trip from the leader to this member. */
   Watched roundTrip(int member, double meanMs) {
     return histogram(1, "etcd_network_peer_round_trip_time_seconds{To=" + member + "}", 4, meanMs);
   }

@@ -18,7 +18,7 @@ class CatchUpTest {
     CatchUp joining = new CatchUp();
     for (long ms = 0; ms <= 20_000; ms += 100) {
       joining.leader(ms * MS, leaderAt(ms));
-      // it gets a million entries a second
+      // the learner receives a million entries per second
       long has = Math.min(leaderAt(ms), ms * 1000);
       joining.learner(ms * MS, has, has);
     }

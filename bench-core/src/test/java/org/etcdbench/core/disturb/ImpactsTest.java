@@ -32,7 +32,7 @@ class ImpactsTest {
 
     RequestImpact impact = new Impacts(Operation.PUT, log).of(0, 10 * S, 30 * S);
 
-    // from the last answer of before to the first of those that had waited
+    // the gap runs from the last response before the election to the first one after it
     assertThat(impact.gapMs()).isCloseTo(2000, within(3.0));
     assertThat(impact.dueInGap()).isBetween(1999L, 2003L);
     assertThat(impact.failed()).isEqualTo(500);

@@ -69,7 +69,7 @@ class BenchmarkIT {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Duration ENDS_WITHIN = Duration.ofSeconds(15);
 
-  /** What says only that all runs on one, busy, machine, and what is looked at more closely. */
+  /** Findings that are expected on one busy machine, or are checked separately. */
   private static final Set<Code> CAVEATS =
       EnumSet.of(
           Code.SHARED_HOST,
@@ -109,7 +109,7 @@ class BenchmarkIT {
     }
   }
 
-  /** Each test has windows of its own: what it counts is not what the others did. */
+  /** Each test must count only its own requests. */
   @Test
   @SystemTest
   void hasTheTestsOfARepetitionShareACluster() throws Exception {
@@ -132,7 +132,7 @@ class BenchmarkIT {
               List.of(new SharedCluster(2, 1), new SharedCluster(3, 1)),
               List.of(new SharedCluster(1, 2), new SharedCluster(4, 1)));
       assertThat(result.environment().cluster()).endsWith(SharedCluster.TOLD);
-      // the generator has warmed up on another, as it shares the CPUs with members
+      // one extra cluster is opened for the generator's warm-up
       assertThat(clusters.closed()).isEqualTo(1 + 4);
       assertThat(listener.repetitions()).containsExactly(1, 2);
       assertThat(EtcdProcesses.all(workRoot)).isEmpty();
@@ -186,7 +186,7 @@ class BenchmarkIT {
         assertThat(run.measured()).hasSize(2);
         assertThat(result.scenarios().get(i).errors()).isZero();
         assertThat(sent).isEqualTo(due);
-        // a new cluster begins at 1
+        // a new cluster starts at revision 1
         assertThat(revisions.get(i)).isEqualTo(1 + due);
         ServerCount counted = run.observations().orElseThrow().countedByServer().orElseThrow();
         assertThat(counted.client()).isEqualTo(due);
@@ -242,9 +242,8 @@ class BenchmarkIT {
   }
 
   /**
-   * What is under way when the window opens counts too much, what is under way when it closes too
-   * little: on a machine that others stall, each may be as much as the longest wait for each
-   * client.
+   * Allows for requests in flight at both ends of the window. On a busy machine, each end can add
+   * an error of up to the maximum latency per client.
    */
   private static void requireLittlesLaw(ScenarioResult row) {
     double edgesPct = 2 * 100.0 * row.ok().maxNs() / WINDOW.toNanos();
@@ -253,10 +252,10 @@ class BenchmarkIT {
         .isLessThan(Math.max(2, edgesPct));
   }
 
-  /** All members hold the same data, and there is some. */
+  /** Asserts that all members hold the same, non-empty data. */
   private static void requireConsistent(Cluster cluster) {
     List<RawEtcd> members = cluster.endpoints().stream().map(RawEtcd::new).toList();
-    // asking each for it makes each catch up
+    // reading the revision makes each member catch up
     long revision = members.stream().mapToLong(RawEtcd::revision).max().orElseThrow();
     assertThat(members.stream().map(member -> member.hash(revision)).distinct()).hasSize(1);
     assertThat(members.get(0).count()).isBetween(1L, 1_000L);
@@ -358,7 +357,7 @@ class BenchmarkIT {
       assertThat(end.failed()).isEmpty();
       assertThat(end.result().status()).isEqualTo(Status.INTERRUPTED);
     } finally {
-      // the interruption is over with the benchmark; what it left must not hit the next test
+      // clear the interrupt flag for the next test
       Thread.interrupted();
     }
     EtcdProcesses.awaitEnd(EtcdProcesses.all(workRoot));

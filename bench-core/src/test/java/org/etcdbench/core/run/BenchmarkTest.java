@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class BenchmarkTest {
   private static final IterationLength SHORT = new IterationLength.Time(Duration.ofMillis(50));
 
-  /** By number, so that no pause of this machine falls on the end of a window. */
+  /** A fixed request count, so that a machine pause cannot distort the end of a window. */
   private static final IterationLength MANY = new IterationLength.Requests(20_000);
 
   private static Scenario scenario(int members, IterationLength length) {
@@ -338,7 +338,7 @@ class BenchmarkTest {
     Stream<Finding> findings = row.verdict().findings().stream();
     return findings
         .filter(finding -> !finding.invalidates())
-        // what else runs on this machine may hold up the test itself: see PauseChecksTest
+        // other processes can pause this test; PauseChecksTest covers that finding
         .filter(finding -> finding.code() != Code.GENERATOR_PAUSED)
         .toList();
   }
@@ -371,7 +371,7 @@ class BenchmarkTest {
     assertThat(listening.lines()).containsExactly("run 1/1: m3 r1", "went wrong: m3 r1");
   }
 
-  /** Gives fake clusters until it has no more. */
+  /** Provides fake clusters, and fails on a chosen request. */
   private static final class Scripted implements ClusterProvider {
     private final int failsAt;
     private final String fileSystem;
@@ -406,7 +406,7 @@ class BenchmarkTest {
 
     @Override
     public void close() {
-      // nothing was prepared
+      // nothing to release
     }
 
     @Override

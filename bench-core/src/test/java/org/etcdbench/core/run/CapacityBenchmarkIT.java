@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A question about one rate, to real members. */
+/** Checks a single rate on real members. */
 @Timeout(180)
 @SystemTest
 class CapacityBenchmarkIT {
@@ -93,7 +93,7 @@ class CapacityBenchmarkIT {
 
   @Test
   void noWriteIsDoneInAMicrosecondAndThatIsTriedTwice() throws Exception {
-    // so few that their start delay is not judged: a busy machine may well send some late
+    // too few requests for the start-delay check, which a busy machine could fail
     CapacityResult result = ask(15, "put.p50<1us");
 
     assertThat(result.askedVerdict()).isEqualTo(TrialVerdict.FAILS);

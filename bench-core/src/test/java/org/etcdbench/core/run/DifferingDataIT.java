@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** A member whose disk has changed a value that all of them had agreed on. */
+/** Detects a value that was corrupted on one member's disk. */
 @Timeout(180)
 @SystemTest
 class DifferingDataIT {
@@ -65,7 +65,7 @@ class DifferingDataIT {
     try (RawEtcd first = new RawEtcd(members.get(0));
         RawEtcd third = new RawEtcd(members.get(2))) {
       first.put("theirs", VALUE);
-      // it has what the others have when it answers a linearizable read
+      // a linearizable read proves that the member has caught up
       assertThat(third.get("theirs")).containsExactly(VALUE);
     }
   }

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real members that join, change places and die while writes go on. */
+/** Adds members, changes the leader and kills members under a write load. */
 @Timeout(180)
 @SystemTest
 class DisturbBenchmarkIT {
@@ -109,7 +109,7 @@ class DisturbBenchmarkIT {
       assertThat(killed.seen())
           .anyMatch(seen -> seen.kind() == DisturbStep.SeenChange.Kind.BECAME_LEADER);
       RequestImpact noticed = killed.impacts().get(0);
-      // an election takes one election timeout of a second to two, and a busy machine longer
+      // an election takes 1 to 2 s, or longer on a busy machine
       assertThat(noticed.gapMs()).isBetween(500.0, 8000.0);
       assertThat(noticed.failed()).isPositive();
       assertThat(disturbed.steps().get(0).impacts().get(0).gapMs()).isLessThan(noticed.gapMs());
@@ -137,7 +137,7 @@ class DisturbBenchmarkIT {
     }
   }
 
-  /** The audit proves itself: what an older copy of the data lacks is named, and nothing else. */
+  /** Restores an older copy of the data to cause real write loss. */
   @Test
   void namesExactlyTheWritesThatAnOlderCopyOfTheDataLacks() throws Exception {
     Scenario audited = AuditedKeys.of(writes(1));

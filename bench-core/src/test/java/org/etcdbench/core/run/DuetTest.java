@@ -170,7 +170,7 @@ class DuetTest {
 
     @Override
     public void close() {
-      // nothing was prepared
+      // nothing to release
     }
   }
 }

@@ -48,7 +48,7 @@ class EstimateTest {
 
     Duration saved = Estimate.of(Plans.of(2, scenarios)).minus(Estimate.of(sharing));
 
-    // of three tests two share one cluster, twice
+    // two of the three tests share a cluster, in both repetitions
     assertThat(saved).isBetween(CLUSTER, CLUSTER.multipliedBy(2));
     assertThat(Estimate.ofRuns(sharing))
         .isEqualTo(

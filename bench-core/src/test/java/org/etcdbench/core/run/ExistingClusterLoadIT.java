@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How much load a cluster gets that others use, and when that ends for their sake. */
+/** Checks the load on an existing cluster, and the rules that stop it. */
 @Timeout(120)
 @SystemTest
 class ExistingClusterLoadIT {
@@ -254,8 +254,7 @@ class ExistingClusterLoadIT {
 
     ServerCount counted = run.observations().orElseThrow().countedByServer().orElseThrow();
     assertThat(counted.client()).isGreaterThan(run.ok().count());
-    // they go on at either edge, for as long as a busy machine takes to ask members for their
-    // counts
+    // probe reads continue while the counters are scraped, so allow a small difference
     assertThat(counted.server() - counted.client()).isBetween(-6L, 6L);
     assertThat(counted.client() - run.ok().count()).isGreaterThan(6);
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class GrowthTest {
   private static final ClosedLoad LOAD = new ClosedLoad(1, 1);
 
-  /** Of 8 bytes of key and 64 of value: one and a half times 272 bytes for each put. */
+  /** Puts of 8-byte keys and 64-byte values, estimated at 1.5 × 272 bytes each. */
   private static Scenario puts(int warmup, int measured, IterationLength length) {
     return Scenarios.put(3, Target.ALL, LOAD, warmup, measured, length);
   }

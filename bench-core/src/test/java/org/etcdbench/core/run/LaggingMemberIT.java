@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that serves, and that the others cannot reach any more when the load is over. */
+/** Detects a member that still responds but is partitioned from its peers after the load. */
 @Timeout(180)
 @SystemTest
 class LaggingMemberIT {
@@ -60,9 +60,7 @@ class LaggingMemberIT {
     }
   }
 
-  /**
-   * Moves the others to where the third does not find them, and they not it, and has them write.
-   */
+  /** Restarts two members out of the third one's reach, and writes to them. */
   private static void leaveBehind(OwnMembers members, WatchedClusters clusters, Path directory) {
     Cluster cluster = clusters.last();
     try (RawEtcd first = new RawEtcd(members.endpoints().get(0))) {

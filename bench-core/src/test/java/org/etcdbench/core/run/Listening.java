@@ -11,7 +11,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Writes down what a listener is told, a line each, and passes each line on. */
+/** Records each listener event as a line of text, and passes it to a callback. */
 final class Listening implements RunListener {
   private final List<String> lines = new ArrayList<>();
   private final List<BenchResult> measured = new ArrayList<>();
@@ -31,7 +31,7 @@ final class Listening implements RunListener {
     return lines;
   }
 
-  /** What was handed over before a cluster was tidied. */
+  /** Returns the partial results reported before each cleanup. */
   List<BenchResult> measured() {
     return measured;
   }

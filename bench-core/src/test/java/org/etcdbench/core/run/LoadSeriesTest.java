@@ -35,7 +35,7 @@ class LoadSeriesTest {
     return LoadSeries.of(iteration, recording.intervals());
   }
 
-  /** Otherwise a line would be drawn over an outage as if nothing had been. */
+  /** Otherwise a chart would draw a line across an outage. */
   @Test
   void hasAPointForSecondsInWhichNothingEnded() {
     recorder.record(Outcome.OK, 0, 3 * NS_PER_MS, 3 * NS_PER_MS, 0);
@@ -57,7 +57,7 @@ class LoadSeriesTest {
   @Test
   void countsALastPartOfASecondForWhatItIs() {
     recorder.record(Outcome.OK, NS_PER_S, 3 * NS_PER_MS, 3 * NS_PER_MS, 0);
-    // failed when the window was closed already
+    // this request fails after the end of the window
     recorder.record(Outcome.TIMEOUT, 7 * NS_PER_S, NS_PER_S, NS_PER_S, 0);
 
     List<SeriesPoint> points = points(NS_PER_S + NS_PER_S / 4);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What metrics alone tell of members that did not stay as they were. */
+/** Detects restarts and leader changes from metrics alone. */
 @Timeout(180)
 @SystemTest
 class MemberChangesIT {
@@ -42,7 +42,7 @@ class MemberChangesIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   Path workRoot;
 
-  /** A member of its own port and data, which can be ended and started again. */
+  /** A member that keeps its ports and data across restarts. */
   private final class Restartable {
     private final String etcd;
     private final String client;

@@ -5,11 +5,10 @@ import java.util.Map;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 
-/** Members whose metrics were read at both ends of a second. */
+/** Builds member metrics that span one second. */
 public final class MembersRead {
   private MembersRead() {}
 
-  /** One with these metrics. */
   public static MemberMetrics member(
       String name, boolean restarted, Map<String, MetricReading> metrics) {
     return new MemberMetrics(
@@ -24,7 +23,6 @@ public final class MembersRead {
         metrics);
   }
 
-  /** A counter that grew by so much. */
   public static MetricReading grew(double increase) {
     return new MetricReading.Counter(increase);
   }

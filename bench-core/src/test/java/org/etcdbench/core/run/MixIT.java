@@ -96,7 +96,7 @@ class MixIT {
     }
   }
 
-  /** What members handled of the methods of the KV service, while it was measured. */
+  /** Returns the members' request counts by gRPC method during the measurement. */
   static Map<String, Double> counted(RunResult run) {
     Map<String, Double> counts = new TreeMap<>();
     run.observations()
@@ -115,7 +115,7 @@ class MixIT {
                             counts.merge(method, counter.increase(), Double::sum);
                           }
                         }));
-    // asked by who looks after the members
+    // status calls come from the cluster watch, not from the load
     counts.remove("Status");
     return counts;
   }

@@ -29,7 +29,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/** Three members that a test runs itself, and stops and starts again as it likes. */
+/** Three etcd processes that a test stops and starts directly. */
 final class OwnMembers implements AutoCloseable {
   private static final int COUNT = 3;
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -42,12 +42,11 @@ final class OwnMembers implements AutoCloseable {
   private record Member(String name, String client, String peer) {}
 
   /**
-   * Members that are not started yet.
+   * Creates the members without starting them.
    *
-   * @param version of etcd
-   * @param root where their data and logs are
-   * @param peers how they reach each other: {@code http}; or {@code unix}, by sockets in the
-   *     directory that each is started in, so that those in another one are out of reach
+   * @param root the directory for data and logs
+   * @param peers the peer URL scheme: {@code http}, or {@code unix} for sockets in the working
+   *     directory, which partitions members that start in different directories
    */
   static OwnMembers of(String version, Path root, String peers) throws Exception {
 
@@ -74,7 +73,6 @@ final class OwnMembers implements AutoCloseable {
     return members.stream().map(m -> new Endpoint(m.name(), URI.create(m.client()))).toList();
   }
 
-  /** Where a member's data is. */
   Path data(int member) {
     return root.resolve("data" + member);
   }
@@ -102,7 +100,7 @@ final class OwnMembers implements AutoCloseable {
     }
   }
 
-  /** Ends these members, numbered from 0, and waits until they have. */
+  /** Stops these members, numbered from 0, and waits for them to exit. */
   void stop(int... numbers) throws InterruptedException {
     for (int i : numbers) {
       Process process = Objects.requireNonNull(processes[i]);
@@ -111,7 +109,7 @@ final class OwnMembers implements AutoCloseable {
     }
   }
 
-  /** Waits until all serve and follow a leader. */
+  /** Waits until all members respond and have a leader. */
   void awaitServing() throws InterruptedException {
     try (GrpcControlPlane control = new GrpcControlPlane(endpoints(), Access.OPEN, Time.SYSTEM)) {
       await(
@@ -120,13 +118,13 @@ final class OwnMembers implements AutoCloseable {
     }
   }
 
-  /** Waits until what members say of themselves is as wished. */
+  /** Waits until the members' statuses match the predicate. */
   static void await(ControlPlane control, Predicate<List<MemberStatus>> wished)
       throws InterruptedException {
     Await.until("the members' status", () -> wished.test(control.statuses()));
   }
 
-  /** The same members as somebody's, under whose keys we write our own. */
+  /** Returns a provider that treats these members as an existing cluster. */
   ExistingClusters clusters() {
     return new ExistingClusters(
         new ExistingSettings(

@@ -17,7 +17,7 @@ final class Plans {
     return plan(runs, 0, Duration.ZERO, LIMIT, scenarios);
   }
 
-  /** With this machine for each member. */
+  /** Returns a plan with the given member resources. */
   static Plan on(MemberMachine machine, int runs, Scenario... scenarios) {
     return new Plan(
         SOURCE,
@@ -34,7 +34,7 @@ final class Plans {
         machine);
   }
 
-  /** In which all tests of a size share a cluster in each repetition. */
+  /** Returns a plan whose tests share one cluster per size and repetition. */
   static Plan sharing(int runs, Scenario... scenarios) {
     return new Plan(
         SOURCE,

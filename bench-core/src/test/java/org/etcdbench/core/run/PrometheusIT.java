@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Our differences of members' counters against those of a real Prometheus. */
+/** Compares counter increases with those that a real Prometheus measures. */
 @Timeout(180)
 @SystemTest
 class PrometheusIT {
@@ -45,8 +45,8 @@ class PrometheusIT {
   Path workRoot;
 
   /**
-   * Has Prometheus read the members while they are idle, on either side of both of our own
-   * readings: so that 1 % is a fair limit, whatever the second between two of its readings holds.
+   * Keeps the members idle while Prometheus scrapes around both ends of the measurement, so that
+   * scrape timing cannot break the 1% tolerance.
    */
   private static final class IdleEdges implements Consumer<String> {
     private final WatchedClusters clusters;
@@ -58,7 +58,7 @@ class PrometheusIT {
       this.directory = directory;
     }
 
-    /** The run has come to this point, and waits. */
+    /** Handles a listener event; the run blocks until this returns. */
     @Override
     public void accept(String line) {
       if (line.startsWith("connected")) {

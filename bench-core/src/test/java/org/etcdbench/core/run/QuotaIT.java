@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs whose members have little room for their data, or none. */
+/** Runs benchmarks on members that are at or near their quota. */
 @Timeout(180)
 @SystemTest
 class QuotaIT extends RunsOnExistingMembers {
@@ -110,7 +110,7 @@ class QuotaIT extends RunsOnExistingMembers {
     try (LocalClusters local = local("3.5", QUOTA + 512 * MIB);
         Cluster cluster = local.open(1, "theirs");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
-      // as if a smaller quota were set: the member itself goes on, so only the watch can stop it
+      // report a quota below the real one, so that only the guard can stop the load
       MemberFacts facts =
           member -> Optional.of(new MemberFacts.Facts(OptionalLong.of(24 * MIB), Map.of()));
 
@@ -166,7 +166,7 @@ class QuotaIT extends RunsOnExistingMembers {
       assertThat(run.after().raised()).isEmpty();
       assertThat(run.after().members())
           .allSatisfy(member -> assertThat(member.dbSizeBytes()).isLessThan(4 * MIB));
-      // the member still takes what others write, also after our keys were deleted
+      // the member still accepts other clients' writes after the cleanup
       raw.put("theirs", "again");
       assertThat(raw.count()).isEqualTo(1);
       assertThat(cluster.snapshot(false).raised()).isEmpty();

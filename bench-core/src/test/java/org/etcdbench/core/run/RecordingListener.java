@@ -7,7 +7,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Counts runs that went wrong, and does something to the benchmark at one moment of it. */
+/** Counts failed runs, and runs an action at a chosen point of the benchmark. */
 class RecordingListener implements RunListener {
   private final Moment moment;
   private final Runnable action;
@@ -32,7 +32,6 @@ class RecordingListener implements RunListener {
     this.action = action;
   }
 
-  /** How many runs went wrong. */
   int wentWrong() {
     return wentWrong;
   }

@@ -35,7 +35,7 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole runs on members that stand for somebody else's. */
+/** The base class for tests that treat local members as an existing cluster. */
 abstract class RunsOnExistingMembers {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   Path workRoot;

@@ -29,7 +29,7 @@ import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What whole runs do to members that are not ours, and what becomes of runs that meet trouble. */
+/** Checks that runs leave an existing cluster intact and report its problems. */
 @Timeout(180)
 class SafetyIT extends RunsOnExistingMembers {
 
@@ -46,7 +46,7 @@ class SafetyIT extends RunsOnExistingMembers {
     try (LocalClusters local = local("3.5");
         Cluster cluster = local.open(3, "theirs");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
-      // among them the nearest neighbours of our prefix in the order of keys, on both sides
+      // includes the keys that sort just before and after the benchmark's prefix
       List.of("a", "/etcd-bench", "/etcd-bench/", "/etcd-bench/is", "/etcd-bench/it", "z")
           .forEach(key -> raw.put(key, "theirs"));
       List.of("/etcd-bench/it0", "/etcd-bench/iu/1", "/registry/pods/default/p", "\u007f")

@@ -57,7 +57,7 @@ class ScenarioRunTest {
         .run();
   }
 
-  /** Does something when the listener is told this. */
+  /** Runs an action when the listener records the given line. */
   private void when(String line, Runnable then) {
     Consumer<String> also =
         told -> {

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Workers that meet at a real member, and send to a server whose delays are known. */
+/** Workers coordinate through a real member and load a server with known delays. */
 @Timeout(120)
 class SharedScheduleIT {
   private static LocalClusters clusters;
@@ -108,7 +108,7 @@ class SharedScheduleIT {
     assertThat(two.windowNs()).isEqualTo(one.windowNs());
     for (double percent : List.of(50.0, 90.0, 99.0)) {
 
-      // beyond the resolution, for what a busy machine adds
+      // the tolerance covers histogram resolution and noise from a busy machine
       assertThat(two.recording().outcomes().get(0).response().percentileNs(percent))
           .isCloseTo(
               one.recording().outcomes().get(0).response().percentileNs(percent),

@@ -60,7 +60,7 @@ class SharingTest {
 
         @Override
         public void close() {
-          // nothing was prepared
+          // nothing to release
         }
       };
 
@@ -117,7 +117,7 @@ class SharingTest {
     return new Sharing(new Session("test", clusters, "test", Time.SYSTEM, listening), fresh);
   }
 
-  /** Carries out one run after the other, each of which leaves its cluster in order. */
+  /** Simulates successful runs in sequence, and returns each one's place on its cluster. */
   private List<Optional<SharedCluster>> places(Sharing sharing, RunOrder.Entry... entries)
       throws Exception {
     List<Optional<SharedCluster>> places = new ArrayList<>();

@@ -53,7 +53,7 @@ final class SimulatedDisturbance {
     return this;
   }
 
-  /** A stall that the generator has too. */
+  /** Adds a stall that also pauses the generator. */
   SimulatedDisturbance pause(double at, double length) {
     pausesNs.put(ns(at), ns(at + length));
     return stall(at, length);

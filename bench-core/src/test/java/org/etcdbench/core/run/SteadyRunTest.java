@@ -81,10 +81,10 @@ class SteadyRunTest {
   void warmsUpUntilItHasBeenSteadyForTheWindow() throws Exception {
     RunResult run = run(CLOSED, second -> 10);
 
-    // the window and another look 5 s later, asked every 5 s
+    // checks run every 5 s: two to fill the window, and one to confirm
     assertThat(warmups(run)).isEqualTo(3);
     assertThat(run.findings()).isEmpty();
-    // one batch of seconds goes where it makes the mean's error least
+    // one 5 s batch is trimmed if that minimizes the standard error
     assertThat(run.measured())
         .singleElement()
         .extracting(IterationResult::trimmedNs)
@@ -112,7 +112,7 @@ class SteadyRunTest {
 
   @Test
   void cutsOffWhatWasNotSteadyYet() throws Exception {
-    // the warm-up ends after 15 s; for the next 5 s all is slower
+    // the warm-up ends after 15 s, and latency doubles for the next 5 s
     RunResult run = run(CLOSED, second -> second >= 15 && second < 20 ? 20 : 10);
 
     IterationResult measured = run.measured().get(0);

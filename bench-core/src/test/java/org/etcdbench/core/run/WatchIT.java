@@ -133,7 +133,7 @@ class WatchIT {
     Latency events = measured.parts().get(0).ok();
     assertThat(brokenPromises(measured)).isEmpty();
     assertThat(events.count()).isEqualTo(200);
-    // half of them are due in that second, and late by 0 to 1 s, evenly
+    // half of the events fall in that second, with delays uniform from 0 to 1 s
     assertThat(events.maxNs() / 1e9).isGreaterThan(1);
     assertThat(events.percentileNs(75) / 1e9).isGreaterThan(0.48);
     assertThat((events.maxNs() - events.percentileNs(75)) / 1e9).isBetween(0.2, 0.8);
@@ -212,7 +212,7 @@ class WatchIT {
         scenario, new Workload(scenario, ""), RunGuards.all(cluster, StopRules.NEVER, Time.SYSTEM));
   }
 
-  /** Watches on threads of its own, and lets a test decide what becomes of the n-th event. */
+  /** Runs watches on separate threads, and lets a test intercept each event. */
   private record Disturbed(Driver writers, Driver watchers, BiConsumer<Integer, Runnable> fate)
       implements Driver {
     @Override

@@ -22,7 +22,7 @@ import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 
-/** Clusters of another provider, shown to a test while they are open and before they are closed. */
+/** Wraps a provider, so that a test can inspect its clusters before they close. */
 final class WatchedClusters implements ClusterProvider {
   private final ClusterProvider clusters;
   private final Consumer<Cluster> beforeClose;
@@ -46,12 +46,11 @@ final class WatchedClusters implements ClusterProvider {
     return last;
   }
 
-  /** How many were shown and closed. */
   int closed() {
     return closed;
   }
 
-  /** Calls this with each answer that a run gets when it asks the members for their status. */
+  /** Registers a callback for every status poll. */
   void onStatuses(Consumer<List<MemberStatus>> action) {
     onStatuses = action;
   }
@@ -86,7 +85,6 @@ final class WatchedClusters implements ClusterProvider {
     // the test closes the other provider itself
   }
 
-  /** One of them. */
   private final class Watched implements Cluster {
     private final Cluster cluster;
 

@@ -177,7 +177,7 @@ class GeneratorChecksTest {
   @ParameterizedTest
   @CsvSource({"0.1, 0", "0.005, 300000"})
   void allowsForChanceAndForLateLooks(double standardError, double lateNs) {
-    // 0.25 off: within three errors, or within the 1000/s x 0.3 ms that end meanwhile
+    // a difference of 0.25 is within three standard errors, or 1000/s x 0.3 ms of sampling delay
     inFlight = new InFlight(50, 1.75, standardError, lateNs);
 
     assertThat(findings(1)).isEmpty();
@@ -279,7 +279,7 @@ class GeneratorChecksTest {
 
   @Test
   void callsAClusterOverloadedThatFallsBehindWithinItsSlots() {
-    // 1000 under way on average, 2000 at the end: it falls behind evenly
+    // 1000 in flight on average and 2000 at the end: the backlog grows steadily
     inFlight = new InFlight(2000, 1000, 5, 0);
     schedule = new ScheduleResult(REQUESTS, REQUESTS, 2000, 2000, 0, 0);
 

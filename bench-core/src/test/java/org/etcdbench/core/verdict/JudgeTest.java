@@ -26,7 +26,7 @@ class JudgeTest {
   private static final long LATENCY_NS = 1_000_000;
   private static final int REQUESTS = 1000;
 
-  /** In which ten clients do a thousand requests of a millisecond each. */
+  /** The time that ten clients need for 1,000 requests of 1 ms. */
   private static final long WINDOW_NS = REQUESTS * LATENCY_NS / CLIENTS;
 
   private static Verdict judge(double maxErrorPct, RunResult... runs) {

@@ -27,7 +27,7 @@ class MemberChecksTest {
 
   @Test
   void voidsARunInWhichAMemberWasStartedAnew() {
-    // it saw its own first leader, which is no change
+    // a restarted member counts its first leader as a change
     List<MemberMetrics> members = List.of(member("m1", false, 0), member("m2", true, 1));
 
     assertThat(MemberChecks.of(members, List.of()))

@@ -23,7 +23,7 @@ class PauseChecksTest {
   private static final long TEN_SECONDS_NS = 10_000 * MS;
   private static final int LOOKS = 1000;
 
-  /** Whose p99 is some milliseconds, and less than {@link #LONG_NS}. */
+  /** A mean latency that keeps p99 below {@link #LONG_NS}. */
   private static final double MEAN_MS = 2;
 
   private static final long LONG_NS = 50 * MS;
@@ -31,7 +31,7 @@ class PauseChecksTest {
   private final Scenario put = ResultSamples.put(3);
   private double busyPct = 98;
 
-  /** Pauses in which so many of {@link #LOOKS} were late, the longest of them by so much. */
+  /** Returns pauses with the given number of late samples out of {@link #LOOKS}. */
   private static GeneratorPauses hiccups(int late, long longestNs) {
     return new GeneratorPauses(
         TEN_SECONDS_NS, List.of(), new Hiccups(LOOKS, longestNs, 0, 0, late, 0, 0));
@@ -112,7 +112,7 @@ class PauseChecksTest {
             finding -> assertThat(finding.message()).startsWith("in run 2 ").contains("3.00"));
   }
 
-  /** The longest pause of the row need not be in the run that stood still most. */
+  /** The longest pause need not be in the run with the most paused time. */
   @Test
   void namesTheLongestPauseWithItsRun() {
     assertThat(findings(List.of(hiccups(300, 20 * MS), hiccups(200, 226 * MS)), "m1"))

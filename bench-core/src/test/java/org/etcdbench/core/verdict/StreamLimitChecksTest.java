@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class StreamLimitChecksTest {
 
-  /** A connection on which a limit made requests wait, or none did. */
+  /** A connection that reports the given stream limit. */
   private record Limited(OptionalInt reachedStreamLimit) implements Connection {
     @Override
     public Endpoint endpoint() {
