@@ -41,7 +41,7 @@ public final class Bench {
       new ProfileSource(
           "library", "scenarios:\n  - operation: put\n", List.of(), null, null, null, null, null);
 
-  private static final Duration WORKER_PATIENCE = Duration.ofMinutes(5);
+  private static final Duration WORKER_TIMEOUT = Duration.ofMinutes(5);
 
   private final Placement placement;
   private final ProfileSource profile;
@@ -264,7 +264,7 @@ public final class Bench {
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public Result run() {
-    return carryOut(new Experiment.Run(goal, Optional.empty())).get(0);
+    return execute(new Experiment.Run(goal, Optional.empty())).get(0);
   }
 
   /**
@@ -283,7 +283,7 @@ public final class Bench {
         profile.equals(ONE_TEST) && own.isEmpty()
             ? profile(stored.fileName(), stored.text())
             : this;
-    return bench.carryOut(new Experiment.Run(goal, Optional.of(resumed))).get(0);
+    return bench.execute(new Experiment.Run(goal, Optional.of(resumed))).get(0);
   }
 
   /**
@@ -294,7 +294,7 @@ public final class Bench {
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public Result capacity(CapacitySearch search) {
-    return set("slo", search.targets().toArray()).carryOut(search.experiment()).get(0);
+    return set("slo", search.targets().toArray()).execute(search.experiment()).get(0);
   }
 
   /**
@@ -307,7 +307,7 @@ public final class Bench {
    */
   public Result disturb(String... events) {
     return (events.length == 0 ? this : set("events", (Object[]) events))
-        .carryOut(new Experiment.Disturb(false, List.of()))
+        .execute(new Experiment.Disturb(false, List.of()))
         .get(0);
   }
 
@@ -319,7 +319,7 @@ public final class Bench {
    * @throws BenchException if the run fails, the audit cannot run, or the thread is interrupted
    */
   public Result observe(Duration length) {
-    return carryOut(new Experiment.Observe(length)).get(0);
+    return execute(new Experiment.Observe(length)).get(0);
   }
 
   /**
@@ -331,7 +331,7 @@ public final class Bench {
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public List<Result> compareVersions(String baseline, String... others) {
-    return carryOut(
+    return execute(
         new Experiment.Compare(
             Stream.concat(Stream.of(baseline), Stream.of(others))
                 .map(
@@ -373,13 +373,13 @@ public final class Bench {
             new WorkerShare(number - 1, workers),
             List.of(),
             Optional.of(runName),
-            WORKER_PATIENCE,
+            WORKER_TIMEOUT,
             "etcd-bench " + Runner.version());
-    return at(placement.as(seat)).carryOut(new Experiment.Run(goal, Optional.empty())).stream()
+    return at(placement.as(seat)).execute(new Experiment.Run(goal, Optional.empty())).stream()
         .findFirst();
   }
 
-  private List<Result> carryOut(Experiment experiment) {
+  private List<Result> execute(Experiment experiment) {
     LogListener listener = new LogListener();
     List<RunOutcome> outcomes =
         BenchException.unchecked(

@@ -87,7 +87,7 @@ class BenchTest {
   }
 
   @Test
-  void whatIsSaidOverridesAProfile() throws Exception {
+  void settingsOverrideAProfile() throws Exception {
     Plan plan =
         EtcdBench.local(5)
             .profile("quick")

@@ -432,7 +432,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void findsWhatOffends() {
+  void detectsViolations() {
     List<String> broken =
         all()
             .filter(rule -> rule.evaluate(OFFENDERS).hasViolation())

@@ -35,7 +35,7 @@ final class BaselineSearch {
   private final boolean ignoreFingerprint;
   private final int last;
   private final boolean spreadGiven;
-  private final Consumer<String> notThis;
+  private final Consumer<String> skipped;
 
   /**
    * Creates a search.
@@ -44,7 +44,7 @@ final class BaselineSearch {
    * @param ignoreFingerprint whether to accept results with a different fingerprint
    * @param last the maximum number of results to take from a folder
    * @param spreadGiven whether the spread between results is known, so no others need be read
-   * @param notThis receives each skipped result with the reason
+   * @param skipped receives each skipped result with the reason
    */
   BaselineSearch(
       Path resultsFolder,
@@ -52,13 +52,13 @@ final class BaselineSearch {
       boolean ignoreFingerprint,
       int last,
       boolean spreadGiven,
-      Consumer<String> notThis) {
+      Consumer<String> skipped) {
     this.resultsFolder = resultsFolder;
     this.result = result;
     this.ignoreFingerprint = ignoreFingerprint;
     this.last = last;
     this.spreadGiven = spreadGiven;
-    this.notThis = notThis;
+    this.skipped = skipped;
   }
 
   /**
@@ -89,7 +89,7 @@ final class BaselineSearch {
 
   private Optional<BenchResult> load(String name, Path pinned) {
     if (Files.notExists(pinned.resolve(ResultStore.RUN_JSON))) {
-      notThis.accept(
+      skipped.accept(
           pinned
               + ", pinned as "
               + name
@@ -118,8 +118,8 @@ final class BaselineSearch {
   }
 
   private Optional<GateBaseline> ofFolder(Path folder) {
-    List<Earlier> earlier = earlier(folder, notThis);
-    List<BenchResult> good = lastGood(earlier, notThis);
+    List<Earlier> earlier = earlier(folder, skipped);
+    List<BenchResult> good = lastGood(earlier, skipped);
     return good.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -133,13 +133,13 @@ final class BaselineSearch {
                     .toList()));
   }
 
-  private List<BenchResult> lastGood(List<Earlier> newestFirst, Consumer<String> notThese) {
+  private List<BenchResult> lastGood(List<Earlier> newestFirst, Consumer<String> onSkipped) {
     List<BenchResult> good = new ArrayList<>();
     for (Earlier earlier : newestFirst) {
       if (good.size() == last) {
         break;
       }
-      good(earlier, notThese).ifPresent(good::add);
+      good(earlier, onSkipped).ifPresent(good::add);
     }
     return good;
   }
@@ -147,7 +147,7 @@ final class BaselineSearch {
   private record Earlier(Path path, ResultSummary summary) {}
 
   /** Lists earlier results, newest first. Uses start times, as directories can be renamed. */
-  private List<Earlier> earlier(Path folder, Consumer<String> notThese) {
+  private List<Earlier> earlier(Path folder, Consumer<String> onSkipped) {
     List<Earlier> earlier = new ArrayList<>();
     for (Path candidate : results(folder)) {
       try {
@@ -157,7 +157,7 @@ final class BaselineSearch {
           earlier.add(new Earlier(candidate, other));
         }
       } catch (IOException e) {
-        notThese.accept(String.valueOf(e.getMessage()));
+        onSkipped.accept(String.valueOf(e.getMessage()));
       }
     }
     Set<String> superseded =
@@ -179,25 +179,25 @@ final class BaselineSearch {
   }
 
   /** Loads a result if it is usable. Checks the summary first, which is cheaper to read. */
-  private Optional<BenchResult> good(Earlier earlier, Consumer<String> notThese) {
-    Optional<String> reason = whyNot(earlier.summary());
+  private Optional<BenchResult> good(Earlier earlier, Consumer<String> onSkipped) {
+    Optional<String> reason = rejection(earlier.summary());
     if (reason.isEmpty()) {
       try {
         BenchResult other = ResultStore.load(earlier.path());
-        reason = whyNot(other);
+        reason = rejection(other);
         if (reason.isEmpty()) {
           return Optional.of(other);
         }
       } catch (IOException e) {
-        notThese.accept(String.valueOf(e.getMessage()));
+        onSkipped.accept(String.valueOf(e.getMessage()));
         return Optional.empty();
       }
     }
-    reason.ifPresent(why -> notThese.accept(earlier.summary().id() + ": " + why));
+    reason.ifPresent(why -> onSkipped.accept(earlier.summary().id() + ": " + why));
     return Optional.empty();
   }
 
-  private Optional<String> whyNot(ResultSummary other) {
+  private Optional<String> rejection(ResultSummary other) {
     if (other.kind() != result.kind()) {
       return Optional.of("is " + other.kind().noun() + ", not " + result.kind().noun());
     }
@@ -206,7 +206,7 @@ final class BaselineSearch {
         : Optional.of("uses profile " + other.profile().name());
   }
 
-  private Optional<String> whyNot(BenchResult other) {
+  private Optional<String> rejection(BenchResult other) {
     if (!other.valid()) {
       return Optional.of("is incomplete or invalid");
     }
@@ -214,11 +214,11 @@ final class BaselineSearch {
     return ignoreFingerprint || mismatches.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            mismatches.stream().map(BaselineSearch::words).collect(Collectors.joining("; ")));
+            mismatches.stream().map(BaselineSearch::describe).collect(Collectors.joining("; ")));
   }
 
   /** Describes a mismatch, omitting the unreadable workload hashes. */
-  private static String words(Mismatch mismatch) {
+  private static String describe(Mismatch mismatch) {
     return mismatch.name().equals(WORKLOAD) ? "different workload" : mismatch.text();
   }
 }

@@ -30,9 +30,9 @@ record CapacityPlanner(Experiment.Capacity asked) {
   private static final String SLO = "--slo";
 
   /** Exceeds what one generator can send; a search that reaches it has found no limit. */
-  private static final double MOST_PER_SEC = 200_000;
+  private static final double MAX_PER_SEC = 200_000;
 
-  private static final int LEAST_IN_FLIGHT = 2000;
+  private static final int MIN_IN_FLIGHT = 2000;
 
   /** The time to start members and measure their idle latency. */
   private static final Duration OVERHEAD = Duration.ofSeconds(20);
@@ -57,17 +57,17 @@ record CapacityPlanner(Experiment.Capacity asked) {
   }
 
   private static void checkRate(String option, @Nullable Double rate) {
-    if (rate != null && !(rate >= 1 && rate <= MOST_PER_SEC)) {
+    if (rate != null && !(rate >= 1 && rate <= MAX_PER_SEC)) {
       throw new RunRefusedException(
           String.format(
-              Locale.ROOT, "%s must be 1..%.0f requests/s, got: %s", option, MOST_PER_SEC, rate));
+              Locale.ROOT, "%s must be 1..%.0f requests/s, got: %s", option, MAX_PER_SEC, rate));
     }
   }
 
   private double mostPerSec() {
     return Optional.ofNullable(asked.maxPerSec())
         .or(() -> Optional.ofNullable(asked.atLeastPerSec()))
-        .orElse(MOST_PER_SEC);
+        .orElse(MAX_PER_SEC);
   }
 
   /** How long all searches take; an upper bound unless one rate is checked. */
@@ -212,7 +212,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
             conns,
             new Rate.Constant(mostPerSec()),
             Arrival.POISSON,
-            Math.max(LEAST_IN_FLIGHT, conns)),
+            Math.max(MIN_IN_FLIGHT, conns)),
         new Iterations(0, new IterationLength.Time(Duration.ofSeconds(1))),
         new Iterations(1, new IterationLength.Time(asked.effort().budget())));
   }

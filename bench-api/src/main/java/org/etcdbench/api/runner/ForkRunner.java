@@ -64,7 +64,7 @@ final class ForkRunner {
       for (int fork = 1; fork <= plan.runs() && status == Status.COMPLETE; fork++) {
         progress.accept("Process " + fork + " of " + plan.runs());
         Path own = Files.createDirectories(folder.resolve(Integer.toString(fork)));
-        int code = carryOut(new Fork(fork, own));
+        int code = runChild(new Fork(fork, own));
         Optional<BenchResult> measured = add(own, forks);
         status = measured.map(BenchResult::status).orElse(Status.FAILED);
         if (code == INTERRUPTED) {
@@ -101,13 +101,13 @@ final class ForkRunner {
       BenchResult measured = ResultStore.load(result.get());
       forks.add(measured);
       store.appendAll(result.get());
-      keepCertificates(result.get().resolve(ClusterFactory.TLS));
+      saveCertificates(result.get().resolve(ClusterFactory.TLS));
       return Optional.of(measured);
     }
   }
 
   /** Keeps only the latest child's certificates, as an unforked run leaves one set. */
-  private void keepCertificates(Path own) throws IOException {
+  private void saveCertificates(Path own) throws IOException {
     if (Files.exists(own)) {
       Path kept = store.directory().resolve(ClusterFactory.TLS);
       delete(kept);
@@ -115,7 +115,7 @@ final class ForkRunner {
     }
   }
 
-  private int carryOut(Fork fork) throws IOException {
+  private int runChild(Fork fork) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))

@@ -99,12 +99,12 @@ public final class HostInspection {
         .reduce((earlier, later) -> later);
   }
 
-  private interface Question<T> {
-    T ask(SshClusters clusters) throws ClusterException, InterruptedException;
+  private interface Inspection<T> {
+    T apply(SshClusters clusters) throws ClusterException, InterruptedException;
   }
 
   private static <T> T inspect(
-      SshSettings settings, boolean tls, SshClusters.Context context, Question<T> question)
+      SshSettings settings, boolean tls, SshClusters.Context context, Inspection<T> inspection)
       throws ClusterException, InterruptedException {
     Map<String, String> environment = context.environment();
     LocalEtcd etcd = LocalEtcd.ANY;
@@ -124,7 +124,7 @@ public final class HostInspection {
                 HostNeeds.NONE,
                 1,
                 context)) {
-      return question.ask(clusters);
+      return inspection.apply(clusters);
     } catch (IOException e) {
       throw new ClusterException("cannot use the directory " + root + ": " + e.getMessage(), e);
     }

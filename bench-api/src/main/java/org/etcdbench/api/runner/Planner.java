@@ -33,7 +33,7 @@ record Planner(
     Consumer<String> progress) {
 
   /** The smallest delay that routes peer traffic through the relay, where it can be cut. */
-  private static final String LEAST_PEER_DELAY = "100us";
+  private static final String MIN_PEER_DELAY = "100us";
 
   /** Starting and stopping the members of a disturbed cluster, and the audit. */
   private static final Duration DISTURB_OVERHEAD = Duration.ofSeconds(15);
@@ -235,7 +235,7 @@ record Planner(
             .anyMatch(event -> event.action() == Action.CUT_OFF);
     Plan plan =
         cuts && given.machine().peerDelay().none()
-            ? profile().without("peer-delay").with("peer-delay", LEAST_PEER_DELAY).plan(names())
+            ? profile().without("peer-delay").with("peer-delay", MIN_PEER_DELAY).plan(names())
             : given;
     List<String> warnings = new ArrayList<>();
     DisturbPlan disturb =
@@ -333,7 +333,7 @@ record Planner(
       throws InterruptedException {
     for (Job job : jobs) {
       ResourceCheck.of(job, options.environment()).require(job.plan());
-      DatabaseRoom.of(job, options.environment()).require(job.plan());
+      DatabaseSpaceCheck.of(job, options.environment()).require(job.plan());
     }
     existing.ifPresent(there -> new ReachableTargets(there).require(jobs.get(0).plan()));
     List<String> all = new ArrayList<>(warnings);

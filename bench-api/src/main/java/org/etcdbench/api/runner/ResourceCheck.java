@@ -128,7 +128,7 @@ record ResourceCheck(
 
   /** Returns the disk space and memory that each host must have. */
   static HostNeeds hostNeeds(Plan plan) {
-    HostNeeds stored = DatabaseRoom.hostNeeds(plan);
+    HostNeeds stored = DatabaseSpaceCheck.hostNeeds(plan);
     return new HostNeeds(
         Math.max(
             stored.databaseBytes(),

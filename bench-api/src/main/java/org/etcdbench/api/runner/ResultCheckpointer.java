@@ -32,12 +32,12 @@ final class ResultCheckpointer implements RunListener {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
   /** A checkpoint rewrites all runs. Checkpoints slower than this are rate-limited. */
-  private static final Duration CHEAP = Duration.ofMillis(50);
+  private static final Duration SLOW_CHECKPOINT = Duration.ofMillis(50);
 
   /** The checkpoint interval as a multiple of its duration, which caps the overhead at 5%. */
-  private static final int PAUSE = 20;
+  private static final int INTERVAL_FACTOR = 20;
 
-  private static final int FIRST = 10;
+  private static final int WARMUP_CHECKPOINTS = 10;
 
   private final Time time;
   private final ResultStore store;
@@ -139,14 +139,14 @@ final class ResultCheckpointer implements RunListener {
   public void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {
     // only an existing cluster has a slow cleanup; other runs are saved in runEnded
     if (!run.keyPrefix().isEmpty()) {
-      keep(run, soFar);
+      checkpoint(run, soFar);
     }
   }
 
   @Override
   public void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {
     latest = soFar;
-    keep(run, soFar);
+    checkpoint(run, soFar);
     if (failure != null) {
       throw new UncheckedIOException(failure);
     }
@@ -162,7 +162,7 @@ final class ResultCheckpointer implements RunListener {
     return Optional.ofNullable(latest);
   }
 
-  private void keep(RunResult run, BenchResult soFar) {
+  private void checkpoint(RunResult run, BenchResult soFar) {
     long beganNs = time.nanoTime();
     boolean last =
         run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED);
@@ -174,8 +174,8 @@ final class ResultCheckpointer implements RunListener {
       store.checkpoint(complete.apply(soFar));
       long tookNs = time.nanoTime() - beganNs;
       // the first checkpoints are slow because of class loading and JIT compilation
-      if (++checkpoints > FIRST && tookNs > CHEAP.toNanos()) {
-        nextNs = beganNs + PAUSE * tookNs;
+      if (++checkpoints > WARMUP_CHECKPOINTS && tookNs > SLOW_CHECKPOINT.toNanos()) {
+        nextNs = beganNs + INTERVAL_FACTOR * tookNs;
       }
     } catch (IOException e) {
       failure = e;

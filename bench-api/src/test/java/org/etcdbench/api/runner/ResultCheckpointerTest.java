@@ -27,7 +27,7 @@ class ResultCheckpointerTest {
 
   /** A crashed container may leave no readable log. */
   @Test
-  void goesOnWithoutLogsThatCannotBeKept() throws Exception {
+  void continuesIfLogsCannotBeSaved() throws Exception {
     FakeCluster cluster = new FakeCluster(3);
     cluster.cannotKeepLogs("the log of m1 cannot be read");
     List<Integer> told = new ArrayList<>();

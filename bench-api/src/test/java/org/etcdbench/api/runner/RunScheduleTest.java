@@ -76,7 +76,7 @@ class RunScheduleTest {
   }
 
   @Test
-  void goesOnUntilNoisyRunsArePreciseEnough() {
+  void continuesUntilNoisyRunsArePreciseEnough() {
     int runs = runs(FIVE_PERCENT, 1000, Duration.ofSeconds(1), 0.1);
 
     assertThat(runs).isBetween(20, 26);

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoppingRuleTest {
 
   private static final int TRIALS = 10_000;
-  private static final int MOST_RUNS = 150;
+  private static final int MAX_RUNS = 150;
 
   /** The 97.5% quantile of Student's t, by number of runs. */
   private static final double[] T =
-      IntStream.rangeClosed(0, MOST_RUNS)
+      IntStream.rangeClosed(0, MAX_RUNS)
           .mapToDouble(
               runs ->
                   runs < 2
@@ -41,7 +41,7 @@ class StoppingRuleTest {
   }
 
   @Test
-  void goesOnIfTheIntervalHasWidenedAgain() {
+  void continuesIfTheIntervalWidensAgain() {
     assertThat(StoppingRule.runsNeeded(10, runs -> runs == 5, 0.45)).isEqualTo(11);
   }
 
@@ -75,14 +75,14 @@ class StoppingRuleTest {
     long allRuns = 0;
     for (int trial = 0; trial < TRIALS; trial++) {
       SummaryStatistics sample = new SummaryStatistics();
-      double[] halfWidths = new double[MOST_RUNS + 1];
+      double[] halfWidths = new double[MAX_RUNS + 1];
       int runs = 0;
       do {
         sample.addValue(random.nextGaussian());
         runs++;
         halfWidths[runs] = T[runs] * sample.getStandardDeviation() / Math.sqrt(runs);
       } while (runs < 3
-          || (runs < MOST_RUNS
+          || (runs < MAX_RUNS
               && !stops.test(runs, first -> halfWidths[first] * noisePerTarget <= 1)));
       covered += Math.abs(sample.getMean()) <= halfWidths[runs] ? 1 : 0;
       allRuns += runs;

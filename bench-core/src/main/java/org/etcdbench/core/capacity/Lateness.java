@@ -29,7 +29,7 @@ public record Lateness(
   private static final double Z = 1.645;
 
   /** Stalls at lower rates are negligible below this fraction of the allowed share. */
-  private static final double MATTERS = 0.25;
+  private static final double SIGNIFICANT_SHARE = 0.25;
 
   /** A trial with this many times the allowed lateness fails, however few its episodes. */
   static final double CLEAR_EXCESS = 2;
@@ -101,7 +101,8 @@ public record Lateness(
    * @param usual the lateness at lower rates
    */
   boolean hasSeen(Lateness usual, Criterion criterion) {
-    boolean matters = usual.share() + usual.halfWidth() > criterion.allowedShare() * MATTERS;
+    boolean matters =
+        usual.share() + usual.halfWidth() > criterion.allowedShare() * SIGNIFICANT_SHARE;
     return usual.episodes == 0
         || !matters
         || episodes >= LEAST_EPISODES

@@ -16,7 +16,7 @@ public final class Recovery {
   public static final Duration LIMIT = Duration.ofSeconds(60);
 
   /** The tolerated factor over normal latency, to allow for noise. */
-  private static final double AS_FAST = 1.25;
+  private static final double TOLERANCE = 1.25;
 
   private final long usualNs;
   private final Deque<Long> lastNs = new ArrayDeque<>();
@@ -43,6 +43,6 @@ public final class Recovery {
     }
     return lastNs.size() == STEADY.toSeconds()
         && lastNs.stream().sorted().skip(lastNs.size() / 2).findFirst().orElseThrow()
-            <= usualNs * AS_FAST;
+            <= usualNs * TOLERANCE;
   }
 }

@@ -17,11 +17,11 @@ public final class TrialRule {
   /** Shorter trials can miss even frequent stalls. */
   private static final Duration SHORTEST = Duration.ofSeconds(10);
 
-  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
   private static final Duration BETWEEN_VERDICTS = Duration.ofSeconds(5);
 
   private final Duration atLeast;
-  private long nextLookNs;
+  private long nextCheckNs;
   private long nextVerdictNs;
 
   /**
@@ -31,7 +31,7 @@ public final class TrialRule {
    */
   public TrialRule(Duration atLeast) {
     this.atLeast = atLeast.compareTo(SHORTEST) < 0 ? SHORTEST : atLeast;
-    this.nextLookNs = BETWEEN_LOOKS.toNanos();
+    this.nextCheckNs = CHECK_INTERVAL.toNanos();
     this.nextVerdictNs = SHORTEST.toNanos();
   }
 
@@ -44,10 +44,10 @@ public final class TrialRule {
 
   /** Returns the decision; empty if the trial must continue or no check is due. */
   public Optional<Decision> decide(RequestTally tally, long nowNs) {
-    if (nowNs < nextLookNs) {
+    if (nowNs < nextCheckNs) {
       return Optional.empty();
     }
-    nextLookNs = nowNs + BETWEEN_LOOKS.toNanos();
+    nextCheckNs = nowNs + CHECK_INTERVAL.toNanos();
     if (tally.overloadedFor(nowNs).compareTo(OVERLOAD) >= 0) {
       return Optional.of(new Decision(TrialVerdict.FAILS, true));
     }

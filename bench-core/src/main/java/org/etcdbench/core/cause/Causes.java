@@ -28,7 +28,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 public final class Causes {
 
   /** Checks for one kind of cause, and returns the evidence if present. */
-  private record Rule(Kind kind, Function<Evidence, Optional<String>> look) {}
+  private record Rule(Kind kind, Function<Evidence, Optional<String>> check) {}
 
   private static final List<Rule> RULES =
       List.of(
@@ -66,9 +66,9 @@ public final class Causes {
     Evidence evidence = new Evidence(result, indicators);
     List<Kind> kinds = new ArrayList<>();
     List<String> texts = new ArrayList<>();
-    look(RULES, evidence, kinds, texts);
+    check(RULES, evidence, kinds, texts);
     // if a cause was found, hints are mentioned but not counted as causes
-    look(HINTS, evidence, kinds.isEmpty() ? kinds : new ArrayList<>(), texts);
+    check(HINTS, evidence, kinds.isEmpty() ? kinds : new ArrayList<>(), texts);
     if (kinds.isEmpty()) {
       boolean watched = evidence.watchedMembers();
       kinds.add(watched ? Kind.NONE : Kind.UNKNOWN);
@@ -80,17 +80,17 @@ public final class Causes {
             kinds.get(0),
             kinds.subList(1, kinds.size()),
             String.join("; also ", texts),
-            evidence.leaderHeldBack()
+            evidence.leaderThrottled()
                 ? ""
                 : new TimeSplit(result.scenario(), indicators).text(responseMs),
             indicators,
             evidence.quorum().slowDiskNames()));
   }
 
-  private static void look(
+  private static void check(
       List<Rule> rules, Evidence evidence, List<Kind> kinds, List<String> texts) {
     for (Rule rule : rules) {
-      rule.look()
+      rule.check()
           .apply(evidence)
           .ifPresent(
               found -> {

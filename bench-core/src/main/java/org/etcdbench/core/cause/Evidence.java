@@ -55,7 +55,7 @@ final class Evidence {
    * With fewer samples, p99 is just the maximum. A member commits ten times per second, so a short
    * window has only a few dozen.
    */
-  private static final long FEWEST_FOR_P99 = 100;
+  private static final long MIN_FOR_P99 = 100;
 
   static final double CPU_LIMIT_PCT = 85;
 
@@ -164,7 +164,7 @@ final class Evidence {
   }
 
   /** Whether CPU throttling made the leader's timings unreliable. */
-  boolean leaderHeldBack() {
+  boolean leaderThrottled() {
     return above(LEADER_THROTTLED_PCT, Cause.HELD_BACK_LIMIT_PCT).isPresent();
   }
 
@@ -180,7 +180,10 @@ final class Evidence {
     Double most = indicators.get(LEADER_CPU_LIMIT_PCT);
     Optional<Double> throttled = above(LEADER_THROTTLED_PCT, THROTTLED_LIMIT_PCT);
     boolean usedUp =
-        used != null && most != null && leaderHeldBack() && used >= BUSY_LIMIT_PCT / PERCENT * most;
+        used != null
+            && most != null
+            && leaderThrottled()
+            && used >= BUSY_LIMIT_PCT / PERCENT * most;
     if (throttled.isEmpty() && !usedUp) {
       return Optional.empty();
     }
@@ -202,7 +205,7 @@ final class Evidence {
   }
 
   Optional<String> apply() {
-    return leaderHeldBack() ? Optional.empty() : busyApplying();
+    return leaderThrottled() ? Optional.empty() : busyApplying();
   }
 
   private Optional<String> busyApplying() {
@@ -218,7 +221,7 @@ final class Evidence {
 
   /** Matches if WAL syncs saturate the disk or dominate write latency. */
   Optional<String> walFsync() {
-    if (!writes() || leaderHeldBack() || quorum.slowDisks().isPresent()) {
+    if (!writes() || leaderThrottled() || quorum.slowDisks().isPresent()) {
       return Optional.empty();
     }
     List<String> found =
@@ -276,7 +279,10 @@ final class Evidence {
 
   /** Only a hint, because a CPU shortage also slows syncs. */
   Optional<String> slowSyncs() {
-    if (!writes() || leaderHeldBack() || walFsync().isPresent() || quorum.slowDisks().isPresent()) {
+    if (!writes()
+        || leaderThrottled()
+        || walFsync().isPresent()
+        || quorum.slowDisks().isPresent()) {
       return Optional.empty();
     }
     Optional<String> slow =
@@ -299,7 +305,7 @@ final class Evidence {
       // a leader at its CPU quota would be no faster on a dedicated machine
       return Optional.empty();
     }
-    Optional<String> follower = heldBackMember();
+    Optional<String> follower = throttledMember();
     if (follower.isPresent()) {
       return follower.map(
           name -> (ownQuota() ? ON_PURPOSE : "CPU-bound: ") + name + " reached its CPU limit");
@@ -331,7 +337,7 @@ final class Evidence {
   }
 
   /** Finds a member that was throttled in most scheduler periods. */
-  private Optional<String> heldBackMember() {
+  private Optional<String> throttledMember() {
     return result.measuredRuns().stream()
         .flatMap(run -> run.observations().stream())
         .flatMap(observed -> observed.members().stream())
@@ -369,7 +375,7 @@ final class Evidence {
     // a full link lengthens round trips too
     return asksQuorum
             && responseMs > 0
-            && !leaderHeldBack()
+            && !leaderThrottled()
             && hosts.leaderLink().isEmpty()
             && quorum.distantMembers().isEmpty()
         ? above(QUORUM_ROUND_TRIP_MS, NETWORK_LIMIT_PCT / PERCENT * responseMs)
@@ -386,7 +392,7 @@ final class Evidence {
   /** Only a hint: a CPU shortage also slows commits, and writes do not wait for them. */
   Optional<String> slowCommits() {
     return above(COMMIT_P99_MS, COMMIT_P99_LIMIT_MS)
-        .filter(ms -> !leaderHeldBack() && enough(MetricNames.BACKEND_COMMIT))
+        .filter(ms -> !leaderThrottled() && enough(MetricNames.BACKEND_COMMIT))
         .map(ms -> "slow backend commits: p99 " + Figures.ms(ms));
   }
 
@@ -401,7 +407,7 @@ final class Evidence {
                 member
                     .histogram(metric)
                     .ifPresent(events -> counts.merge(member.member(), events.count(), Long::sum)));
-    return counts.values().stream().anyMatch(count -> count >= FEWEST_FOR_P99);
+    return counts.values().stream().anyMatch(count -> count >= MIN_FOR_P99);
   }
 
   /** Returns the known CPU and fsync figures as a suffix in parentheses. */
@@ -429,14 +435,14 @@ final class Evidence {
     if (most != null) {
       return " of " + Figures.pct(most);
     }
-    boolean machineTells = sharesWithGenerator() && indicators.containsKey(MACHINE_BUSY_PCT);
-    return machineTells ? "" : " of an unknown limit";
+    boolean hostUsageKnown = sharesWithGenerator() && indicators.containsKey(MACHINE_BUSY_PCT);
+    return hostUsageKnown ? "" : " of an unknown limit";
   }
 
-  private void add(List<String> known, String what, Indicator indicator, String ofHowMuch) {
+  private void add(List<String> known, String what, Indicator indicator, String suffix) {
     Double pct = indicators.get(indicator);
     if (pct != null) {
-      known.add(what + Figures.pct(pct) + ofHowMuch);
+      known.add(what + Figures.pct(pct) + suffix);
     }
   }
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 final class Figures {
   private static final double TENTH = 0.1;
   private static final double TEN = 10;
-  private static final int MOST_DIGITS = 2;
+  private static final int MAX_DIGITS = 2;
 
   private Figures() {}
 
@@ -22,13 +22,13 @@ final class Figures {
 
   /** Formats a percentage with enough decimals (up to two) to show that it exceeds a limit. */
   static String pctAbove(double pct, double limit) {
-    for (int digits = 0; digits < MOST_DIGITS; digits++) {
+    for (int digits = 0; digits < MAX_DIGITS; digits++) {
       String text = String.format(Locale.ROOT, "%." + digits + "f", pct);
       if (Double.parseDouble(text) > limit) {
         return text + "%";
       }
     }
-    return String.format(Locale.ROOT, "%." + MOST_DIGITS + "f%%", pct);
+    return String.format(Locale.ROOT, "%." + MAX_DIGITS + "f%%", pct);
   }
 
   /** A network rate, in the unit of link speeds. */

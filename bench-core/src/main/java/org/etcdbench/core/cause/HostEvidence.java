@@ -26,7 +26,7 @@ final class HostEvidence {
    */
   private static final double UNREAD_SHARE = 0.2;
 
-  private static final double LEAST_CLIENT_QUEUE_BYTES = 64 << 10;
+  private static final double MIN_CLIENT_QUEUE_BYTES = 64 << 10;
 
   private static final double PERCENT = 100;
 
@@ -114,7 +114,7 @@ final class HostEvidence {
             .filter(
                 queues ->
                     queues.toClientsBytes()
-                        >= Math.max(LEAST_CLIENT_QUEUE_BYTES, queues.toPeersBytes()))
+                        >= Math.max(MIN_CLIENT_QUEUE_BYTES, queues.toPeersBytes()))
             .isPresent()
         && host.use().sendQueueMs().orElse(0) > host.meanLatencyMs() / 2
         && waitsLongerThanItTravels(host);

@@ -13,14 +13,14 @@ import org.etcdbench.core.scenario.Scenario;
 /** Detects loads that read most of their bytes in responses of 1 MiB or more. */
 final class LargeRanges {
   /** A member reads, copies and sends each response as a whole. */
-  private static final double LEAST_BYTES = 1 << 20;
+  private static final double MIN_BYTES = 1 << 20;
 
-  private static final double MOST_OF_ALL = 0.5;
+  private static final double DOMINANT_SHARE = 0.5;
 
   private LargeRanges() {}
 
   /** The size of one kind of response, and its share of all requests. */
-  private record Answers(double bytes, double share) {
+  private record Responses(double bytes, double share) {
     double all() {
       return bytes * share;
     }
@@ -28,24 +28,27 @@ final class LargeRanges {
 
   /** The evidence, such as {@code large ranges, 4.9 MiB each}; empty if there are none. */
   static Optional<String> of(Scenario scenario) {
-    List<Answers> answers =
+    List<Responses> responses =
         scenario.mixed().isEmpty() || scenario.partOfMix()
             ? List.of(
-                new Answers(bytes(scenario.operation(), scenario.listed(), scenario.data()), 1))
+                new Responses(bytes(scenario.operation(), scenario.listed(), scenario.data()), 1))
             : scenario.mixed().stream()
-                .flatMap(mix -> mix.calls().stream().map(call -> answers(mix, call)))
+                .flatMap(mix -> mix.calls().stream().map(call -> responses(mix, call)))
                 .toList();
-    double all = answers.stream().mapToDouble(Answers::all).sum();
+    double all = responses.stream().mapToDouble(Responses::all).sum();
     double large =
-        answers.stream().filter(one -> one.bytes() >= LEAST_BYTES).mapToDouble(Answers::all).sum();
-    return answers.stream()
-        .max(Comparator.comparingDouble(Answers::all))
-        .filter(most -> large > MOST_OF_ALL * all)
+        responses.stream()
+            .filter(one -> one.bytes() >= MIN_BYTES)
+            .mapToDouble(Responses::all)
+            .sum();
+    return responses.stream()
+        .max(Comparator.comparingDouble(Responses::all))
+        .filter(most -> large > DOMINANT_SHARE * all)
         .map(most -> "large range responses, " + Units.bytes(Math.round(most.bytes())) + " each");
   }
 
-  private static Answers answers(Mix mix, Call call) {
-    return new Answers(
+  private static Responses responses(Mix mix, Call call) {
+    return new Responses(
         bytes(call.operation(), Optional.ofNullable(call.limit()), call.data()), mix.share(call));
   }
 

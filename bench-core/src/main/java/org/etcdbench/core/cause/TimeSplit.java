@@ -47,14 +47,14 @@ final class TimeSplit {
    * The sequential parts of a write, in milliseconds.
    *
    * @param syncMs the leader's sync, or the quorum's if that finishes later
-   * @param wayMs the quorum round trip; 0 if the leader's sync finishes later
+   * @param roundTripMs the quorum round trip; 0 if the leader's sync finishes later
    * @param applyMs the apply time; 0 if unknown
    */
-  record Parts(double syncMs, double wayMs, double applyMs) {
+  record Parts(double syncMs, double roundTripMs, double applyMs) {
     /** Whether the sync is the largest part of this latency, including time spent waiting. */
     boolean syncIsLargestOf(double responseMs) {
-      double waitingMs = responseMs - syncMs - wayMs - applyMs;
-      return syncMs > waitingMs && syncMs > wayMs && syncMs > applyMs;
+      double waitingMs = responseMs - syncMs - roundTripMs - applyMs;
+      return syncMs > waitingMs && syncMs > roundTripMs && syncMs > applyMs;
     }
   }
 
@@ -65,11 +65,13 @@ final class TimeSplit {
       return Optional.empty();
     }
     double followerMs = indicators.getOrDefault(QUORUM_FSYNC_MEAN_MS, 0.0);
-    double wayMs = indicators.getOrDefault(QUORUM_ROUND_TRIP_MS, 0.0);
+    double roundTripMs = indicators.getOrDefault(QUORUM_ROUND_TRIP_MS, 0.0);
     double applyMs = indicators.getOrDefault(APPLY_MEAN_MS, 0.0);
-    boolean quorumIsLast = followerMs > 0 && followerMs + wayMs > leaderMs;
+    boolean quorumIsLast = followerMs > 0 && followerMs + roundTripMs > leaderMs;
     return Optional.of(
-        quorumIsLast ? new Parts(followerMs, wayMs, applyMs) : new Parts(leaderMs, 0, applyMs));
+        quorumIsLast
+            ? new Parts(followerMs, roundTripMs, applyMs)
+            : new Parts(leaderMs, 0, applyMs));
   }
 
   private String put(double responseMs) {

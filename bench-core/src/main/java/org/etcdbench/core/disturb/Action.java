@@ -7,56 +7,56 @@ import java.util.Optional;
 /** An action that an event applies to a cluster under load. */
 public enum Action {
   /** A new member joins as a learner. */
-  ADD("add-member", Of.NOBODY),
+  ADD("add-member", DefaultTarget.NONE),
   /** A learner becomes a voter. */
-  PROMOTE("promote", Of.LEARNER),
+  PROMOTE("promote", DefaultTarget.LEARNER),
   /** Removes a member from the cluster and stops it. */
-  REMOVE("remove", Of.VOTER),
+  REMOVE("remove", DefaultTarget.VOTER),
   /** Removes a member and adds a learner in its place. */
-  REPLACE("replace", Of.VOTER),
+  REPLACE("replace", DefaultTarget.VOTER),
   /** Transfers leadership to another member. */
-  MOVE_LEADER("move-leader", Of.NOBODY),
+  MOVE_LEADER("move-leader", DefaultTarget.NONE),
   /** Stops a member gracefully. */
-  STOP("stop", Of.VOTER),
+  STOP("stop", DefaultTarget.VOTER),
   /** Kills a member without a graceful shutdown. */
-  KILL("kill", Of.VOTER),
+  KILL("kill", DefaultTarget.VOTER),
   /** Suspends a member, as if its host had hung. */
-  PAUSE("pause", Of.VOTER),
+  PAUSE("pause", DefaultTarget.VOTER),
   /** Resumes a paused member. */
-  RESUME("resume", Of.ONE_THAT_IS_DOWN),
+  RESUME("resume", DefaultTarget.LAST_DOWN),
   /** Restarts a member with its data, stopping it first if it is running. */
-  RESTART("restart", Of.ONE_THAT_IS_DOWN),
+  RESTART("restart", DefaultTarget.LAST_DOWN),
   /** Partitions a member from its peers; clients can still reach it. */
-  CUT_OFF("cut-off", Of.VOTER),
+  CUT_OFF("cut-off", DefaultTarget.VOTER),
   /** Heals all partitions. */
-  RECONNECT("reconnect", Of.NOBODY),
+  RECONNECT("reconnect", DefaultTarget.NONE),
   /** Each member in turn is restarted with another version of etcd, the leader last. */
-  UPGRADE("upgrade", Of.NOBODY),
+  UPGRADE("upgrade", DefaultTarget.NONE),
   /** Defragments a member's database, which blocks its requests. */
-  DEFRAGMENT("defragment", Of.VOTER),
+  DEFRAGMENT("defragment", DefaultTarget.VOTER),
   /** Members drop the history of all keys. */
-  COMPACT("compact", Of.NOBODY),
+  COMPACT("compact", DefaultTarget.NONE),
   /** Downloads a snapshot from a member, as a backup does. */
-  SNAPSHOT("snapshot", Of.VOTER),
+  SNAPSHOT("snapshot", DefaultTarget.VOTER),
   /** A member serves a large list repeatedly, each in one response. */
-  LIST("list", Of.VOTER),
+  LIST("list", DefaultTarget.VOTER),
   /** Like {@link #LIST}, but paginated. */
-  PAGED_LIST("paged-list", Of.VOTER);
+  PAGED_LIST("paged-list", DefaultTarget.VOTER);
 
   /** The member that an action targets if the event names none. */
-  enum Of {
+  enum DefaultTarget {
     /** The action does not target a single member. */
-    NOBODY,
+    NONE,
     VOTER,
     LEARNER,
     /** The member that went down most recently. */
-    ONE_THAT_IS_DOWN
+    LAST_DOWN
   }
 
   private final String label;
-  private final Of of;
+  private final DefaultTarget of;
 
-  Action(String label, Of of) {
+  Action(String label, DefaultTarget of) {
     this.label = label;
     this.of = of;
   }
@@ -67,16 +67,16 @@ public enum Action {
   }
 
   /** Whether the action targets a specific member. */
-  boolean ofOne() {
-    return of != Of.NOBODY;
+  boolean targetsMember() {
+    return of != DefaultTarget.NONE;
   }
 
-  Of of() {
+  DefaultTarget of() {
     return of;
   }
 
   /** Returns the action with the longest label that prefixes a text like {@code kill-leader}. */
-  static Optional<Action> beginning(String text) {
+  static Optional<Action> byPrefix(String text) {
     return Arrays.stream(values())
         .filter(action -> text.equals(action.label) || text.startsWith(action.label + "-"))
         .max(Comparator.comparingInt(action -> action.label.length()));

@@ -33,12 +33,12 @@ public final class Attribution {
   private static final double ENOUGH_WINDOWS = 4;
 
   /** More undisturbed time than this does not raise the percentile of {@link Variation}. */
-  private static final long MOST_USEFUL_NS = 20 * WINDOW.toNanos();
+  private static final long MAX_USEFUL_NS = 20 * WINDOW.toNanos();
 
-  private static final long LEAST_UNDISTURBED_NS = Duration.ofSeconds(2).toNanos();
+  private static final long MIN_UNDISTURBED_NS = Duration.ofSeconds(2).toNanos();
 
   /** An idle machine also stalls this long now and then, too seldom for a short run to show it. */
-  private static final long LEAST_STALL_NS = Duration.ofMillis(50).toNanos();
+  private static final long MIN_STALL_NS = Duration.ofMillis(50).toNanos();
 
   /** etcd logs a request as slow from 100 ms on (DefaultWarningApplyDuration). */
   private static final long NOISY_NS = Duration.ofMillis(100).toNanos();
@@ -47,8 +47,8 @@ public final class Attribution {
   private static final long HANDOVER_NS = Duration.ofSeconds(1).toNanos();
 
   private static final double MEDIAN_FACTOR = 2;
-  private static final long LEAST_MEDIAN_RISE_NS = Duration.ofMillis(1).toNanos();
-  private static final int LEAST_FOR_MEDIAN = 30;
+  private static final long MIN_MEDIAN_RISE_NS = Duration.ofMillis(1).toNanos();
+  private static final int MIN_FOR_MEDIAN = 30;
 
   /** The machine became busier if the generator's pauses take this much more of the time. */
   private static final double BUSIER_SHARE = 0.02;
@@ -84,11 +84,11 @@ public final class Attribution {
    * @param untilNs when the next step started, or the load ended
    */
   public Optional<StepEffect> of(Span window, long untilNs) {
-    if (usual.lengthNs() < LEAST_UNDISTURBED_NS) {
+    if (usual.lengthNs() < MIN_UNDISTURBED_NS) {
       return Optional.empty();
     }
     double windows =
-        (double) Math.min(usual.lengthNs(), MOST_USEFUL_NS) / Math.max(1, window.lengthNs());
+        (double) Math.min(usual.lengthNs(), MAX_USEFUL_NS) / Math.max(1, window.lengthNs());
     double factor = FACTOR * Math.sqrt(Math.max(1, ENOUGH_WINDOWS / windows));
     Optional<Span> earlier =
         symptoms.gaps(window).findFirst().filter(gap -> beganBefore(gap, window.fromNs()));
@@ -131,7 +131,7 @@ public final class Attribution {
 
   /** Whether a gap was already unusually long at the given time. */
   private boolean beganBefore(Span gap, long atNs) {
-    return atNs - gap.fromNs() > Math.max(usual.gapNs(), LEAST_STALL_NS);
+    return atNs - gap.fromNs() > Math.max(usual.gapNs(), MIN_STALL_NS);
   }
 
   /** An outage that continues after the next step has started counts in full. */
@@ -160,9 +160,9 @@ public final class Attribution {
     long medianNs = Variation.quantile(Arrays.stream(successesNs), 0.5);
     double limitNs =
         Math.max(
-            MEDIAN_FACTOR * usual.medianNs(), (double) (usual.medianNs() + LEAST_MEDIAN_RISE_NS));
+            MEDIAN_FACTOR * usual.medianNs(), (double) (usual.medianNs() + MIN_MEDIAN_RISE_NS));
     boolean enough =
-        successesNs.length >= LEAST_FOR_MEDIAN && 2 * window.lengthNs() >= WINDOW.toNanos();
+        successesNs.length >= MIN_FOR_MEDIAN && 2 * window.lengthNs() >= WINDOW.toNanos();
     boolean busier =
         pausedNs(pausesNs, window) > (usualPausedShare + BUSIER_SHARE) * window.lengthNs();
     return new Check(
@@ -174,7 +174,7 @@ public final class Attribution {
   }
 
   private static double limitNs(long usualNs, double factor) {
-    return Math.max(factor * usualNs, (double) LEAST_STALL_NS);
+    return Math.max(factor * usualNs, (double) MIN_STALL_NS);
   }
 
   private static long pausedNs(NavigableMap<Long, Long> pausesNs, Span span) {

@@ -14,7 +14,7 @@ public final class CatchUp {
   static final double READY = 0.9;
 
   /** The maximum replication lag of a member that has caught up. */
-  static final Duration MOST_BEHIND = Duration.ofSeconds(1);
+  static final Duration MAX_BEHIND = Duration.ofSeconds(1);
 
   /** How long the lag must stay within the maximum. */
   static final Duration STEADY = Duration.ofSeconds(2);
@@ -30,7 +30,7 @@ public final class CatchUp {
   /** Records the leader's commit index. */
   public void leader(long atNs, long index) {
     leader.addLast(new Leader(atNs, index));
-    while (leader.size() > 1 && leader.getFirst().atNs() < atNs - 2 * MOST_BEHIND.toNanos()) {
+    while (leader.size() > 1 && leader.getFirst().atNs() < atNs - 2 * MAX_BEHIND.toNanos()) {
       leader.removeFirst();
     }
   }
@@ -46,7 +46,7 @@ public final class CatchUp {
     }
     long aSecondAgo =
         leader.stream()
-            .filter(seen -> seen.atNs() <= atNs - MOST_BEHIND.toNanos())
+            .filter(seen -> seen.atNs() <= atNs - MAX_BEHIND.toNanos())
             .mapToLong(Leader::index)
             .max()
             .orElse(latest);

@@ -27,7 +27,7 @@ public record DisturbEvent(Action action, String who, String version, When when)
   public static final String LEARNER = "learner";
 
   /** The default delay between events, long enough to observe the previous one's effect. */
-  static final Duration USUAL_PAUSE = Duration.ofSeconds(20);
+  static final Duration DEFAULT_DELAY = Duration.ofSeconds(20);
 
   private static final Pattern VERSION = Pattern.compile("v?\\d+(\\.\\d+){1,2}");
   private static final Pattern NAME =
@@ -50,11 +50,12 @@ public record DisturbEvent(Action action, String who, String version, When when)
     String plain = text.strip().toLowerCase(Locale.ROOT);
     int at = plain.lastIndexOf('@');
     String what = (at < 0 ? plain : plain.substring(0, at)).strip();
-    When when = at < 0 ? new When.After(USUAL_PAUSE) : when(text, plain.substring(at + 1).strip());
+    When when =
+        at < 0 ? new When.After(DEFAULT_DELAY) : when(text, plain.substring(at + 1).strip());
     int equals = what.indexOf('=');
     String version = equals < 0 ? "" : what.substring(equals + 1).strip();
     String verb = (equals < 0 ? what : what.substring(0, equals)).strip();
-    Action action = Action.beginning(verb).orElseThrow(() -> unknown(text));
+    Action action = Action.byPrefix(verb).orElseThrow(() -> unknown(text));
     String who = verb.equals(action.label()) ? "" : verb.substring(action.label().length() + 1);
     check(text, action, who, version);
     return new DisturbEvent(
@@ -66,7 +67,7 @@ public record DisturbEvent(Action action, String who, String version, When when)
       throw new IllegalArgumentException(
           "event '" + text + "': only cut-off accepts multiple members");
     }
-    if (!who.isEmpty() && !action.ofOne()) {
+    if (!who.isEmpty() && !action.targetsMember()) {
       throw new IllegalArgumentException(
           "event '" + text + "': " + action.label() + " does not accept a member name");
     }

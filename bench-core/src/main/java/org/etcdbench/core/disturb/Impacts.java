@@ -34,7 +34,7 @@ public record Impacts(Operation operation, RequestLog log) {
   private static final long NOISE_NS = Duration.ofMillis(1).toNanos();
 
   /** A meaningful p99 needs at least ten requests above it. */
-  private static final int LEAST_FOR_P99 = 1000;
+  private static final int MIN_FOR_P99 = 1000;
 
   /** The share of undisturbed seconds whose median latency counts as usual. */
   private static final double USUAL_SECONDS = 0.9;
@@ -52,7 +52,7 @@ public record Impacts(Operation operation, RequestLog log) {
           Slo.Figure.MAX,
           1.0);
 
-  private static final Duration LEAST_MEANWHILE = Duration.ofSeconds(10);
+  private static final Duration MIN_DISTURBED = Duration.ofSeconds(10);
   private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
 
   /**
@@ -91,7 +91,7 @@ public record Impacts(Operation operation, RequestLog log) {
     for (String member : log.members()) {
       ofMembers.put(member, longestGap(member, atNs, untilNs).lengthNs() / NS_PER_MS);
     }
-    long meanwhileNs = Math.min(untilNs, meanwhileNs(atNs, recoveredNs.orElse(untilNs)));
+    long disturbedUntilNs = Math.min(untilNs, disturbedUntilNs(atNs, recoveredNs.orElse(untilNs)));
     Map<String, Long> down = new LinkedHashMap<>();
     for (String member : log.members()) {
       long[] ofMember = log.failures(member, atNs, untilNs);
@@ -120,8 +120,8 @@ public record Impacts(Operation operation, RequestLog log) {
         counts[2] / NS_PER_MS,
         before.length == 0 ? null : median(before) / NS_PER_MS,
         p99(before),
-        p99(responses(atNs, meanwhileNs)),
-        p99(responses(meanwhileNs, untilNs)),
+        p99(responses(atNs, disturbedUntilNs)),
+        p99(responses(disturbedUntilNs, untilNs)),
         recoveredNs.isPresent() ? (recoveredNs.getAsLong() - atNs) / NS_PER_S : null,
         null,
         pausedNs == 0 ? null : pausedNs / NS_PER_S,
@@ -156,8 +156,8 @@ public record Impacts(Operation operation, RequestLog log) {
   }
 
   /** Returns the end of the disturbed period, extended to collect enough requests for a p99. */
-  private static long meanwhileNs(long atNs, long recoveredNs) {
-    return Math.max(recoveredNs, atNs + LEAST_MEANWHILE.toNanos());
+  private static long disturbedUntilNs(long atNs, long recoveredNs) {
+    return Math.max(recoveredNs, atNs + MIN_DISTURBED.toNanos());
   }
 
   /** Returns the sorted response times of successful requests scheduled in a period. */
@@ -181,7 +181,7 @@ public record Impacts(Operation operation, RequestLog log) {
   }
 
   private static @Nullable Double p99(long[] ascending) {
-    if (ascending.length < LEAST_FOR_P99) {
+    if (ascending.length < MIN_FOR_P99) {
       return null;
     }
     return ascending[(int) Math.ceil(0.99 * ascending.length) - 1] / NS_PER_MS;

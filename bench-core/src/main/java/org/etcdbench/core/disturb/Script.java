@@ -57,17 +57,17 @@ public record Script(List<DisturbEvent> events) {
 
   /** Like {@link #check(int, boolean)}, and also checks that each new member could join. */
   public void check(int members, boolean mayLoseQuorum, JoinRules rules) {
-    Rehearsal rehearsal = new Rehearsal(members, rules);
+    DryRun dryRun = new DryRun(members, rules);
     for (DisturbEvent event : events) {
-      rehearsal.carryOut(event);
-      if (!mayLoseQuorum && rehearsal.running() < rehearsal.quorum()) {
+      dryRun.apply(event);
+      if (!mayLoseQuorum && dryRun.running() < dryRun.quorum()) {
         throw new IllegalArgumentException(
             "event "
                 + event.text()
                 + " would leave "
-                + rehearsal.running()
+                + dryRun.running()
                 + " of "
-                + rehearsal.voters()
+                + dryRun.voters()
                 + " voters available, so the cluster would lose quorum; restart or resume a member first, or use --allow-quorum-loss");
       }
     }
@@ -84,7 +84,7 @@ public record Script(List<DisturbEvent> events) {
   }
 
   /** Simulates the membership. "leader" and "follower" stand for an unknown member. */
-  private static final class Rehearsal {
+  private static final class DryRun {
     private final Set<String> voters = new LinkedHashSet<>();
     private final Set<String> learners = new LinkedHashSet<>();
     private final List<String> down = new ArrayList<>();
@@ -93,7 +93,7 @@ public record Script(List<DisturbEvent> events) {
     private final JoinRules rules;
     private int joined;
 
-    Rehearsal(int members, JoinRules rules) {
+    DryRun(int members, JoinRules rules) {
       this.rules = rules;
       for (joined = 0; joined < members; joined++) {
         voters.add("m" + (joined + 1));
@@ -112,7 +112,7 @@ public record Script(List<DisturbEvent> events) {
       return voters.size() - (int) down.stream().filter(name -> !learners.contains(name)).count();
     }
 
-    void carryOut(DisturbEvent asked) {
+    void apply(DisturbEvent asked) {
       DisturbEvent event = asked.who().equals(DisturbEvent.LEARNER) ? ofFirstLearner(asked) : asked;
       boolean unnamed =
           event.who().isEmpty()

@@ -13,7 +13,7 @@ import org.etcdbench.core.scenario.Outcome;
  * found afterwards. Thread-safe.
  */
 public final class WriteLedger {
-  private static final int MOST_EXAMPLES = 10;
+  private static final int MAX_EXAMPLES = 10;
 
   private final BitSet acknowledged = new BitSet();
   private final BitSet refused = new BitSet();
@@ -54,7 +54,7 @@ public final class WriteLedger {
 
   private void example(String before, BitSet numbers, String behind) {
     numbers.stream()
-        .limit(Math.max(0, MOST_EXAMPLES - examples.size()))
+        .limit(Math.max(0, MAX_EXAMPLES - examples.size()))
         .forEach(number -> examples.add(before + number + behind));
   }
 

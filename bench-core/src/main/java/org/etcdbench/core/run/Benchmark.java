@@ -40,7 +40,7 @@ public final class Benchmark {
   private final Time time;
   private final RunListener listener;
   private final MeasuredRows rows;
-  private final Sharing sharing;
+  private final ClusterPool pool;
   private final Replacements replacements;
   private final @Nullable Integer repetition;
 
@@ -84,7 +84,7 @@ public final class Benchmark {
     this.listener = session.listener();
     boolean equalMembers = clusters.memberCpus().flatMap(MemberCpus::equalShare).isPresent();
     this.rows = new MeasuredRows(new Judge(plan.maxErrorPct(), equalMembers), plan.scenarios());
-    this.sharing = new Sharing(session, plan.freshMembers());
+    this.pool = new ClusterPool(session, plan.freshMembers());
   }
 
   /**
@@ -104,17 +104,17 @@ public final class Benchmark {
     return InTurn.run(List.of(this)).get(0);
   }
 
-  Course begin() {
+  Execution begin() {
     List<RunOrder.Turn> order =
         RunOrder.of(plan.scenarios(), plan.runs(), plan.freshMembers(), clusters.memberCpus())
             .stream()
             .filter(turn -> repetition == null || turn.run() == repetition)
             .toList();
-    return new Course(time.now(), order);
+    return new Execution(time.now(), order);
   }
 
   /** A benchmark in progress, which advances one turn at a time so that it can be interleaved. */
-  final class Course {
+  final class Execution {
     private final Instant startedAt;
     private final List<RunOrder.Turn> order;
     private int totalRuns;
@@ -122,7 +122,7 @@ public final class Benchmark {
     private int position;
     private @Nullable End end;
 
-    private Course(Instant startedAt, List<RunOrder.Turn> order) {
+    private Execution(Instant startedAt, List<RunOrder.Turn> order) {
       this.startedAt = startedAt;
       this.totalRuns = order.stream().mapToInt(turn -> turn.entries().size()).sum();
       this.order = order;
@@ -152,14 +152,14 @@ public final class Benchmark {
     void stopAfter(End other) {
       ClusterException reason =
           new ClusterException("stopped because another benchmark ended early");
-      sharing.closeAfter(reason);
+      pool.closeAfter(reason);
       String left = leftBehind(reason);
       end = new End(result(startedAt, other.result().status()), left);
     }
 
     /** Closes all open clusters after a failure. */
     void closeAfter(Exception failure) {
-      sharing.closeAfter(failure);
+      pool.closeAfter(failure);
     }
 
     private interface Part {
@@ -170,19 +170,19 @@ public final class Benchmark {
       try {
         part.run();
       } catch (InterruptedException e) {
-        sharing.closeAfter(e);
+        pool.closeAfter(e);
         end = new End(result(startedAt, Status.INTERRUPTED), leftBehind(e));
       } catch (ClusterException e) {
         end = after(e);
       } catch (RuntimeException e) {
         // for example, a listener threw between two runs
-        sharing.closeAfter(e);
+        pool.closeAfter(e);
         throw e;
       }
     }
 
     private End after(ClusterException failure) {
-      sharing.closeAfter(failure);
+      pool.closeAfter(failure);
       String left = leftBehind(failure);
       // an interrupted RPC also throws ClusterException
       return Thread.interrupted()
@@ -193,51 +193,51 @@ public final class Benchmark {
     }
 
     private void runTurn() throws ClusterException, InterruptedException {
-      boolean goesOn = true;
-      while (goesOn && end == null) {
+      boolean reusesCluster = true;
+      while (reusesCluster && end == null) {
         RunOrder.Turn turn = order.get(done++);
         Optional<RunOrder.Turn> next = order.stream().skip(done).findFirst();
-        conclude(turn, carryOut(turn, next), next);
-        goesOn =
+        conclude(turn, execute(turn, next), next);
+        reusesCluster =
             plan.freshMembers() == FreshMembers.REPETITION
                 && next.filter(then -> !Collections.disjoint(then.clusters(), turn.clusters()))
                     .isPresent();
       }
     }
 
-    private List<RunResult> carryOut(RunOrder.Turn turn, Optional<RunOrder.Turn> next)
+    private List<RunResult> execute(RunOrder.Turn turn, Optional<RunOrder.Turn> next)
         throws ClusterException, InterruptedException {
-      List<Attempt> attempts =
+      List<RunTask> tasks =
           turn.entries().stream()
               .map(
                   entry ->
-                      new Attempt(
+                      new RunTask(
                           plan,
                           session,
-                          sharing,
+                          pool,
                           entry,
                           next.flatMap(then -> then.onClusterOf(entry))))
               .toList();
       boolean replaceable = replacements.availableFor(turn);
-      HeldSeries series = new HeldSeries(listener);
-      Duet duet = new Duet(attempts, replaceable ? series : listener);
-      duet.measure(position + 1, totalRuns);
-      position += attempts.size();
+      SeriesBuffer series = new SeriesBuffer(listener);
+      SimultaneousRuns simultaneous = new SimultaneousRuns(tasks, replaceable ? series : listener);
+      simultaneous.measure(position + 1, totalRuns);
+      position += tasks.size();
       List<RunResult> runs = new ArrayList<>();
       try {
-        if (replaceable && setAsideIfSpoiled(duet, attempts)) {
-          return carryOut(turn, next);
+        if (replaceable && setAsideIfSpoiled(simultaneous, tasks)) {
+          return execute(turn, next);
         }
-        for (Attempt attempt : attempts) {
-          duet.report(attempt);
+        for (RunTask task : tasks) {
+          simultaneous.report(task);
           series.release();
-          RunResult run = record(attempt, startedAt);
-          listener.runEnded(attempt.entry().scenario(), run, result(startedAt, Status.PARTIAL));
+          RunResult run = record(task, startedAt);
+          listener.runEnded(task.entry().scenario(), run, result(startedAt, Status.PARTIAL));
           runs.add(run);
         }
       } catch (ClusterException | InterruptedException | RuntimeException e) {
-        attempts.forEach(attempt -> attempt.closeAfter(e));
-        attempts.forEach(attempt -> restoreIfNotReplaced(attempt, series));
+        tasks.forEach(task -> task.closeAfter(e));
+        tasks.forEach(task -> restoreIfNotReplaced(task, series));
         if (runs.stream().noneMatch(Benchmark::interrupted)) {
           throw e;
         }
@@ -247,9 +247,9 @@ public final class Benchmark {
     }
 
     /** Puts a spoiled run back into the result if its replacement could not be measured. */
-    private void restoreIfNotReplaced(Attempt attempt, HeldSeries series) {
-      Scenario test = attempt.entry().scenario();
-      Optional<MeasuredRun> measured = attempt.measured();
+    private void restoreIfNotReplaced(RunTask task, SeriesBuffer series) {
+      Scenario test = task.entry().scenario();
+      Optional<MeasuredRun> measured = task.measured();
       if (measured.isPresent() && replacements.withdraw(test, measured.get().run())) {
         rows.add(test, replacements.attachTo(test, measured.get()));
         series.release();
@@ -257,25 +257,24 @@ public final class Benchmark {
     }
 
     /** Returns whether the turn must be measured again. A shared cluster is kept for that. */
-    private boolean setAsideIfSpoiled(Duet duet, List<Attempt> attempts)
+    private boolean setAsideIfSpoiled(SimultaneousRuns simultaneous, List<RunTask> tasks)
         throws ClusterException, InterruptedException {
-      Map<Attempt, Finding> reasons = replacements.reasons(attempts);
+      Map<RunTask, Finding> reasons = replacements.reasons(tasks);
       boolean ending =
           Thread.currentThread().isInterrupted() || session.crew().flatMap(Crew::lost).isPresent();
       if (reasons.isEmpty() || ending) {
         return false;
       }
-      for (Attempt attempt : attempts) {
-        duet.report(attempt);
-        MeasuredRun run = attempt.result();
-        Sharing.Lent lent = attempt.releaseCluster();
-        if (!sharing.keep(attempt.entry(), lent, run.run(), true)) {
-          run = tidied(run, lent.held());
+      for (RunTask task : tasks) {
+        simultaneous.report(task);
+        MeasuredRun run = task.result();
+        ClusterPool.Loan loan = task.releaseCluster();
+        if (!pool.keep(task.entry(), loan, run.run(), true)) {
+          run = cleanedUp(run, loan.held());
         }
-        ReplacedRun spoiled =
-            new ReplacedRun(Objects.requireNonNull(reasons.get(attempt)), run.run());
-        replacements.replace(attempt.entry().scenario(), spoiled);
-        listener.runReplaced(attempt.entry().scenario(), spoiled);
+        ReplacedRun spoiled = new ReplacedRun(Objects.requireNonNull(reasons.get(task)), run.run());
+        replacements.replace(task.entry().scenario(), spoiled);
+        listener.runReplaced(task.entry().scenario(), spoiled);
         totalRuns++;
       }
       return true;
@@ -288,7 +287,7 @@ public final class Benchmark {
       if (runs.stream().anyMatch(Benchmark::interrupted)
           || (next.isPresent() && Thread.interrupted())) {
         InterruptedException reason = new InterruptedException();
-        sharing.closeAfter(reason);
+        pool.closeAfter(reason);
         end = new End(result(startedAt, Status.INTERRUPTED), leftBehind(reason));
         return;
       }
@@ -301,10 +300,10 @@ public final class Benchmark {
         end = after(new ClusterException(Replacements.lostHosts(run)));
         return;
       }
-      Optional<String> suffered = RunGuards.harmToOtherClients(run, plan.stopRules());
-      if (suffered.isPresent() && next.isPresent()) {
+      Optional<String> harm = RunGuards.harmToOtherClients(run, plan.stopRules());
+      if (harm.isPresent() && next.isPresent()) {
         String stopped = "stopped after run " + position + " of " + totalRuns;
-        end = new End(result(startedAt, Status.FAILED), stopped + suffered.get());
+        end = new End(result(startedAt, Status.FAILED), stopped + harm.get());
         return;
       }
       if (next.filter(then -> then.run() == turn.run()).isEmpty()) {
@@ -340,7 +339,7 @@ public final class Benchmark {
     listener.generatorWarmup(plan.generatorWarmup());
     if (plan.warmUntilSteady() && plan.security().equals(EtcdSecurity.NONE)) {
       // the in-process server responds faster than real members, so warm-up is quicker
-      warmUpAlone(sharing.prepare(first), first.scenario().members());
+      warmUpAlone(pool.prepare(first), first.scenario().members());
       if (!takesCpusFromMembers()) {
         return;
       }
@@ -362,7 +361,7 @@ public final class Benchmark {
 
   /** Whether the generator competes with managed members for CPU time. */
   private boolean takesCpusFromMembers() {
-    return sharing.waits()
+    return pool.hasIdleCluster()
         && clusters.hosts().isEmpty()
         && clusters.memberCpus().flatMap(MemberCpus::equalShare).isEmpty()
         && !plan.drivers().equals(List.of(DriverKind.LOOPBACK));
@@ -376,25 +375,25 @@ public final class Benchmark {
   }
 
   /** Adds a run to the result, and keeps its cluster for the next run or closes it. */
-  private RunResult record(Attempt attempt, Instant startedAt)
+  private RunResult record(RunTask task, Instant startedAt)
       throws ClusterException, InterruptedException {
-    Scenario scenario = attempt.entry().scenario();
-    MeasuredRun run = replacements.attachTo(scenario, attempt.result());
+    Scenario scenario = task.entry().scenario();
+    MeasuredRun run = replacements.attachTo(scenario, task.result());
     rows.add(scenario, run);
-    differing(run.run());
+    flagDivergedData(run.run());
     listener.runMeasured(scenario, run.run(), result(startedAt, Status.PARTIAL));
-    boolean goesOn = attempt.goesOn();
-    Sharing.Lent lent = attempt.releaseCluster();
-    if (sharing.keep(attempt.entry(), lent, run.run(), goesOn)) {
+    boolean reusesCluster = task.reusesCluster();
+    ClusterPool.Loan loan = task.releaseCluster();
+    if (pool.keep(task.entry(), loan, run.run(), reusesCluster)) {
       return run.run();
     }
-    MeasuredRun tidied = tidied(run, lent.held());
-    rows.replaceLast(scenario, tidied);
-    return tidied.run();
+    MeasuredRun cleanedUp = cleanedUp(run, loan.held());
+    rows.replaceLast(scenario, cleanedUp);
+    return cleanedUp.run();
   }
 
   /** Flags earlier runs on a shared cluster, because the data may have diverged in any of them. */
-  private void differing(RunResult last) {
+  private void flagDivergedData(RunResult last) {
     last.sharing()
         .filter(shared -> has(last, Code.DATA_DIFFERS))
         .ifPresent(
@@ -410,10 +409,10 @@ public final class Benchmark {
                             .isPresent()));
   }
 
-  private MeasuredRun tidied(MeasuredRun measured, HeldCluster held) {
+  private MeasuredRun cleanedUp(MeasuredRun measured, HeldCluster held) {
     try {
       MeasuredRun run = measured;
-      for (String left : held.tidyAndClose(interrupted(measured.run()))) {
+      for (String left : held.cleanUpAndClose(interrupted(measured.run()))) {
         run = run.with(new Finding(Code.AFTERMATH, left));
       }
       return run;

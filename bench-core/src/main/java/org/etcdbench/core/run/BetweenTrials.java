@@ -11,15 +11,15 @@ final class BetweenTrials {
   private static final Duration REFERENCE = Duration.ofSeconds(1);
 
   private final Cluster cluster;
-  private final Trickle trickle;
+  private final RecoveryProbe probe;
   private final boolean compacts;
   private final boolean measures;
   private Optional<Double> latestPerSec = Optional.empty();
 
   /** The check of a single rate has no trials to compare, so {@code searching} is false for it. */
-  BetweenTrials(Cluster cluster, Scenario test, Trickle trickle, boolean searching) {
+  BetweenTrials(Cluster cluster, Scenario test, RecoveryProbe probe, boolean searching) {
     this.cluster = cluster;
-    this.trickle = trickle;
+    this.probe = probe;
     // a load at full speed or a compaction would harm the other clients of an existing cluster
     this.measures = searching && cluster.managed();
     // a trial ends before its API servers would compact, so the database would only grow
@@ -38,7 +38,7 @@ final class BetweenTrials {
     }
     Optional<Double> earlierPerSec = latestPerSec;
     if (measures) {
-      latestPerSec = Optional.of(trickle.referencePerSec(REFERENCE)).filter(perSec -> perSec > 0);
+      latestPerSec = Optional.of(probe.referencePerSec(REFERENCE)).filter(perSec -> perSec > 0);
     }
     return earlierPerSec.flatMap(before -> latestPerSec.map(after -> (before + after) / 2));
   }

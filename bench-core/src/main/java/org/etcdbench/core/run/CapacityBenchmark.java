@@ -150,34 +150,38 @@ public final class CapacityBenchmark {
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
     warmUp(cluster, test.members());
-    Trickle trickle = new Trickle(time, held, test, plan);
+    RecoveryProbe probe = new RecoveryProbe(time, held, test, plan);
     List<Criterion> criteria = CapacityPlan.criteria(capacity.targets(test));
     double mostPerSec = ((OpenLoad) test.load()).warmupPerSec();
-    Search rates = rates(test, cluster, trickle, criteria, mostPerSec);
+    Search rates = rates(test, cluster, probe, criteria, mostPerSec);
     List<CapacityTrial> trials = new ArrayList<>();
     RateTrials onCluster =
         new RateTrials(
             time,
-            new OnCluster(test, held, trickle, found.size() + 1),
+            new OnCluster(test, held, probe, found.size() + 1),
             plan.stopRules(),
             criteria,
-            trickle,
-            trickle.usual(),
+            probe,
+            probe.usual(),
             listener,
             (trial, run) -> {
               trials.add(trial);
               runs.runEnded(atRate(test, trial.perSec()), run, result(startedAt, Status.PARTIAL));
             });
-    RateTrials.Ended ended = carryOut(onCluster, rates);
+    RateTrials.Ended ended = execute(onCluster, rates);
     return conclude(test, search, rates, ended, trials, mostPerSec);
   }
 
   private Search rates(
-      Scenario test, Cluster cluster, Trickle trickle, List<Criterion> criteria, double mostPerSec)
+      Scenario test,
+      Cluster cluster,
+      RecoveryProbe probe,
+      List<Criterion> criteria,
+      double mostPerSec)
       throws ClusterException, InterruptedException {
     Effort effort = capacity.effort();
     // also warms up managed members
-    double closedPerSec = cluster.managed() ? trickle.closedPerSec(CLOSED) : mostPerSec;
+    double closedPerSec = cluster.managed() ? probe.closedPerSec(CLOSED) : mostPerSec;
     Optional<Double> asked = capacity.asked();
     if (asked.isPresent()) {
       return new RateCheck(effort, criteria, asked.get(), !cluster.managed());
@@ -191,7 +195,7 @@ public final class CapacityBenchmark {
   }
 
   /** Runs the trials, returning a failure or interrupt as an outcome to keep earlier results. */
-  private static RateTrials.Ended carryOut(RateTrials trials, Search rates) {
+  private static RateTrials.Ended execute(RateTrials trials, Search rates) {
     try {
       return trials.run(rates);
     } catch (InterruptedException e) {
@@ -280,10 +284,10 @@ public final class CapacityBenchmark {
     private final int number;
     private int place;
 
-    OnCluster(Scenario test, HeldCluster held, Trickle trickle, int number) {
+    OnCluster(Scenario test, HeldCluster held, RecoveryProbe probe, int number) {
       this.test = test;
       this.held = held;
-      this.between = new BetweenTrials(held.cluster(), test, trickle, capacity.asked().isEmpty());
+      this.between = new BetweenTrials(held.cluster(), test, probe, capacity.asked().isEmpty());
       this.number = number;
     }
 
@@ -308,7 +312,7 @@ public final class CapacityBenchmark {
       Cluster cluster = held.cluster();
       ClusterEdges edges = new ClusterEdges(cluster, time, cluster.snapshot(false), true);
       MeasuredRun measured =
-          session.carryOut(plan, scenario, run, position, held, edges, watch, Lockstep.alone());
+          session.execute(plan, scenario, run, position, held, edges, watch, Lockstep.alone());
       place++;
       MeasuredRun result =
           cluster.managed() ? measured.on(new SharedCluster(number, place)) : measured;

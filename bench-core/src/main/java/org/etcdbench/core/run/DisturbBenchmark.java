@@ -97,13 +97,13 @@ public final class DisturbBenchmark {
       }
       stage.loads().begin(stage.cluster().endpoints());
       listener.loadStarted();
-      Conductor conductor =
-          new Conductor(
+      EventExecutor executor =
+          new EventExecutor(
               time, stage.cluster(), stage.timeline(), disturb.binaries(), stage.originNs());
       Optional<Runnable> alarm = session.crew().map(Crew::interruptWhenLost);
       try {
         for (DisturbEvent event : disturb.script().events()) {
-          StepRecord step = conductor.carryOut(event);
+          StepRecord step = executor.execute(event);
           done.add(step);
           listener.stepEnded(step.with(List.of(), List.of()));
           if (stage.loads().stopped()) {

@@ -33,7 +33,7 @@ public final class FurtherWorker {
   private final @Nullable Published published;
   private @Nullable Members fetched;
   private final Time time;
-  private final Map<SharedLoad, FollowedLoad> loads = new HashMap<>();
+  private final Map<SharedLoad, SecondaryWorkerLoad> loads = new HashMap<>();
   private final List<GrpcControlPlane> controls = new ArrayList<>();
 
   /**
@@ -125,21 +125,21 @@ public final class FurtherWorker {
     if (published != null && fetched == null) {
       fetched = published.fetch();
     }
-    requireMeant(order);
-    FollowedLoad known = loads.get(order.load());
-    FollowedLoad load =
+    requireAllowedTargets(order);
+    SecondaryWorkerLoad known = loads.get(order.load());
+    SecondaryWorkerLoad load =
         known == null ? connect(order, new WorkerShare(crew.seat().index(), senders)) : known;
     loads.put(order.load(), load);
-    threads.execute(() -> attempt(() -> load.carryOut(order, round)));
+    threads.execute(() -> attempt(() -> load.execute(order, round)));
   }
 
   /**
    * Rejects unexpected targets, so that write access to the rendezvous cluster cannot redirect a
    * worker's load or credentials.
    */
-  private void requireMeant(Order order) throws ClusterException {
+  private void requireAllowedTargets(Order order) throws ClusterException {
     Stream<URI> urls = order.pinned().stream().map(Endpoint::uri);
-    boolean meant =
+    boolean allowed =
         existing.isEmpty()
             ? urls.allMatch(
                 url ->
@@ -148,13 +148,13 @@ public final class FurtherWorker {
                         : fetched.urls().contains(url))
             : urls.allMatch(existing::contains)
                 && order.load().keyPrefix().startsWith("/etcd-bench/");
-    if (!meant) {
+    if (!allowed) {
       throw new ClusterException(
           "the worker refused to send requests to members or keys that it was not started for");
     }
   }
 
-  private FollowedLoad connect(Order order, WorkerShare share)
+  private SecondaryWorkerLoad connect(Order order, WorkerShare share)
       throws ClusterException, InterruptedException {
     Access credentials = fetched == null ? access : fetched.access();
     GrpcControlPlane control =
@@ -169,11 +169,11 @@ public final class FurtherWorker {
             existing.isEmpty(),
             !existing.isEmpty(),
             time);
-    return new FollowedLoad(order, share, driver, control, time);
+    return new SecondaryWorkerLoad(order, share, driver, control, time);
   }
 
   private void disconnect() {
-    loads.values().forEach(FollowedLoad::close);
+    loads.values().forEach(SecondaryWorkerLoad::close);
     loads.clear();
     controls.forEach(GrpcControlPlane::close);
     controls.clear();

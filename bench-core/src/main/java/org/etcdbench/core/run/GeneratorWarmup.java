@@ -28,17 +28,17 @@ import org.etcdbench.core.time.Time;
 
 /**
  * Lets the JIT compile the load generator before measuring starts. Compilation depends on request
- * counts, so this uses each operation's heaviest load, with at least {@link #LEAST_CLIENTS}
- * clients. Each driver gets the full warm-up time.
+ * counts, so this uses each operation's heaviest load, with at least {@link #MIN_CLIENTS} clients.
+ * Each driver gets the full warm-up time.
  */
 final class GeneratorWarmup {
   private static final Duration SHORTEST = IterationLength.Time.SHORTEST;
 
-  private static final int LEAST_CLIENTS = 64;
+  private static final int MIN_CLIENTS = 64;
   private static final Duration OPEN_LOOP = Duration.ofSeconds(1);
   private static final Duration OBSERVER = Duration.ofSeconds(2);
   private static final Duration WATCH = Duration.ofSeconds(1);
-  private static final int WATCH_LOOKS = 300;
+  private static final int STATUS_POLLS = 300;
   private static final long SET_BYTES = 1 << 20;
 
   /**
@@ -198,7 +198,7 @@ final class GeneratorWarmup {
   /** Warms up status polling, which is too infrequent during a run to be JIT-compiled. */
   private void warmWatch() {
     long startNs = time.nanoTime();
-    for (int i = 0; i < WATCH_LOOKS && time.nanoTime() - startNs < WATCH.toNanos(); i++) {
+    for (int i = 0; i < STATUS_POLLS && time.nanoTime() - startNs < WATCH.toNanos(); i++) {
       cluster.control().statuses();
     }
   }
@@ -245,7 +245,7 @@ final class GeneratorWarmup {
   }
 
   private static int clients(Scenario scenario) {
-    return Math.max(LEAST_CLIENTS, scenario.clients().orElse(0));
+    return Math.max(MIN_CLIENTS, scenario.clients().orElse(0));
   }
 
   private static GeneratorResult runAtFullSpeed(ActiveLoad lane, Duration length)

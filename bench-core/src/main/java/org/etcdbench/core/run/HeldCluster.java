@@ -57,7 +57,7 @@ record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
   /** Closes the cluster. With {@code hurry}, waits only briefly for unresponsive members. */
   void close(boolean hurry) throws ClusterException {
     try {
-      tidyAndClose(hurry).forEach(listener::aftermath);
+      cleanUpAndClose(hurry).forEach(listener::aftermath);
     } catch (LeftBehindException e) {
       e.aftermath().forEach(listener::aftermath);
       throw e;
@@ -69,7 +69,7 @@ record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
    *
    * @param hurry whether to wait only briefly for unresponsive members
    */
-  List<String> tidyAndClose(boolean hurry) throws ClusterException {
+  List<String> cleanUpAndClose(boolean hurry) throws ClusterException {
     boolean interrupted = Thread.interrupted();
     try (cluster) {
       try {

@@ -20,45 +20,46 @@ public final class InTurn {
    * @return the outcomes, in the same order
    */
   public static List<Benchmark.End> run(List<Benchmark> benchmarks) {
-    List<Benchmark.Course> courses = benchmarks.stream().map(Benchmark::begin).toList();
+    List<Benchmark.Execution> executions = benchmarks.stream().map(Benchmark::begin).toList();
     try {
-      courses.get(0).warmUp();
-      Optional<Benchmark.End> early = early(courses);
-      while (early.isEmpty() && courses.stream().anyMatch(course -> course.ended().isEmpty())) {
-        takeTurns(courses);
-        early = early(courses);
+      executions.get(0).warmUp();
+      Optional<Benchmark.End> early = early(executions);
+      while (early.isEmpty()
+          && executions.stream().anyMatch(execution -> execution.ended().isEmpty())) {
+        takeTurns(executions);
+        early = early(executions);
       }
-      early.ifPresent(end -> stop(courses, end));
+      early.ifPresent(end -> stop(executions, end));
     } catch (RuntimeException e) {
-      courses.forEach(course -> course.closeAfter(e));
+      executions.forEach(execution -> execution.closeAfter(e));
       throw e;
     }
-    return courses.stream().flatMap(course -> course.ended().stream()).toList();
+    return executions.stream().flatMap(execution -> execution.ended().stream()).toList();
   }
 
-  private static void takeTurns(List<Benchmark.Course> courses) {
-    List<Benchmark.Course> order = new ArrayList<>(courses);
-    if (courses.get(0).repetition() % 2 == 0) {
+  private static void takeTurns(List<Benchmark.Execution> executions) {
+    List<Benchmark.Execution> order = new ArrayList<>(executions);
+    if (executions.get(0).repetition() % 2 == 0) {
       Collections.reverse(order);
     }
-    for (Benchmark.Course course : order) {
-      if (early(courses).isEmpty() && course.ended().isEmpty()) {
-        course.turn();
+    for (Benchmark.Execution execution : order) {
+      if (early(executions).isEmpty() && execution.ended().isEmpty()) {
+        execution.turn();
       }
     }
   }
 
   /** Returns the first outcome that is incomplete, if any. */
-  private static Optional<Benchmark.End> early(List<Benchmark.Course> courses) {
-    return courses.stream()
-        .flatMap(course -> course.ended().stream())
+  private static Optional<Benchmark.End> early(List<Benchmark.Execution> executions) {
+    return executions.stream()
+        .flatMap(execution -> execution.ended().stream())
         .filter(end -> end.result().status() != Status.COMPLETE)
         .findFirst();
   }
 
-  private static void stop(List<Benchmark.Course> courses, Benchmark.End early) {
-    courses.stream()
-        .filter(course -> course.ended().isEmpty())
-        .forEach(course -> course.stopAfter(early));
+  private static void stop(List<Benchmark.Execution> executions, Benchmark.End early) {
+    executions.stream()
+        .filter(execution -> execution.ended().isEmpty())
+        .forEach(execution -> execution.stopAfter(early));
   }
 }

@@ -84,7 +84,7 @@ record InitialData(Optional<Database> database, List<Workload> loads, List<KeySe
                     database.isEmpty() ? written : control.statuses().get(0).dbSizeBytes(),
                     (double) bytes()))) {
       if (database.isPresent()) {
-        new Ballast(database.get(), control, writer, time).write(sets);
+        new DatabaseFiller(database.get(), control, writer, time).write(sets);
         return;
       }
       for (KeySet set : sets) {

@@ -14,15 +14,15 @@ import org.etcdbench.core.time.Time;
 final class MemberRoster implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(300);
 
-  private final List<Endpoint> asked;
+  private final List<Endpoint> members;
   private final Access access;
   private final Time time;
   private final Consumer<List<ListedMember>> listener;
   private final Thread thread;
 
   private MemberRoster(
-      List<Endpoint> asked, Access access, Time time, Consumer<List<ListedMember>> listener) {
-    this.asked = asked;
+      List<Endpoint> members, Access access, Time time, Consumer<List<ListedMember>> listener) {
+    this.members = members;
     this.access = access;
     this.time = time;
     this.listener = listener;
@@ -33,20 +33,20 @@ final class MemberRoster implements AutoCloseable {
   /**
    * Starts polling.
    *
-   * @param asked the members to query; any one may respond
+   * @param members the members to query; any one may respond
    * @param listener receives each member list on the polling thread
    */
   static MemberRoster start(
-      List<Endpoint> asked, Access access, Time time, Consumer<List<ListedMember>> listener) {
-    MemberRoster roster = new MemberRoster(asked, access, time, listener);
+      List<Endpoint> members, Access access, Time time, Consumer<List<ListedMember>> listener) {
+    MemberRoster roster = new MemberRoster(members, access, time, listener);
     roster.thread.start();
     return roster;
   }
 
   private void run() {
-    try (GrpcControlPlane control = new GrpcControlPlane(asked, access, time)) {
+    try (GrpcControlPlane control = new GrpcControlPlane(members, access, time)) {
       while (!Thread.currentThread().isInterrupted()) {
-        ask(control);
+        poll(control);
         time.sleep(PERIOD);
       }
     } catch (InterruptedException e) {
@@ -55,7 +55,7 @@ final class MemberRoster implements AutoCloseable {
   }
 
   /** Polls once. Failures are ignored, because they are expected without a leader. */
-  private void ask(GrpcControlPlane control) {
+  private void poll(GrpcControlPlane control) {
     try {
       listener.accept(control.listed());
     } catch (ClusterException e) {

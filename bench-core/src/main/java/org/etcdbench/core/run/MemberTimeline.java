@@ -40,7 +40,7 @@ final class MemberTimeline implements AutoCloseable {
   private final Tokens tokens;
   private final Time time;
   private final long originNs;
-  private final Map<String, Followed> members = new LinkedHashMap<>();
+  private final Map<String, PolledMember> members = new LinkedHashMap<>();
 
   /** Outlives the membership, so that a member that was removed again keeps its times. */
   private final Map<String, CatchUp> catchUps = new HashMap<>();
@@ -66,7 +66,7 @@ final class MemberTimeline implements AutoCloseable {
   }
 
   /** A polled member and its latest status. */
-  private static final class Followed {
+  private static final class PolledMember {
     private final Thread thread;
     private final CatchUp catchUp = new CatchUp();
     private final boolean joins;
@@ -75,7 +75,7 @@ final class MemberTimeline implements AutoCloseable {
     private long answeredNs;
     private boolean silent;
 
-    Followed(Thread thread, boolean joins, boolean discovered) {
+    PolledMember(Thread thread, boolean joins, boolean discovered) {
       this.discovered = discovered;
       this.thread = thread;
       this.joins = joins;
@@ -94,9 +94,10 @@ final class MemberTimeline implements AutoCloseable {
   /** A discovered member gets no token: the user never named it, so it may not be trusted. */
   private void follow(Endpoint member, boolean joins, boolean discovered) {
     Tokens as = discovered ? Tokens.NONE : tokens;
-    Thread thread = new Thread(() -> ask(member, as), "timeline-" + member.member());
+    Thread thread =
+        new Thread(() -> pollUntilInterrupted(member, as), "timeline-" + member.member());
     thread.setDaemon(true);
-    Followed followed = new Followed(thread, joins, discovered);
+    PolledMember followed = new PolledMember(thread, joins, discovered);
     followed.answeredNs = time.nanoTime();
     members.put(member.member(), followed);
     catchUps.put(member.member(), followed.catchUp);
@@ -105,17 +106,17 @@ final class MemberTimeline implements AutoCloseable {
 
   /** Stops polling a member that was removed. */
   synchronized void forget(String member) {
-    Followed followed = members.remove(member);
+    PolledMember followed = members.remove(member);
     if (followed != null) {
       followed.thread.interrupt();
     }
   }
 
-  private void ask(Endpoint member, Tokens as) {
+  private void pollUntilInterrupted(Endpoint member, Tokens as) {
     try {
       // polling from an interrupted thread would make the member look unresponsive
       while (!Thread.currentThread().isInterrupted()) {
-        askWhileItAnswers(member, as);
+        pollUntilFailure(member, as);
         time.sleep(PERIOD);
       }
     } catch (InterruptedException e) {
@@ -124,7 +125,7 @@ final class MemberTimeline implements AutoCloseable {
   }
 
   /** gRPC waits seconds before it redials a refused connection, so each failure gets a new one. */
-  private void askWhileItAnswers(Endpoint member, Tokens as) throws InterruptedException {
+  private void pollUntilFailure(Endpoint member, Tokens as) throws InterruptedException {
     try (StatusPoller poller = new StatusPoller(member, access, as, time)) {
       StatusPoller.Poll poll = poller.poll();
       while (note(poll)) {
@@ -137,7 +138,7 @@ final class MemberTimeline implements AutoCloseable {
   /** Returns whether the member responded. */
   private synchronized boolean note(StatusPoller.Poll poll) {
     MemberStatus status = poll.status();
-    Followed followed = members.get(status.name());
+    PolledMember followed = members.get(status.name());
     if (followed == null) {
       return false;
     }
@@ -146,7 +147,7 @@ final class MemberTimeline implements AutoCloseable {
       noteFailure(followed, poll, nowNs);
       return false;
     }
-    noteItself(followed, status, nowNs);
+    noteResponse(followed, status, nowNs);
     noteLeader(status, nowNs);
     if (status.leader()) {
       members.values().forEach(one -> one.catchUp.leader(nowNs, status.raftIndex()));
@@ -159,7 +160,7 @@ final class MemberTimeline implements AutoCloseable {
     return true;
   }
 
-  private void noteFailure(Followed followed, StatusPoller.Poll poll, long nowNs) {
+  private void noteFailure(PolledMember followed, StatusPoller.Poll poll, long nowNs) {
     String name = poll.status().name();
     long silentNs = nowNs - followed.answeredNs;
     if (followed.silent) {
@@ -188,7 +189,7 @@ final class MemberTimeline implements AutoCloseable {
     }
   }
 
-  private void noteItself(Followed followed, MemberStatus status, long nowNs) {
+  private void noteResponse(PolledMember followed, MemberStatus status, long nowNs) {
     MemberStatus last = followed.last;
     String name = status.name();
     if (last == null) {
@@ -269,8 +270,8 @@ final class MemberTimeline implements AutoCloseable {
   }
 
   /** Whether a member has responded since the given time. */
-  synchronized boolean answeredSince(String member, long sinceNs) {
-    Followed followed = members.get(member);
+  synchronized boolean respondedSince(String member, long sinceNs) {
+    PolledMember followed = members.get(member);
     return followed != null && followed.last != null && followed.answeredNs - sinceNs > 0;
   }
 

@@ -23,7 +23,7 @@ final class Pinning {
   static List<Endpoint> assign(
       Target target, List<Endpoint> members, String leader, int conns, Set<String> learners)
       throws ClusterException {
-    List<Endpoint> meant =
+    List<Endpoint> targeted =
         members.stream()
             .filter(
                 one ->
@@ -33,7 +33,7 @@ final class Pinning {
                         one.member().equals(leader),
                         learners.contains(one.member())))
             .toList();
-    if (meant.isEmpty()) {
+    if (targeted.isEmpty()) {
       throw new ClusterException(
           "target "
               + target.label()
@@ -44,7 +44,7 @@ final class Pinning {
     }
     List<Endpoint> assigned = new ArrayList<>();
     for (int i = 0; i < conns; i++) {
-      assigned.add(meant.get(i % meant.size()));
+      assigned.add(targeted.get(i % targeted.size()));
     }
     return assigned;
   }

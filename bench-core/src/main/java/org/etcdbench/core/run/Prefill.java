@@ -23,7 +23,7 @@ final class Prefill {
   private final RunListener listener;
 
   /** The key sets already written, by prefix. */
-  private final Map<String, Pairs> there = new HashMap<>();
+  private final Map<String, Pairs> written = new HashMap<>();
 
   /** Prefixes that no load has used yet, so none of their keys were created or deleted. */
   private final Set<String> untouched = new HashSet<>();
@@ -40,7 +40,7 @@ final class Prefill {
   /** Notes that the cluster started with these sets. */
   void assumeWritten(List<Workload> sets) {
     for (Workload set : sets) {
-      there.put(set.keys().prefix(), Pairs.of(set));
+      written.put(set.keys().prefix(), Pairs.of(set));
       untouched.add(set.keys().prefix());
     }
   }
@@ -68,23 +68,23 @@ final class Prefill {
     PrefillPace pace = PrefillPace.of(scenario);
     if (workload.operation().catchesUp()) {
       workload.pastAt(control.revision());
-      there.remove(workload.keys().prefix());
+      written.remove(workload.keys().prefix());
       write(KeySet.of(workload), control::writeHistory, pace, guards);
       return;
     }
     for (Workload set : workload.toPrefill()) {
-      boolean fresh = untouched.remove(set.keys().prefix()) && isThere(set);
+      boolean fresh = untouched.remove(set.keys().prefix()) && isWritten(set);
       if (set.turns() && !fresh) {
         control.clear(set.keys().prefix());
       }
-      if ((set.turns() && !fresh) || !isThere(set)) {
+      if ((set.turns() && !fresh) || !isWritten(set)) {
         fill(KeySet.of(set), pace, guards);
-        there.put(set.keys().prefix(), Pairs.of(set));
+        written.put(set.keys().prefix(), Pairs.of(set));
       }
     }
     for (Workload kind : workload.eachKind()) {
-      if (kind.turns() || (kind.writes() && !isThere(kind))) {
-        there.remove(kind.keys().prefix());
+      if (kind.turns() || (kind.writes() && !isWritten(kind))) {
+        written.remove(kind.keys().prefix());
       }
     }
     if (workload.eachKind().stream().anyMatch(kind -> kind.operation().needsRevision())) {
@@ -92,8 +92,8 @@ final class Prefill {
     }
   }
 
-  private boolean isThere(Workload of) {
-    return Pairs.of(of).equals(there.get(of.keys().prefix()));
+  private boolean isWritten(Workload of) {
+    return Pairs.of(of).equals(written.get(of.keys().prefix()));
   }
 
   private interface Writer {

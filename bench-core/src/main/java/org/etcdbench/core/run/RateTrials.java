@@ -48,13 +48,13 @@ final class RateTrials {
           Code.TIMED_OUT);
 
   /** A meaningful p99 needs at least ten requests above it. */
-  private static final int LEAST_FOR_P99 = 1000;
+  private static final int MIN_FOR_P99 = 1000;
 
   private final Time time;
   private final Runner runner;
   private final StopRules stopRules;
   private final List<Criterion> criteria;
-  private final Trickle trickle;
+  private final RecoveryProbe probe;
   private final Duration usual;
   private final CapacityListener listener;
   private final BiConsumer<CapacityTrial, RunResult> keep;
@@ -84,7 +84,7 @@ final class RateTrials {
       Runner runner,
       StopRules stopRules,
       List<Criterion> criteria,
-      Trickle trickle,
+      RecoveryProbe probe,
       Duration usual,
       CapacityListener listener,
       BiConsumer<CapacityTrial, RunResult> keep) {
@@ -92,7 +92,7 @@ final class RateTrials {
     this.runner = runner;
     this.stopRules = stopRules;
     this.criteria = criteria;
-    this.trickle = trickle;
+    this.probe = probe;
     this.usual = usual;
     this.listener = listener;
     this.keep = keep;
@@ -110,7 +110,7 @@ final class RateTrials {
   Ended run(Search search) throws ClusterException, InterruptedException {
     runner.betweenTrials();
     for (Optional<Proposal> next = search.next(); next.isPresent(); next = search.next()) {
-      Optional<Ended> ended = carryOut(next.get(), search);
+      Optional<Ended> ended = execute(next.get(), search);
       if (ended.isPresent()) {
         return ended.get();
       }
@@ -118,7 +118,7 @@ final class RateTrials {
     return new Ended(End.COMPLETE, "");
   }
 
-  private Optional<Ended> carryOut(Proposal proposal, Search search)
+  private Optional<Ended> execute(Proposal proposal, Search search)
       throws ClusterException, InterruptedException {
     listener.trialStarted(proposal, search.bounds());
     long beganNs = time.nanoTime();
@@ -131,7 +131,7 @@ final class RateTrials {
     Optional<Ended> ended = ended(run);
     if (trial.overloaded() && ended.isEmpty()) {
       listener.recovering();
-      recovery = trickle.recover(usual);
+      recovery = probe.recover(usual);
       if (recovery.isEmpty()) {
         ended =
             Optional.of(
@@ -171,9 +171,9 @@ final class RateTrials {
     if (TrialExclusions.has(run, Code.INTERRUPTED)) {
       return Optional.of(new Ended(End.INTERRUPTED, "the search was interrupted"));
     }
-    Optional<String> suffered = RunGuards.harmToOtherClients(run, stopRules);
-    if (suffered.isPresent()) {
-      return Optional.of(new Ended(End.OTHERS_WAITED, "stopped" + suffered.get()));
+    Optional<String> harm = RunGuards.harmToOtherClients(run, stopRules);
+    if (harm.isPresent()) {
+      return Optional.of(new Ended(End.OTHERS_WAITED, "stopped" + harm.get()));
     }
     Optional<Finding> fatal =
         run.findings().stream().filter(finding -> FATAL.contains(finding.code())).findFirst();
@@ -204,7 +204,7 @@ final class RateTrials {
         100 * worst.share(),
         worst.episodes(),
         ok.count() == 0 ? null : ok.percentileNs(50) / NS_PER_MS,
-        ok.count() < LEAST_FOR_P99 ? null : ok.percentileNs(99) / NS_PER_MS,
+        ok.count() < MIN_FOR_P99 ? null : ok.percentileNs(99) / NS_PER_MS,
         recovery.map(took -> took.toMillis() / 1e3).orElse(null),
         excluded.orElse(null),
         stealPct(run).orElse(null),

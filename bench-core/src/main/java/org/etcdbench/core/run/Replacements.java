@@ -98,25 +98,25 @@ final class Replacements {
    * Why each attempt of a turn must be replaced; empty to keep them. Simultaneous runs are replaced
    * together, so that they stay paired. Any finding about a cluster keeps all of them.
    */
-  Map<Attempt, Finding> reasons(List<Attempt> attempts) {
-    if (attempts.stream().anyMatch(Attempt::endedEarly)) {
+  Map<RunTask, Finding> reasons(List<RunTask> tasks) {
+    if (tasks.stream().anyMatch(RunTask::endedEarly)) {
       return Map.of();
     }
-    Map<Attempt, Finding> reasons = new LinkedHashMap<>();
-    for (Attempt attempt : attempts) {
+    Map<RunTask, Finding> reasons = new LinkedHashMap<>();
+    for (RunTask task : tasks) {
       List<Finding> invalid =
-          judge.apply(attempt.entry().scenario(), attempt.measured().orElseThrow().run()).stream()
+          judge.apply(task.entry().scenario(), task.measured().orElseThrow().run()).stream()
               .filter(Finding::invalidates)
               .toList();
       if (!invalid.stream().map(Finding::code).allMatch(SPOILING::contains)) {
         return Map.of();
       }
-      invalid.stream().findFirst().ifPresent(reason -> reasons.put(attempt, reason));
+      invalid.stream().findFirst().ifPresent(reason -> reasons.put(task, reason));
     }
     reasons.values().stream()
         .findFirst()
         .map(first -> new Finding(first.code(), "it is paired with a spoiled run"))
-        .ifPresent(paired -> attempts.forEach(attempt -> reasons.putIfAbsent(attempt, paired)));
+        .ifPresent(paired -> tasks.forEach(task -> reasons.putIfAbsent(task, paired)));
     return reasons;
   }
 

@@ -16,7 +16,7 @@ import org.etcdbench.core.scenario.Scenario;
 public interface RunListener {
   /** Returns a listener that notifies both listeners, in order. */
   static RunListener both(RunListener first, RunListener second) {
-    return new BothListeners(first, second);
+    return new CompositeRunListener(first, second);
   }
 
   /** Called when the load generator's warm-up starts. */

@@ -17,28 +17,32 @@ final class ScenarioDrivers {
   /**
    * Opens a driver on a cluster.
    *
-   * @param membersGoOn whether the cluster outlives the scenario, so locks and leases must be
+   * @param clusterIsReused whether the cluster outlives the scenario, so locks and leases must be
    *     released
    */
-  static Driver open(Scenario scenario, Cluster cluster, boolean membersGoOn, Time time) {
+  static Driver open(Scenario scenario, Cluster cluster, boolean clusterIsReused, Time time) {
     return open(
         scenario,
         new DriverSettings(scenario.deadline(), cluster.access(), cluster.tokens()),
         cluster.managed(),
-        membersGoOn,
+        clusterIsReused,
         time);
   }
 
   /** Opens a driver without a {@link Cluster}, as a secondary worker must. */
   static Driver open(
-      Scenario scenario, DriverSettings settings, boolean managed, boolean membersGoOn, Time time) {
+      Scenario scenario,
+      DriverSettings settings,
+      boolean managed,
+      boolean clusterIsReused,
+      Time time) {
     Driver driver = Drivers.open(scenario, settings, managed);
     Operation operation = scenario.operation();
     if (operation.catchesUp()) {
       return new CatchUpDriver(driver, scenario.timeout());
     }
     return operation.hasLeases() && !operation.endsLeasesAtOnce()
-        ? new CoordinatedDriver(driver, scenario.leases().orElseThrow(), membersGoOn, time)
+        ? new CoordinatedDriver(driver, scenario.leases().orElseThrow(), clusterIsReused, time)
         : driver;
   }
 }

@@ -24,7 +24,7 @@ import org.etcdbench.core.result.IterationResult.Kind;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.run.Steps.Step;
+import org.etcdbench.core.run.IterationSequence.Step;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -63,7 +63,7 @@ final class ScenarioRun {
   private final LoadWatch followed;
   private final Team team;
   private final ClusterFindings clusterFindings;
-  private final Observing observing;
+  private final RunObservation observation;
   private final StopRules stopRules;
   private final List<IterationResult> iterations = new ArrayList<>();
   private final List<Scenario> parts;
@@ -107,7 +107,7 @@ final class ScenarioRun {
     this.workload = new Workload(scenario, cluster.keyPrefix(), team.share());
 
     this.clusterFindings = new ClusterFindings(cluster);
-    this.observing = new Observing(time, cluster, scenario, observe);
+    this.observation = new RunObservation(time, cluster, scenario, observe);
     this.stopRules = stopRules;
   }
 
@@ -119,7 +119,7 @@ final class ScenarioRun {
    * @param edges checks the cluster before and after the run
    * @param lockstep synchronizes simultaneous runs
    */
-  MeasuredRun carryOut(
+  MeasuredRun execute(
       int position, List<Finding> caveats, ClusterEdges edges, Prefill prefill, Lockstep lockstep)
       throws ClusterException, InterruptedException {
     this.position = position;
@@ -140,13 +140,13 @@ final class ScenarioRun {
           e.protectiveStop().filter(stop -> followed.equals(LoadWatch.NONE)).orElseThrow(() -> e));
     }
     SpaceFindings.of(iterations).ifPresent(findings::add);
-    findings.addAll(observing.findings(findings));
-    listener.observed(scenario, run, observing.points());
+    findings.addAll(observation.findings(findings));
+    listener.observed(scenario, run, observation.points());
     ClusterSnapshot after = edges.after(iterations, findings);
     if (findings.stream().noneMatch(finding -> finding.code() == Code.INTERRUPTED)) {
-      observing.findLostHosts(after);
+      observation.findLostHosts(after);
     }
-    Observations observed = observing.observations().orElse(null);
+    Observations observed = observation.observations().orElse(null);
     if (observed != null && DatabaseChecks.compacted(observed.members())) {
       findings.addAll(DatabaseChecks.compaction(before));
     }
@@ -183,16 +183,16 @@ final class ScenarioRun {
             null,
             null,
             null)
-        .at(observing.hosts());
+        .at(observation.hosts());
   }
 
   private void measure(RunGuards guards) throws ClusterException, InterruptedException {
     Leadership leadership = Elections.await(cluster.control(), time, () -> false);
-    observing.measureRoundTrips(leadership.leader());
+    observation.measureRoundTrips(leadership.leader());
     ActiveLoad.Spec spec =
         new ActiveLoad.Spec(scenario, workload, run, followed, iterationLimit, 0);
     try (GuardMonitor monitor = guards.start();
-        Observing open = observing;
+        RunObservation open = observation;
         ActiveLoad load = ActiveLoad.open(spec, driver.get(), monitor)) {
       connect(load, leadership, guards);
       iterateAll(leadership, load, monitor);
@@ -210,7 +210,7 @@ final class ScenarioRun {
   /** Iterations that were measured before a failure are kept. */
   private void iterateAll(Leadership first, ActiveLoad load, GuardMonitor monitor) {
     Leadership leadership = first;
-    Steps steps = new Steps(scenario);
+    IterationSequence steps = new IterationSequence(scenario);
     if (underAutomaticQuota()) {
       steps.skipWarmupOfAtMost(THROTTLED_LEAD_IN);
     }
@@ -232,12 +232,12 @@ final class ScenarioRun {
           if (underAutomaticQuota()) {
             load.expectThrottling(THROTTLED_LEAD_IN);
           }
-          observing.begin(sent(load, monitor));
+          observation.begin(sent(load, monitor));
         }
         lockstep.await();
         LoopResult result = iterate(step.get(), load, now, monitor.watch());
         steps.done(step.get(), result);
-        if (!goesOn(step.get(), result, monitor.watch()) || load.lostWatchers()) {
+        if (!canContinue(step.get(), result, monitor.watch()) || load.lostWatchers()) {
           break;
         }
       }
@@ -304,11 +304,11 @@ final class ScenarioRun {
     List<LoopResult> results =
         team.prepare(order, load.limits(), agreed -> load.loop(order, agreed), followed::add).run();
     if (step.kind() == Kind.WARMUP) {
-      keep(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
+      recordIteration(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
       return results.get(0);
     }
     for (int i = 0; i < results.size(); i++) {
-      keep(step.kind(), step.index() + i, steadyPart(step.index() + i, results.get(i)));
+      recordIteration(step.kind(), step.index() + i, steadyPart(step.index() + i, results.get(i)));
     }
     clusterFindings
         .leaderChange(step.index(), before, watch, changesBefore)
@@ -320,13 +320,13 @@ final class ScenarioRun {
   private SteadyPart steadyPart(int index, LoopResult result) {
     boolean even = scenario.phases().isEmpty() && !scenario.operation().endsLeasesAtOnce();
     boolean asked = even && result.stopped().isEmpty();
-    return Steps.rule(scenario)
+    return IterationSequence.rule(scenario)
         .filter(rule -> asked)
         .map(rule -> SteadyPart.of(result, index, rule))
         .orElseGet(() -> SteadyPart.whole(result));
   }
 
-  private void keep(Kind kind, int index, SteadyPart part) {
+  private void recordIteration(Kind kind, int index, SteadyPart part) {
     LoopResult result = part.result();
     part.unsteady().ifPresent(findings::add);
     LoopResult.Part all = new LoopResult.Part(result.recording(), result.generator());
@@ -334,7 +334,7 @@ final class ScenarioRun {
     iterations.add(iteration);
     listener.iterationEnded(scenario, iteration);
     if (kind == Kind.MEASUREMENT) {
-      observing.measured(iteration, result.recording().intervals());
+      observation.measured(iteration, result.recording().intervals());
       listener.intervals(scenario, run, iteration, result.recording().intervals());
     }
     for (int i = 0; i < result.parts().size(); i++) {
@@ -362,7 +362,7 @@ final class ScenarioRun {
             : null);
   }
 
-  private boolean goesOn(Step step, LoopResult result, ClusterWatch watch) {
+  private boolean canContinue(Step step, LoopResult result, ClusterWatch watch) {
     // an interrupted iteration does not wait for requests in flight
     if (result.unanswered() > 0 && !result.interrupted()) {
       findings.add(

@@ -85,7 +85,7 @@ public record Session(
    * @param load observes the requests and may stop the load, or {@link LoadWatch#NONE}
    * @param lockstep synchronizes simultaneous runs
    */
-  MeasuredRun carryOut(
+  MeasuredRun execute(
       Plan plan,
       Scenario scenario,
       int run,
@@ -96,12 +96,12 @@ public record Session(
       Lockstep lockstep)
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
-    boolean goesOn = !cluster.managed() || plan.freshMembers() == FreshMembers.REPETITION;
+    boolean reusesCluster = !cluster.managed() || plan.freshMembers() == FreshMembers.REPETITION;
     Supplier<Driver> driver =
         () ->
             scenario.driver() == DriverKind.OTHER
                 ? ownDrivers.apply(scenario)
-                : ScenarioDrivers.open(scenario, cluster, goesOn, time);
+                : ScenarioDrivers.open(scenario, cluster, reusesCluster, time);
     try {
       MeasuredRun result =
           new ScenarioRun(
@@ -116,7 +116,7 @@ public record Session(
                   plan.stopRules(),
                   load,
                   crew)
-              .carryOut(
+              .execute(
                   position,
                   Caveats.of(clusters, cluster, scenario),
                   edges,

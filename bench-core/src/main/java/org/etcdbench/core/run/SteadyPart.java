@@ -29,7 +29,7 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
 
   /** Trims an iteration, or returns it whole with a finding if it never became steady. */
   static SteadyPart of(LoopResult result, int index, SteadyState rule) {
-    SteadyVerdict verdict = rule.verdict(SecondBySecond.of(List.of(result)));
+    SteadyVerdict verdict = rule.verdict(PerSecondSeries.of(List.of(result)));
     if (verdict.steady()) {
       return trimmed(result, verdict.trimmedSeconds());
     }

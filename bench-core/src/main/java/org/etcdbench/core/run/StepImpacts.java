@@ -38,7 +38,7 @@ record StepImpacts(List<StepRecord> steps, List<SeenChange> seen, long endNs, Du
   private static final Duration BEFORE = Duration.ofSeconds(20);
 
   /** A step's lead leaves at least this long to the previous step. */
-  private static final Duration LEAST_OWN = Duration.ofSeconds(1);
+  private static final Duration MIN_OWN = Duration.ofSeconds(1);
 
   /** Adding a member continues until these have happened. */
   private static final Set<SeenChange.Kind> JOINING =
@@ -117,7 +117,7 @@ record StepImpacts(List<StepRecord> steps, List<SeenChange> seen, long endNs, Du
       return endNs;
     }
     long atNs = steps.get(index).fromNs();
-    long earliestNs = index == 0 ? 0 : steps.get(index - 1).toNs() + LEAST_OWN.toNanos();
+    long earliestNs = index == 0 ? 0 : steps.get(index - 1).toNs() + MIN_OWN.toNanos();
     return Math.min(atNs, Math.max(earliestNs, atNs - lead.toNanos()));
   }
 

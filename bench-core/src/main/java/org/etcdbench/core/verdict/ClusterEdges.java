@@ -20,7 +20,7 @@ public final class ClusterEdges {
   private final Cluster cluster;
   private final Time time;
   private final @Nullable ClusterSnapshot left;
-  private final boolean goesOn;
+  private final boolean clusterIsReused;
   private ClusterSnapshot before = ClusterSnapshot.NONE;
 
   /** Creates the checks for a run on a dedicated cluster. */
@@ -32,14 +32,15 @@ public final class ClusterEdges {
    * Creates the checks for a run that may share its cluster.
    *
    * @param left a snapshot that is still current; null to take a new one
-   * @param goesOn whether another run follows, which defers the costly data comparison to the last
-   *     run
+   * @param clusterIsReused whether another run follows, which defers the costly data comparison to
+   *     the last run
    */
-  public ClusterEdges(Cluster cluster, Time time, @Nullable ClusterSnapshot left, boolean goesOn) {
+  public ClusterEdges(
+      Cluster cluster, Time time, @Nullable ClusterSnapshot left, boolean clusterIsReused) {
     this.cluster = cluster;
     this.time = time;
     this.left = left;
-    this.goesOn = goesOn;
+    this.clusterIsReused = clusterIsReused;
   }
 
   /** Returns the snapshot before the load, and adds any findings to the list. */
@@ -47,7 +48,7 @@ public final class ClusterEdges {
     before = left == null ? cluster.snapshot(true) : left;
     if (!cluster.managed()) {
       quotaUnknown().ifPresent(findings::add);
-      notTold().ifPresent(findings::add);
+      missingClusterInfo().ifPresent(findings::add);
     }
     return before;
   }
@@ -69,7 +70,7 @@ public final class ClusterEdges {
                     + QuotaLimits.HOW_TO_STATE));
   }
 
-  private Optional<Finding> notTold() {
+  private Optional<Finding> missingClusterInfo() {
     List<String> missing = new ArrayList<>();
     if (before.listed().isEmpty()) {
       missing.add("the member list");
@@ -95,9 +96,9 @@ public final class ClusterEdges {
     boolean hurry = has(findings, Code.INTERRUPTED);
     try {
       List<String> behind = hurry ? List.of() : CaughtUp.await(cluster.control(), time);
-      ClusterSnapshot after = cluster.snapshot(!hurry && !goesOn);
+      ClusterSnapshot after = cluster.snapshot(!hurry && !clusterIsReused);
       List<Finding> all = with(findings, after, behind);
-      if (goesOn && !hurry && !Reusable.after(after, all, iterations)) {
+      if (clusterIsReused && !hurry && !Reusable.after(after, all, iterations)) {
         // no other run will follow on this cluster
         after = cluster.snapshot(true);
         all = with(findings, after, behind);

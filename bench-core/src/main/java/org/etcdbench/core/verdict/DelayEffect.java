@@ -5,7 +5,7 @@ import org.etcdbench.core.scenario.Slo;
 /** The effect of the generator's delays on the latencies of a test. */
 sealed interface DelayEffect permits PauseEffect, StartDelayEffect {
   /** Reports omit a percentile that has fewer requests above it. */
-  int LEAST_BEYOND = 10;
+  int MIN_BEYOND = 10;
 
   /** The share of the mean latency that the delays caused, from 0 to 1. */
   double shareOfMean();
@@ -18,7 +18,7 @@ sealed interface DelayEffect permits PauseEffect, StartDelayEffect {
 
   /** Whether there are enough requests to report this percentile. */
   default boolean supports(double percentile) {
-    return requests() * (100 - percentile) / 100 >= LEAST_BEYOND - 1e-6;
+    return requests() * (100 - percentile) / 100 >= MIN_BEYOND - 1e-6;
   }
 
   /** Whether the figure is reported, and the delays raised it materially. */

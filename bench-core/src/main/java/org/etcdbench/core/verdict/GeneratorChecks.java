@@ -52,7 +52,7 @@ public final class GeneratorChecks {
   private static final double FEW_WAITED = 0.001;
 
   /** The minimum number of in-flight samples for checking Little's law. */
-  private static final int LEAST_SAMPLES = 30;
+  private static final int MIN_SAMPLES = 30;
 
   /** Scales the tolerated start delay when members share the generator's CPUs. */
   private static final int SHARED_HOST_FACTOR = 10;
@@ -61,10 +61,10 @@ public final class GeneratorChecks {
   private static final int DISTURBED_FACTOR = 100;
 
   /** How many standard errors a sampled mean may be off by chance. */
-  private static final double CHANCE = 3;
+  private static final double STANDARD_ERRORS = 3;
 
   /** Random sampling misses an event of this many mean intervals with probability e⁻⁷, or 0.1%. */
-  private static final double UNSEEN_LOOKS = 7;
+  private static final double UNSEEN_INTERVALS = 7;
 
   private final List<IterationResult> measured;
 
@@ -141,13 +141,17 @@ public final class GeneratorChecks {
 
   /** Checks Little's law, L = X · W (1961), against independent samples of L. */
   private Optional<Finding> inFlight() {
-    UnderWay all = new UnderWay();
+    InFlightIntegral all = new InFlightIntegral();
     measured.forEach(all::add);
     double offNs = Math.abs(all.recordedNs - all.sampledNs);
     boolean off = offNs > all.sampledNs * MATERIAL_SHARE;
     if (!off
-        || all.samples < LEAST_SAMPLES
-        || offNs <= CHANCE * Math.sqrt(all.varianceNs2) + all.edgesNs + all.lateNs + all.unseenNs) {
+        || all.samples < MIN_SAMPLES
+        || offNs
+            <= STANDARD_ERRORS * Math.sqrt(all.varianceNs2)
+                + all.edgesNs
+                + all.lateNs
+                + all.unseenNs) {
       return Optional.empty();
     }
     return Optional.of(
@@ -161,7 +165,7 @@ public final class GeneratorChecks {
   }
 
   /** The time integral of requests in flight, both sampled and derived from service times. */
-  private static final class UnderWay {
+  private static final class InFlightIntegral {
     private long samples;
     private double windowsNs;
     private double sampledNs;
@@ -197,7 +201,7 @@ public final class GeneratorChecks {
       lateNs += iteration.requests() * seen.get().meanLateNs();
       long late = iteration.schedule().map(ScheduleResult::endedLate).orElse(0L);
       edgesNs += (1 + seen.get().mean() + late) * longestNs;
-      double betweenNs = UNSEEN_LOOKS * windowNs / seen.get().samples();
+      double betweenNs = UNSEEN_INTERVALS * windowNs / seen.get().samples();
       double stallNs = Math.min(longestNs, betweenNs);
       unseenNs = Math.max(unseenNs, betweenNs + duePerNs(iteration) * stallNs * stallNs / 2);
     }

@@ -27,7 +27,7 @@ final class PauseEffect implements DelayEffect {
   private static final long SHORTEST_RUN_NS = 1_000_000_000;
 
   /** Fewer late samples can be chance. */
-  private static final long FEWEST_LATE_SAMPLES = 5;
+  private static final long MIN_LATE_SAMPLES = 5;
 
   /** G is known at only six points, so the share of delayed requests can be off by this factor. */
   private static final double UNCERTAINTY_FACTOR = 2;
@@ -99,7 +99,7 @@ final class PauseEffect implements DelayEffect {
   }
 
   private boolean hasEvidence() {
-    return latency.count() > 0 && lateSamples((double) floorNs) >= FEWEST_LATE_SAMPLES;
+    return latency.count() > 0 && lateSamples((double) floorNs) >= MIN_LATE_SAMPLES;
   }
 
   /** A closed load loses up to the same share of its throughput. */

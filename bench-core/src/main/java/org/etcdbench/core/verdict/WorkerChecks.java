@@ -20,10 +20,10 @@ import org.etcdbench.core.result.WorkerResults.Worker;
 /** Compares the workers' latencies and reports outliers. */
 public final class WorkerChecks {
   /** A worker is an outlier above this multiple of the other workers' median. */
-  private static final double FAR_OFF = 1.5;
+  private static final double OUTLIER_FACTOR = 1.5;
 
-  private static final int LEAST_FOR_P99 = 1000;
-  private static final int LEAST_FOR_P50 = 20;
+  private static final int MIN_FOR_P99 = 1000;
+  private static final int MIN_FOR_P50 = 20;
 
   private WorkerChecks() {}
 
@@ -37,10 +37,10 @@ public final class WorkerChecks {
     }
     long fewest =
         workers.values().stream().mapToLong(one -> one.latency().count()).min().orElseThrow();
-    if (workers.size() == 1 || fewest < LEAST_FOR_P50) {
+    if (workers.size() == 1 || fewest < MIN_FOR_P50) {
       return List.of(new Finding(Code.WORKERS, senders(all, workers.size())));
     }
-    int percent = fewest < LEAST_FOR_P99 ? 50 : 99;
+    int percent = fewest < MIN_FOR_P99 ? 50 : 99;
     Map<Worker, Double> times = new LinkedHashMap<>();
     workers.values().forEach(one -> times.put(one, one.latency().percentileNs(percent)));
     double togetherNs =
@@ -63,7 +63,7 @@ public final class WorkerChecks {
           List<Double> others = new ArrayList<>(times.values());
           others.remove(ns);
           double usualNs = Quantiles.median().compute(others);
-          if (ns > FAR_OFF * usualNs) {
+          if (ns > OUTLIER_FACTOR * usualNs) {
             findings.add(
                 new Finding(
                     Code.WORKER_APART,

@@ -45,7 +45,7 @@ class RequestTallyTest {
   }
 
   @Test
-  void holdsWhatNobodyAnsweredForLateBeforeAnAnswerComes() {
+  void countsOverduePendingRequestsAsLate() {
     RequestTally tally = tally("p99<20ms");
     tally.due(0);
     tally.due(990 * MS);
@@ -110,7 +110,7 @@ class RequestTallyTest {
   }
 
   @Test
-  void whatIsLateAtAnotherWorkerIsLate() {
+  void includesLateRequestsOfOtherWorkers() {
     List<Criterion> target = List.of(Criterion.of(Slo.parse("p99<10ms")));
     RequestTally own = new RequestTally(target, Duration.ofSeconds(1));
     RequestTally other = new RequestTally(target, Duration.ofSeconds(1));

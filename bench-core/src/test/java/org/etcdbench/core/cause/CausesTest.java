@@ -37,8 +37,8 @@ class CausesTest {
   private final ResultSamples samples = new ResultSamples();
 
   @Test
-  void findsNothingAtItsLimitWhereMembersAreAtEase() {
-    Cause cause = cause(PUT, Watched.members(3));
+  void findsNoBottleneckOnLightlyLoadedMembers() {
+    Cause cause = cause(PUT, ObservationsBuilder.members(3));
 
     assertThat(cause.kind()).isEqualTo(Kind.NONE);
     assertThat(cause.also()).isEmpty();
@@ -69,7 +69,10 @@ class CausesTest {
     Cause cause =
         cause(
             PUT,
-            Watched.members(3).here(3).machine(93, 4).counter(1, "process_cpu_seconds_total", 9.7));
+            ObservationsBuilder.members(3)
+                .here(3)
+                .machine(93, 4)
+                .counter(1, "process_cpu_seconds_total", 9.7));
 
     assertThat(cause.kind()).isEqualTo(Kind.CPU);
     assertThat(cause.text())
@@ -88,7 +91,7 @@ class CausesTest {
   }
 
   @Test
-  void doesNotSayThatOthersTookWhatMembersElsewhereDidNot() {
+  void doesNotBlameOtherProcessesIfMembersAreRemote() {
     Cause cause = onABusyMachine(2, ClusterSnapshot.NONE);
 
     assertThat(cause.kind()).isEqualTo(Kind.CPU);
@@ -96,7 +99,7 @@ class CausesTest {
   }
 
   @Test
-  void doesNotSayThatOthersTookWhatMembersMayHaveThatAreNotWatched() {
+  void doesNotBlameOtherProcessesIfMembersAreUnmonitored() {
     ClusterSnapshot five =
         new ClusterSnapshot(
             null,
@@ -111,18 +114,18 @@ class CausesTest {
   }
 
   @Test
-  void doesNotSayThatOthersTookWhatMembersMayHaveWhoseMetricsAreNotRead() {
-    Cause cause = onABusyMachine(Watched.members(0).here(3), ClusterSnapshot.NONE);
+  void doesNotBlameOtherProcessesIfMetricsAreMissing() {
+    Cause cause = onABusyMachine(ObservationsBuilder.members(0).here(3), ClusterSnapshot.NONE);
 
     assertThat(cause.kind()).isEqualTo(Kind.CPU);
     assertThat(cause.indicator(Indicator.OTHERS_BUSY_PCT)).isEmpty();
   }
 
   private Cause onABusyMachine(int membersHere, ClusterSnapshot before) {
-    return onABusyMachine(Watched.members(3).here(membersHere), before);
+    return onABusyMachine(ObservationsBuilder.members(3).here(membersHere), before);
   }
 
-  private Cause onABusyMachine(Watched watched, ClusterSnapshot before) {
+  private Cause onABusyMachine(ObservationsBuilder watched, ClusterSnapshot before) {
     RunResult run = run(PUT, watched.machine(96, 0).observations());
     List<IterationResult> busy = new ArrayList<>();
     for (IterationResult i : run.iterations()) {
@@ -136,15 +139,16 @@ class CausesTest {
   }
 
   @Test
-  void blamesALimitThatMadeTheLeaderStandStillMostOfTheTime() {
+  void blamesACpuLimitThatThrottledTheLeader() {
     Finding limit = new Finding(Code.CPU_THROTTLED, "m1 may use 0.5 CPUs");
 
-    Cause often = cause(PUT, Watched.members(3).throttled(1, 90), limit);
+    Cause often = cause(PUT, ObservationsBuilder.members(3).throttled(1, 90), limit);
     assertThat(often.kind()).isEqualTo(Kind.LEADER_CPU);
     assertThat(often.text())
         .startsWith(
             "the leader reached its CPU limit and was throttled in 90% of scheduler periods");
-    assertThat(cause(PUT, Watched.members(3).throttled(1, 9), limit).kind()).isEqualTo(Kind.NONE);
+    assertThat(cause(PUT, ObservationsBuilder.members(3).throttled(1, 9), limit).kind())
+        .isEqualTo(Kind.NONE);
   }
 
   @Test
@@ -152,25 +156,26 @@ class CausesTest {
     Finding elsewhere =
         new Finding(Code.SHARED_HOST, "all members run on one machine, the generator on another");
 
-    assertThat(cause(PUT, Watched.members(3).machine(99, 0), elsewhere).kind())
+    assertThat(cause(PUT, ObservationsBuilder.members(3).machine(99, 0), elsewhere).kind())
         .isEqualTo(Kind.NONE);
   }
 
   @Test
   void saysThatTheCpusOfASharedMachineWereNotWatched() {
-    Cause cause = cause(READ, Watched.members(3).here(1).silentMachine());
+    Cause cause = cause(READ, ObservationsBuilder.members(3).here(1).silentMachine());
 
     assertThat(cause.kind()).isEqualTo(Kind.NONE);
     assertThat(cause.text())
         .endsWith(
             "(leader CPU 20% of an unknown limit); CPU usage of the host that members share with the generator is unknown");
-    assertThat(cause(READ, Watched.members(3).here(1)).text()).endsWith("(leader CPU 20%)");
+    assertThat(cause(READ, ObservationsBuilder.members(3).here(1)).text())
+        .endsWith("(leader CPU 20%)");
   }
 
   @Test
   void blamesTheCpuOfALeaderWhoseShareIsKnown() {
-    Watched watched =
-        Watched.members(3)
+    ObservationsBuilder watched =
+        ObservationsBuilder.members(3)
             .counter(1, "process_cpu_seconds_total", 36)
             .gauge(1, "go_sched_gomaxprocs_threads", 4);
 
@@ -183,7 +188,9 @@ class CausesTest {
   @Test
   void blamesTheLeadersDiskForSlowSyncs() {
     Cause cause =
-        cause(PUT, Watched.members(3).syncs(1, 300, 12).syncs(2, 300, 11).syncs(3, 300, 11));
+        cause(
+            PUT,
+            ObservationsBuilder.members(3).syncs(1, 300, 12).syncs(2, 300, 11).syncs(3, 300, 11));
 
     assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
     assertThat(cause.text())
@@ -193,8 +200,9 @@ class CausesTest {
 
   @Test
   void namesTheMembersWhoseDisksAreSlowerThanTheOthers() {
-    Cause leader = cause(PUT, Watched.members(3).syncs(1, 300, 12));
-    Cause followers = cause(PUT, Watched.members(3).syncs(2, 300, 12).syncs(3, 300, 12));
+    Cause leader = cause(PUT, ObservationsBuilder.members(3).syncs(1, 300, 12));
+    Cause followers =
+        cause(PUT, ObservationsBuilder.members(3).syncs(2, 300, 12).syncs(3, 300, 12));
 
     assertThat(leader.label(leader.kind())).isEqualTo("disk of m1");
     assertThat(followers.label(followers.kind())).isEqualTo("disks of m2 and m3");
@@ -216,8 +224,8 @@ class CausesTest {
             "limited by the leader's disk: fsync takes 2\\.97 ms of the \\d\\.\\d\\d ms mean write latency; also slow backend commits: p99 31\\.0 ms");
   }
 
-  private static Watched slowDisk(double syncMs) {
-    return Watched.members(3)
+  private static ObservationsBuilder slowDisk(double syncMs) {
+    return ObservationsBuilder.members(3)
         .syncs(1, 1_000, syncMs)
         .syncs(2, 1_000, syncMs)
         .syncs(3, 1_000, syncMs);
@@ -234,8 +242,8 @@ class CausesTest {
   /** A sync on a machine without a free CPU is slow too, whatever its disk. */
   @Test
   void blamesBusyCpusAndNotTheSlowSyncsThatTheyMake() {
-    Watched watched =
-        Watched.members(3).here(3).machine(96, 0).syncs(1, 480, 12).commits(3, 100, 90);
+    ObservationsBuilder watched =
+        ObservationsBuilder.members(3).here(3).machine(96, 0).syncs(1, 480, 12).commits(3, 100, 90);
 
     Cause cause = ofManyClients(watched);
 
@@ -249,14 +257,14 @@ class CausesTest {
 
   @Test
   void blamesSlowSyncsWhereNothingElseExplainsThem() {
-    Cause cause = ofManyClients(Watched.members(3).syncs(1, 480, 12));
+    Cause cause = ofManyClients(ObservationsBuilder.members(3).syncs(1, 480, 12));
 
     assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
     assertThat(cause.text()).startsWith("slow WAL syncs: fsync p99 12.0 ms");
   }
 
   /** Writes of 100 clients, which take 30 ms. */
-  private Cause ofManyClients(Watched watched) {
+  private Cause ofManyClients(ObservationsBuilder watched) {
     Scenario clients =
         new Scenario(
             3,
@@ -273,16 +281,16 @@ class CausesTest {
   }
 
   @Test
-  void saysOfWhatIsJustAboveALimitThatItIs() {
-    assertThat(cause(PUT, Watched.members(3).here(3).machine(85.02, 0)).text())
+  void showsEnoughDigitsForAValueJustAboveALimit() {
+    assertThat(cause(PUT, ObservationsBuilder.members(3).here(3).machine(85.02, 0)).text())
         .startsWith("CPU-bound on a shared host: CPU usage was 85.02%");
-    assertThat(cause(PUT, Watched.members(3).here(3).machine(84.95, 0)).kind())
+    assertThat(cause(PUT, ObservationsBuilder.members(3).here(3).machine(84.95, 0)).kind())
         .isEqualTo(Kind.NONE);
   }
 
   @Test
   void blamesTheLeadersDiskThatIsAlwaysSyncing() {
-    Cause cause = cause(PUT, Watched.members(3).syncs(1, 9_500, 1));
+    Cause cause = cause(PUT, ObservationsBuilder.members(3).syncs(1, 9_500, 1));
 
     assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
     assertThat(cause.text())
@@ -291,20 +299,21 @@ class CausesTest {
 
   @Test
   void doesNotBlameTheDiskForReads() {
-    assertThat(cause(READ, Watched.members(3).syncs(1, 9_500, 1)).kind()).isEqualTo(Kind.NONE);
+    assertThat(cause(READ, ObservationsBuilder.members(3).syncs(1, 9_500, 1)).kind())
+        .isEqualTo(Kind.NONE);
   }
 
   @Test
   void blamesTheApplyingOfAnyMember() {
-    Cause cause = cause(PUT, Watched.members(3).applies(2, 9_300, 1));
+    Cause cause = cause(PUT, ObservationsBuilder.members(3).applies(2, 9_300, 1));
 
     assertThat(cause.kind()).isEqualTo(Kind.APPLY);
     assertThat(cause.text()).isEqualTo("a member was busy applying proposals 93% of the time");
   }
 
   @Test
-  void blamesTheWayToTheQuorum() {
-    Cause cause = cause(PUT, Watched.members(3).roundTrip(2, 2.5).roundTrip(3, 80));
+  void blamesTheQuorumRoundTrip() {
+    Cause cause = cause(PUT, ObservationsBuilder.members(3).roundTrip(2, 2.5).roundTrip(3, 80));
 
     assertThat(cause.kind()).isEqualTo(Kind.NETWORK);
     assertThat(cause.text())
@@ -314,7 +323,7 @@ class CausesTest {
 
   @Test
   void blamesCommitsOfADatabase() {
-    Cause cause = cause(PUT, Watched.members(3).commits(3, 100, 30));
+    Cause cause = cause(PUT, ObservationsBuilder.members(3).commits(3, 100, 30));
 
     assertThat(cause.kind()).isEqualTo(Kind.BACKEND_COMMIT);
     assertThat(cause.text()).startsWith("slow backend commits: p99 30.0 ms");
@@ -322,15 +331,20 @@ class CausesTest {
 
   @Test
   void doesNotBlameTheSlowestOfAFewCommits() {
-    Watched brief = Watched.members(3).commits(1, 15, 2).commits(2, 15, 2).commits(3, 15, 30);
+    ObservationsBuilder brief =
+        ObservationsBuilder.members(3).commits(1, 15, 2).commits(2, 15, 2).commits(3, 15, 30);
 
     assertThat(cause(PUT, brief).kind()).isEqualTo(Kind.NONE);
   }
 
   @Test
-  void namesAllThatWasAtItsLimitTheFirstOneFirst() {
-    Watched watched =
-        Watched.members(3).here(3).machine(99, 0).syncs(1, 9_500, 1).applies(1, 9_200, 1);
+  void listsAllBottlenecksInOrder() {
+    ObservationsBuilder watched =
+        ObservationsBuilder.members(3)
+            .here(3)
+            .machine(99, 0)
+            .syncs(1, 9_500, 1)
+            .applies(1, 9_200, 1);
 
     Cause cause = cause(PUT, watched);
 
@@ -345,7 +359,7 @@ class CausesTest {
   void blamesTheGeneratorBeforeAllElse() {
     Finding limited = new Finding(Code.GENERATOR_LIMITED, "its busiest thread was busy for 99%");
 
-    Cause cause = cause(PUT, Watched.members(3).syncs(1, 9_500, 1), limited);
+    Cause cause = cause(PUT, ObservationsBuilder.members(3).syncs(1, 9_500, 1), limited);
 
     assertThat(cause.kind()).isEqualTo(Kind.GENERATOR);
     assertThat(cause.text())
@@ -356,14 +370,14 @@ class CausesTest {
   void blamesAChangeOfLeadershipForWhatFollowed() {
     Finding changed = new Finding(Code.LEADER_CHANGED, "the leader changed from m1 to m2");
 
-    assertThat(cause(PUT, Watched.members(3), changed).text())
+    assertThat(cause(PUT, ObservationsBuilder.members(3), changed).text())
         .isEqualTo("the leader changed from m1 to m2");
   }
 
   @Test
   void blamesAMemberThatWasAwayBeforeTheChangeOfLeadershipThatFollowed() {
-    Watched watched =
-        Watched.members(3)
+    ObservationsBuilder watched =
+        ObservationsBuilder.members(3)
             .logged(1, LogEvents.Kind.LATE_HEARTBEAT, 2, 3060)
             .logged(2, LogEvents.Kind.LEADER_LOST, 1, 0);
 
@@ -385,14 +399,15 @@ class CausesTest {
   @Test
   void blamesMembersThatWereLostOrStartedAgain() {
     for (Code code : List.of(Code.MEMBER_LOST, Code.MEMBER_RESTARTED)) {
-      assertThat(cause(PUT, Watched.members(3), new Finding(code, "m2 it was")).kind())
+      assertThat(cause(PUT, ObservationsBuilder.members(3), new Finding(code, "m2 it was")).kind())
           .isEqualTo(Kind.MEMBER);
     }
   }
 
   @Test
-  void blamesWantOfSpaceByWhatMembersSaidOfIt() {
-    Cause cause = cause(PUT, Watched.members(3), new Finding(Code.NO_SPACE, "m1 has 24.0 MiB"));
+  void detectsAFullDatabaseFromErrors() {
+    Cause cause =
+        cause(PUT, ObservationsBuilder.members(3), new Finding(Code.NO_SPACE, "m1 has 24.0 MiB"));
 
     assertThat(cause.kind()).isEqualTo(Kind.NO_SPACE);
     assertThat(cause.text()).isEqualTo("the database ran out of space: m1 has 24.0 MiB");
@@ -403,13 +418,15 @@ class CausesTest {
     Finding near =
         new Finding(Code.QUOTA_NEAR, "the load stops at 1.9 GiB to stay below the quota");
 
-    Cause cause = cause(PUT, Watched.members(3), near);
+    Cause cause = cause(PUT, ObservationsBuilder.members(3), near);
 
     assertThat(cause.kind()).isEqualTo(Kind.NO_SPACE);
     assertThat(cause.text())
         .isEqualTo(
             "stopped before the database ran out of space: the load stops at 1.9 GiB to stay below the quota");
-    assertThat(cause(PUT, Watched.members(3), near, new Finding(Code.NO_SPACE, "full")).text())
+    assertThat(
+            cause(PUT, ObservationsBuilder.members(3), near, new Finding(Code.NO_SPACE, "full"))
+                .text())
         .isEqualTo("the database ran out of space: full");
   }
 
@@ -417,7 +434,7 @@ class CausesTest {
   void blamesAnAlarmOfAnotherKind() {
     Finding corrupt = new Finding(Code.ALARM, "the alarm CORRUPT is raised on member 8e9e05c5");
 
-    Cause cause = cause(PUT, Watched.members(3).syncs(1, 9_500, 1), corrupt);
+    Cause cause = cause(PUT, ObservationsBuilder.members(3).syncs(1, 9_500, 1), corrupt);
 
     assertThat(cause.kind()).isEqualTo(Kind.ALARM);
     assertThat(cause.also()).containsExactly(Kind.WAL_FSYNC);
@@ -428,8 +445,8 @@ class CausesTest {
 
   @Test
   void blamesADiskOfWhichAMemberLoggedThatItWasSlow() {
-    Watched watched =
-        Watched.members(3)
+    ObservationsBuilder watched =
+        ObservationsBuilder.members(3)
             .logged(2, LogEvents.Kind.SLOW_FDATASYNC, 2, 1300)
             .logged(3, LogEvents.Kind.SLOW_FDATASYNC, 1, 1200);
 
@@ -444,8 +461,8 @@ class CausesTest {
 
   @Test
   void addsWhatMembersLoggedToWhatMetricsSay() {
-    Watched watched =
-        Watched.members(3)
+    ObservationsBuilder watched =
+        ObservationsBuilder.members(3)
             .here(3)
             .machine(93, 4)
             .applies(1, 9_300, 1)
@@ -461,7 +478,7 @@ class CausesTest {
   }
 
   @Test
-  void tellsWhatMembersRefusedFromOtherErrors() {
+  void distinguishesRejectionsFromOtherErrors() {
     assertThat(failing("etcdserver: mvcc: database space exceeded").kind())
         .isEqualTo(Kind.NO_SPACE);
     assertThat(failing("etcdserver: too many requests").text())
@@ -479,7 +496,9 @@ class CausesTest {
 
   private Cause failing(String text) {
     RunResult run =
-        run(PUT, Watched.members(3).gauge(2, "proposals_unapplied", 5_001).observations());
+        run(
+            PUT,
+            ObservationsBuilder.members(3).gauge(2, "proposals_unapplied", 5_001).observations());
     List<IterationResult> iterations = new ArrayList<>();
     for (IterationResult i : run.iterations()) {
       iterations.add(
@@ -523,9 +542,9 @@ class CausesTest {
     Cause cause =
         cause(
             PUT,
-            run(PUT, Watched.members(3).syncs(1, 100, 1).observations()),
-            run(PUT, Watched.members(3).syncs(1, 100, 90).observations()),
-            run(PUT, Watched.members(3).syncs(1, 100, 1.4).observations()));
+            run(PUT, ObservationsBuilder.members(3).syncs(1, 100, 1).observations()),
+            run(PUT, ObservationsBuilder.members(3).syncs(1, 100, 90).observations()),
+            run(PUT, ObservationsBuilder.members(3).syncs(1, 100, 1.4).observations()));
 
     assertThat(cause.indicator(Indicator.FSYNC_MEAN_MS)).hasValue(1.4);
     assertThat(cause.kind()).isEqualTo(Kind.NONE);
@@ -533,8 +552,8 @@ class CausesTest {
 
   @Test
   void splitsTheTimeOfAWrite() {
-    Watched watched =
-        Watched.members(3)
+    ObservationsBuilder watched =
+        ObservationsBuilder.members(3)
             .syncs(1, 1000, 0.8)
             .syncs(2, 1000, 1.1)
             .syncs(3, 1000, 1.9)
@@ -552,8 +571,12 @@ class CausesTest {
 
   @Test
   void takesTheFollowerThatCompletesTheQuorum() {
-    Watched watched =
-        Watched.members(5).syncs(2, 9, 1.0).syncs(3, 9, 9).syncs(4, 9, 2.0).syncs(5, 9, 7);
+    ObservationsBuilder watched =
+        ObservationsBuilder.members(5)
+            .syncs(2, 9, 1.0)
+            .syncs(3, 9, 9)
+            .syncs(4, 9, 2.0)
+            .syncs(5, 9, 7);
 
     Cause cause = cause(ResultSamples.put(5), watched);
 
@@ -562,8 +585,8 @@ class CausesTest {
 
   /** Metrics from three of five members cannot identify the two fastest followers. */
   @Test
-  void doesNotGuessTheQuorumOfMembersThatNobodyWatches() {
-    Watched watched = Watched.members(3).syncs(2, 9, 1.5).syncs(3, 9, 2.5);
+  void doesNotGuessTheQuorumOfUnmonitoredMembers() {
+    ObservationsBuilder watched = ObservationsBuilder.members(3).syncs(2, 9, 1.5).syncs(3, 9, 2.5);
     MemberStatus other =
         new MemberStatus("m4", "http://m4", "4", "3.5.16", false, false, 2, 9, 9, 1, 1, List.of());
     ClusterSnapshot before =
@@ -577,8 +600,8 @@ class CausesTest {
   /** Three voters need one follower for a quorum; four would need two. */
   @Test
   void doesNotCountALearnerForTheQuorum() {
-    Watched watched =
-        Watched.members(4)
+    ObservationsBuilder watched =
+        ObservationsBuilder.members(4)
             .syncs(2, 9, 1.5)
             .syncs(3, 9, 9)
             .syncs(4, 9, 1.1)
@@ -599,7 +622,8 @@ class CausesTest {
 
   @Test
   void doesNotCountALearnerForTheQuorumThatIsOnlyListed() {
-    Watched watched = Watched.members(3).roundTrip(2, 0.5).roundTrip(3, 0.9).roundTrip(7, 0.1);
+    ObservationsBuilder watched =
+        ObservationsBuilder.members(3).roundTrip(2, 0.5).roundTrip(3, 0.9).roundTrip(7, 0.1);
     ClusterSnapshot listed =
         new ClusterSnapshot(
             null,
@@ -628,7 +652,7 @@ class CausesTest {
 
   @Test
   void doesNotGuessTheQuorumWhereAMemberIsUnknown() {
-    Observations two = Watched.members(3).observations();
+    Observations two = ObservationsBuilder.members(3).observations();
     List<MemberMetrics> members = new ArrayList<>(two.members());
     members.set(
         2,
@@ -642,7 +666,7 @@ class CausesTest {
     assertThat(cause.indicator(Indicator.FSYNC_MEAN_MS)).isPresent();
   }
 
-  private Cause cause(Scenario scenario, Watched watched, Finding... findings) {
+  private Cause cause(Scenario scenario, ObservationsBuilder watched, Finding... findings) {
     return cause(scenario, run(scenario, watched.observations(), findings));
   }
 

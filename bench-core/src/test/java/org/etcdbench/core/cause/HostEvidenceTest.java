@@ -33,7 +33,8 @@ class HostEvidenceTest {
   }
 
   /** Member m1 leads, and has all connections unless others are named. Writes take 40 ms. */
-  private RunResult run(Watched metrics, List<String> pinned, int firstHost, HostUse... uses) {
+  private RunResult run(
+      ObservationsBuilder metrics, List<String> pinned, int firstHost, HostUse... uses) {
     RunResult run = samples.run(PUT, 1, 40, 0);
     return new RunResult(
             1,
@@ -53,7 +54,7 @@ class HostEvidenceTest {
   }
 
   private Cause cause(HostUse... uses) {
-    return cause(run(Watched.members(3), List.of("m1=1"), 1, uses));
+    return cause(run(ObservationsBuilder.members(3), List.of("m1=1"), 1, uses));
   }
 
   private static Cause cause(RunResult... runs) {
@@ -115,8 +116,8 @@ class HostEvidenceTest {
 
     Cause cause =
         cause(
-            run(Watched.members(3), all, 1, IDLE, IDLE, IDLE),
-            run(Watched.members(3).syncs(2, 300, 30), all, 4, IDLE, IDLE, IDLE));
+            run(ObservationsBuilder.members(3), all, 1, IDLE, IDLE, IDLE),
+            run(ObservationsBuilder.members(3).syncs(2, 300, 30), all, 4, IDLE, IDLE, IDLE));
 
     assertThat(cause.label(cause.kind())).isEqualTo("disk of h5");
     assertThat(cause.text())
@@ -127,7 +128,14 @@ class HostEvidenceTest {
   @Test
   void doesNotBlameASlowFollowerThatNoWriteWaitsFor() {
     assertThat(
-            cause(run(Watched.members(3).syncs(2, 300, 30), List.of("m1=1"), 1, IDLE, IDLE, IDLE))
+            cause(
+                    run(
+                        ObservationsBuilder.members(3).syncs(2, 300, 30),
+                        List.of("m1=1"),
+                        1,
+                        IDLE,
+                        IDLE,
+                        IDLE))
                 .kind())
         .isEqualTo(Cause.Kind.NONE);
   }

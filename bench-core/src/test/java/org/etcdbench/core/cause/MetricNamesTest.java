@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class MetricNamesTest {
 
   @Test
-  void namesOnlyWhatIsKeptOfMembersPages() throws IllegalAccessException {
+  void namesOnlyMetricsThatTheScraperKeeps() throws IllegalAccessException {
     assertThat(names()).hasSizeGreaterThan(5).allMatch(KeptMetrics::keeps);
   }
 

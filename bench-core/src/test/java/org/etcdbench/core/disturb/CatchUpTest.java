@@ -14,7 +14,7 @@ class CatchUpTest {
   }
 
   @Test
-  void tellsThatAMemberMayVoteLongBeforeItHasAllData() {
+  void aLearnerIsPromotableLongBeforeItCatchesUp() {
     CatchUp joining = new CatchUp();
     for (long ms = 0; ms <= 20_000; ms += 100) {
       joining.leader(ms * MS, leaderAt(ms));
@@ -40,7 +40,7 @@ class CatchUpTest {
   }
 
   @Test
-  void knowsNothingWhileNobodyLeads() {
+  void reportsNoProgressWithoutALeader() {
     CatchUp joining = new CatchUp();
     joining.learner(0, 5, 5);
 

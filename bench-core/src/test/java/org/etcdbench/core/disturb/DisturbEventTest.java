@@ -21,7 +21,7 @@ class DisturbEventTest {
     "move-leader@1m30s, MOVE_LEADER, '', 90s",
     "pause, PAUSE, '', +20s"
   })
-  void saysWhatIsToBeDoneToWhomAndWhen(String text, Action action, String who, String when) {
+  void parsesActionTargetAndTime(String text, Action action, String who, String when) {
     DisturbEvent event = DisturbEvent.parse(text);
 
     assertThat(event.action()).isEqualTo(action);
@@ -39,7 +39,7 @@ class DisturbEventTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"explode@1m", "kill-leader@noon", "upgrade@1m", "add-member-m7@1m", ""})
-  void saysOfWhatIsNoEventWhatOneLooksLike(String text) {
+  void explainsTheSyntaxOfAnInvalidEvent(String text) {
     assertThatThrownBy(() -> DisturbEvent.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("event '" + text + "'");

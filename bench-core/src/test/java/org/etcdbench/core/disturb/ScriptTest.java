@@ -28,7 +28,7 @@ class ScriptTest {
   }
 
   @Test
-  void refusesToCostTheQuorumUnlessThatIsWanted() {
+  void refusesQuorumLossUnlessAllowed() {
     Script script = Script.parse(List.of("kill-leader@20s", "kill-leader@40s"));
 
     assertThatThrownBy(() -> script.check(3, false))
@@ -44,7 +44,7 @@ class ScriptTest {
     "promote@caught-up, caught-up requires a learner",
     "resume@20s, is not paused"
   })
-  void refusesWhatCannotBe(String event, String why) {
+  void refusesImpossibleEvents(String event, String why) {
     assertThatThrownBy(() -> check(3, event)).hasMessageContaining(why);
   }
 

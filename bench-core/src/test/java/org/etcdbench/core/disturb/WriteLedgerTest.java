@@ -41,7 +41,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void namesWhatIsMissingAtWhomAndWhatWasRefusedAndIsThere() {
+  void reportsLostWritesByMemberAndAppliedRejections() {
     WriteLedger ledger = ledger();
     ledger.found("m1", of(0, 2));
     ledger.found("m2", of(0, 3));

@@ -68,7 +68,7 @@ class ApiServersIT {
     try (Driver driver = ScenarioDrivers.open(test, cluster, true, Time.SYSTEM);
         RawEtcd etcd = new RawEtcd(cluster.endpoints().get(0))) {
       MeasuredRun measured =
-          ScenarioRuns.carryOut(
+          ScenarioRuns.execute(
               Time.SYSTEM,
               new RunListener() {},
               plan.iterationLimit(),

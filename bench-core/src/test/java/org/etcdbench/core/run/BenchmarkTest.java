@@ -37,18 +37,18 @@ class BenchmarkTest {
     return Scenarios.put(members, Target.ALL, new ClosedLoad(3, 8), 1, 2, length);
   }
 
-  private static Benchmark.End run(Plan plan, ClusterProvider clusters, Listening listening) {
+  private static Benchmark.End run(Plan plan, ClusterProvider clusters, LineRecorder listening) {
     return new Benchmark(plan, "test-id", clusters, "1.2.3", Time.SYSTEM, listening).run();
   }
 
-  private static Listening interruptingAt(String line) {
+  private static LineRecorder interruptingAt(String line) {
     Consumer<String> interrupt =
         told -> {
           if (told.equals(line)) {
             Thread.currentThread().interrupt();
           }
         };
-    return new Listening(interrupt);
+    return new LineRecorder(interrupt);
   }
 
   private static List<String> runs(BenchResult result) {
@@ -63,7 +63,10 @@ class BenchmarkTest {
   @Test
   void measuresAllThatWasAskedFor() {
     Benchmark.End end =
-        run(Plans.of(2, scenario(3, MANY), scenario(7, MANY)), new NoClusters(), new Listening());
+        run(
+            Plans.of(2, scenario(3, MANY), scenario(7, MANY)),
+            new NoClusters(),
+            new LineRecorder());
 
     assertThat(end.failed()).isEmpty();
     BenchResult result = end.result();
@@ -87,7 +90,7 @@ class BenchmarkTest {
   @Test
   void measuresForAsLongAsAskedFor() {
     BenchResult result =
-        run(Plans.of(2, scenario(3, SHORT)), new NoClusters(), new Listening()).result();
+        run(Plans.of(2, scenario(3, SHORT)), new NoClusters(), new LineRecorder()).result();
 
     assertThat(result.status()).isEqualTo(Status.COMPLETE);
     assertThat(result.scenarios().get(0).runs())
@@ -98,8 +101,8 @@ class BenchmarkTest {
   }
 
   @Test
-  void tellsItsListenerInOrder() {
-    Listening listening = new Listening();
+  void notifiesItsListenerInOrder() {
+    LineRecorder listening = new LineRecorder();
 
     run(Plans.of(2, scenario(3, SHORT), scenario(7, SHORT)), new NoClusters(), listening);
 
@@ -175,7 +178,7 @@ class BenchmarkTest {
     Scripted clusters = new Scripted(3, "");
 
     Benchmark.End end =
-        run(Plans.of(2, scenario(3, SHORT), scenario(7, SHORT)), clusters, new Listening());
+        run(Plans.of(2, scenario(3, SHORT), scenario(7, SHORT)), clusters, new LineRecorder());
 
     assertThat(end.failed()).contains("no cluster 3 could be had");
     assertThat(end.result().status()).isEqualTo(Status.FAILED);
@@ -184,8 +187,8 @@ class BenchmarkTest {
   }
 
   @Test
-  void handsOverWhatItMeasuredBeforeItTidiesTheCluster() {
-    Listening listening = new Listening();
+  void reportsMeasurementsBeforeCleanup() {
+    LineRecorder listening = new LineRecorder();
     List<List<String>> atTidying = new ArrayList<>();
     Scripted clusters =
         new Scripted(
@@ -223,7 +226,7 @@ class BenchmarkTest {
         run(
             Plans.of(1, Scenarios.range(Consistency.LINEARIZABLE, Scenarios.DATA)),
             clusters,
-            new Listening());
+            new LineRecorder());
 
     assertThat(end.result().status()).isEqualTo(Status.FAILED);
     assertThat(end.failed()).contains("no leader; cannot delete the keys under /p/");
@@ -231,7 +234,7 @@ class BenchmarkTest {
 
   @Test
   void saysWhatWasDoneToMembersOfARunThatFailed() {
-    Listening listening = new Listening();
+    LineRecorder listening = new LineRecorder();
     Scripted clusters =
         new Scripted(
             100,
@@ -250,7 +253,7 @@ class BenchmarkTest {
   }
 
   @Test
-  void tidiesOnceMoreIfItWasInterruptedMeanwhile() {
+  void retriesAnInterruptedCleanup() {
     List<String> tidied = new ArrayList<>();
     Scripted clusters =
         new Scripted(
@@ -269,7 +272,7 @@ class BenchmarkTest {
                   });
             });
 
-    Benchmark.End end = run(Plans.of(1, scenario(3, SHORT)), clusters, new Listening());
+    Benchmark.End end = run(Plans.of(1, scenario(3, SHORT)), clusters, new LineRecorder());
 
     assertThat(tidied).hasSize(2);
     assertThat(Thread.interrupted()).isTrue();
@@ -279,11 +282,11 @@ class BenchmarkTest {
   }
 
   @Test
-  void notesWhatTheMembersDidNotTell() {
+  void reportsUnavailableClusterInformation() {
     Scripted clusters =
         new Scripted(100, "", cluster -> cluster.lookNext(cluster.look(null), cluster.look(null)));
 
-    Benchmark.End end = run(Plans.of(1, scenario(3, SHORT)), clusters, new Listening());
+    Benchmark.End end = run(Plans.of(1, scenario(3, SHORT)), clusters, new LineRecorder());
 
     assertThat(end.result().scenarios().get(0).verdict().findings())
         .filteredOn(finding -> finding.code() == Code.NOT_TOLD)
@@ -296,7 +299,7 @@ class BenchmarkTest {
   @Test
   void warmsTheGeneratorOnTheSmallestClusterFirst() {
     Scripted clusters = new Scripted(100, "ext4");
-    Listening listening = new Listening();
+    LineRecorder listening = new LineRecorder();
 
     Benchmark.End end =
         run(
@@ -334,7 +337,7 @@ class BenchmarkTest {
   private static List<Finding> notes(String fileSystem) {
     Plan plan = Plans.of(2, scenario(3, SHORT));
     ScenarioResult row =
-        run(plan, new Scripted(100, fileSystem), new Listening()).result().scenarios().get(0);
+        run(plan, new Scripted(100, fileSystem), new LineRecorder()).result().scenarios().get(0);
     Stream<Finding> findings = row.verdict().findings().stream();
     return findings
         .filter(finding -> !finding.invalidates())
@@ -345,7 +348,7 @@ class BenchmarkTest {
 
   @Test
   void cutsOffAnIterationThatTakesTooLong() {
-    Listening listening = new Listening();
+    LineRecorder listening = new LineRecorder();
     Plan plan =
         Plans.limited(Duration.ofMillis(60), scenario(3, new IterationLength.Requests(1L << 39)));
 
@@ -360,7 +363,7 @@ class BenchmarkTest {
 
   @Test
   void failsWhenATargetIsNoMember() {
-    Listening listening = new Listening();
+    LineRecorder listening = new LineRecorder();
     Scenario wrong = Scenarios.put(3, Target.of("m4"), new ClosedLoad(1, 1), 0, 1, SHORT);
 
     Benchmark.End end = run(Plans.of(1, wrong), new NoClusters(), listening);

@@ -122,7 +122,7 @@ class DisturbBenchmarkIT {
   }
 
   @Test
-  void doesNotCallLostWhatAMemberThatIsCutOffHasYetToHearOf() throws Exception {
+  void reportsNoLostWritesOnAPartitionedMember() throws Exception {
     PeerDelay least = new PeerDelay(Duration.ofNanos(100_000), Duration.ZERO);
     try (LocalClusters clusters =
         LocalClusters.prepare(

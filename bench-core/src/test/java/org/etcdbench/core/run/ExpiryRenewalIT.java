@@ -40,7 +40,7 @@ class ExpiryRenewalIT {
       String leader = cluster.control().leadership().leader();
 
       RunResult run =
-          ScenarioRuns.carryOut(
+          ScenarioRuns.execute(
                   Time.SYSTEM,
                   new RunListener() {},
                   plan.iterationLimit(),

@@ -55,7 +55,7 @@ class LoadSeriesTest {
   }
 
   @Test
-  void countsALastPartOfASecondForWhatItIs() {
+  void scalesAPartialLastSecond() {
     recorder.record(Outcome.OK, NS_PER_S, 3 * NS_PER_MS, 3 * NS_PER_MS, 0);
     // this request fails after the end of the window
     recorder.record(Outcome.TIMEOUT, 7 * NS_PER_S, NS_PER_S, NS_PER_S, 0);

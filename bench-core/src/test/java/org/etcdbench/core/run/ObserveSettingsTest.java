@@ -53,7 +53,7 @@ class ObserveSettingsTest {
   }
 
   @Test
-  void tellsWhereTheMetricsOfOneMemberAre() {
+  void returnsTheMetricsUrlOfOneMember() {
     ObserveSettings named = new ObserveSettings(true, List.of("m2=http://d:1"));
     ObserveSettings inOrder = new ObserveSettings(true, List.of("http://c:1", "http://d:1/x"));
 
@@ -73,7 +73,7 @@ class ObserveSettingsTest {
   }
 
   @Test
-  void refusesAMemberThatThereIsNot() {
+  void refusesAnUnknownMember() {
     assertThatThrownBy(() -> targets("m3=http://c:1"))
         .isInstanceOf(ClusterException.class)
         .hasMessage("metrics-urls lists unknown member m3; the members are [m1, m2]");
@@ -105,7 +105,7 @@ class ObserveSettingsTest {
         "http://c d/ | Illegal character",
         "m1=c | must be of the form http://host:port/path, got: c",
       })
-  void namesTheOptionOfAUrlThatIsNone(String url, String reason) {
+  void namesTheOptionOfAnInvalidUrl(String url, String reason) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> targets(url))
         .withMessageStartingWith("metrics-urls: ")

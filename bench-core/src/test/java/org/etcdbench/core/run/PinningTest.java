@@ -26,7 +26,7 @@ class PinningTest {
     "m3, 2, m3 m3",
     "m2, 1, m2"
   })
-  void dealsConnectionsRoundRobinToTheMembersThatAreMeant(String target, int conns, String assigned)
+  void assignsConnectionsRoundRobinToTargetMembers(String target, int conns, String assigned)
       throws ClusterException {
     assertThat(Pinning.assign(Target.of(target), MEMBERS, "m2", conns, Set.of()))
         .extracting(Endpoint::member)
@@ -35,14 +35,14 @@ class PinningTest {
 
   @ParameterizedTest
   @CsvSource({"all, m1 m2", "followers, m1", "leader, m2", "m3, m3"})
-  void meansLearnersByTheirNamesAlone(String target, String assigned) throws ClusterException {
+  void targetsLearnersOnlyByName(String target, String assigned) throws ClusterException {
     assertThat(Pinning.assign(Target.of(target), MEMBERS, "m2", 9, Set.of("m3")))
         .extracting(Endpoint::member)
         .containsOnly(assigned.split(" ", -1));
   }
 
   @Test
-  void saysWhichMembersThereAreWhenNoneIsMeant() {
+  void listsTheMembersIfNoneMatches() {
     assertThatThrownBy(() -> Pinning.assign(Target.of("m4"), MEMBERS, "m2", 1, Set.of()))
         .isInstanceOf(ClusterException.class)
         .hasMessage(

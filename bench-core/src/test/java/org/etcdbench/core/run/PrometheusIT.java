@@ -89,7 +89,7 @@ class PrometheusIT {
                 EtcdForTests.settings(EtcdForTests.version("3.5"), workRoot), Time.SYSTEM);
         WatchedClusters clusters = new WatchedClusters(local, cluster -> {})) {
       IdleEdges edges = new IdleEdges(clusters, workRoot.resolve("prometheus"));
-      RunResult run = run(clusters, new Listening(edges));
+      RunResult run = run(clusters, new LineRecorder(edges));
       try (Prometheus prometheus = edges.prometheus) {
         Observations observed = run.observations().orElseThrow();
         assertThat(observed.members()).hasSize(3);

@@ -35,7 +35,7 @@ class ReplacementsTest {
   private static final int REQUESTS = 100;
   private static final List<Code> DELAYED = List.of(Code.GENERATOR_LIMITED);
 
-  private final Listening listening = new Listening();
+  private final LineRecorder listening = new LineRecorder();
 
   private static Scenario test(int members) {
     return Scenarios.put(
@@ -117,7 +117,10 @@ class ReplacementsTest {
   @Test
   void replacesSimultaneousRunsTogether() {
     BenchResult result =
-        run(Plans.of(1, test(3), test(7)), new DuetTest.QuotaClusters(), Map.of(2, DELAYED));
+        run(
+            Plans.of(1, test(3), test(7)),
+            new SimultaneousRunsTest.QuotaClusters(),
+            Map.of(2, DELAYED));
 
     assertThat(result.scenarios()).flatMap(ReplacementsTest::positions).containsExactly(3, 4);
   }

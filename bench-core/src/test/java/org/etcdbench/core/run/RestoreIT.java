@@ -151,11 +151,11 @@ class RestoreIT {
     }
   }
 
-  private interface Attempt {
+  private interface RunTask {
     void run() throws Exception;
   }
 
-  private static boolean succeeds(Attempt attempt) throws Exception {
+  private static boolean succeeds(RunTask attempt) throws Exception {
     try {
       attempt.run();
       return true;

@@ -35,7 +35,7 @@ class ScenarioRunTest {
 
   private final SimulatedTime time = new SimulatedTime();
   private final FakeCluster cluster = new FakeCluster(3);
-  private Listening listening = new Listening();
+  private LineRecorder listening = new LineRecorder();
 
   private static Scenario puts(Target target, int warmup, int measured) {
     return Scenarios.put(3, target, new ClosedLoad(2, 4), warmup, measured, HUNDRED);
@@ -43,7 +43,7 @@ class ScenarioRunTest {
 
   private RunResult run(Scenario scenario, FakeDriver driver)
       throws ClusterException, InterruptedException {
-    return ScenarioRuns.carryOut(
+    return ScenarioRuns.execute(
             time,
             listening,
             Duration.ofSeconds(10),
@@ -65,7 +65,7 @@ class ScenarioRunTest {
             then.run();
           }
         };
-    listening = new Listening(also);
+    listening = new LineRecorder(also);
   }
 
   @Test
@@ -189,7 +189,7 @@ class ScenarioRunTest {
   }
 
   @Test
-  void voidsAnIterationDuringWhichAnotherOneWasElected() throws Exception {
+  void invalidatesAnIterationWithALeaderChange() throws Exception {
     when("ended MEASUREMENT 1", () -> cluster.lead("m1", 3));
 
     RunResult run = run(puts(Target.LEADER, 0, 2), FakeDriver.answeringAfter(time, LATENCY));
@@ -222,7 +222,7 @@ class ScenarioRunTest {
   }
 
   @Test
-  void voidsAnIterationAfterWhichNobodyLeads() throws Exception {
+  void invalidatesAnIterationThatEndsWithoutALeader() throws Exception {
     Leadership first = cluster.leadership();
     cluster.answerNext(first, first, new Leadership("", 3));
 

@@ -17,7 +17,7 @@ final class ScenarioRuns {
 
   private ScenarioRuns() {}
 
-  static MeasuredRun carryOut(
+  static MeasuredRun execute(
       Time time,
       RunListener listener,
       Duration iterationLimit,
@@ -41,7 +41,7 @@ final class ScenarioRuns {
             StopRules.NEVER,
             LoadWatch.NONE,
             Optional.empty())
-        .carryOut(
+        .execute(
             position,
             caveats,
             new ClusterEdges(cluster, time),

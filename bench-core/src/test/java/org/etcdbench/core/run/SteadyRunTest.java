@@ -35,7 +35,7 @@ class SteadyRunTest {
   private static final Load OPEN = new OpenLoad(1, new Rate.Constant(100), Arrival.CONSTANT, 100);
 
   private final SimulatedTime time = new SimulatedTime();
-  private final Listening listening = new Listening();
+  private final LineRecorder listening = new LineRecorder();
 
   /** One run whose latency, in ms, is a function of the seconds that have passed. */
   private RunResult run(Load load, LongUnaryOperator latencyMs) throws Exception {
@@ -59,7 +59,7 @@ class SteadyRunTest {
                 time.after(
                     Duration.ofMillis(latencyMs.applyAsLong(time.passed().toSeconds())),
                     completion::succeeded));
-    return ScenarioRuns.carryOut(
+    return ScenarioRuns.execute(
             time,
             listening,
             Duration.ofMinutes(5),
@@ -100,7 +100,7 @@ class SteadyRunTest {
   }
 
   @Test
-  void goesOnAfterTheLimitAndSaysThatItIsNotSteady() throws Exception {
+  void continuesAfterTheLimitAndReportsNotSteady() throws Exception {
     RunResult run = run(CLOSED, second -> 10 + second);
 
     assertThat(warmups(run)).isEqualTo(8);
@@ -163,7 +163,7 @@ class SteadyRunTest {
             Duration.ofSeconds(1));
 
     RunResult run =
-        ScenarioRuns.carryOut(
+        ScenarioRuns.execute(
                 time,
                 listening,
                 Duration.ofMinutes(5),

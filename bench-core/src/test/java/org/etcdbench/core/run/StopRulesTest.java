@@ -25,7 +25,7 @@ class StopRulesTest {
   }
 
   @Test
-  void saysWhatWouldBeRight() {
+  void explainsInvalidValues() {
     assertThatThrownBy(() -> StopRules.parse(List.of("soon")))
         .hasMessage(
             "stop-if: a latency limit must be p1..p99 or max, followed by '>' and a duration, like p99>100ms, got: 'soon'; use 'never' to disable it");

@@ -71,7 +71,7 @@ class WatchIT {
 
   private static MeasuredRun run(Plan plan, Driver driver) throws Exception {
     try (driver) {
-      return ScenarioRuns.carryOut(
+      return ScenarioRuns.execute(
           Time.SYSTEM,
           new RunListener() {},
           plan.iterationLimit(),

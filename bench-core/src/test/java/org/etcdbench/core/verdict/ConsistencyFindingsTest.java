@@ -95,7 +95,7 @@ class ConsistencyFindingsTest {
   }
 
   @Test
-  void tellsTheAlarmOfAFullDatabaseFromOthers() {
+  void distinguishesNoSpaceFromOtherAlarms() {
     ClusterSnapshot alarmed =
         new ClusterSnapshot(
             null,

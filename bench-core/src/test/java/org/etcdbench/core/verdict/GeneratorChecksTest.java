@@ -153,7 +153,7 @@ class GeneratorChecksTest {
 
   @ParameterizedTest
   @CsvSource({"1.8, true", "1.9, false", "2.1, false", "2.3, true", "4, true"})
-  void comparesWhatItRecordedWithWhatWasSeenUnderWay(double seen, boolean off) {
+  void comparesRecordedAndSampledRequestsInFlight(double seen, boolean off) {
     inFlight = new InFlight(5000, seen, 0.005, 0);
 
     assertThat(findings(1)).extracting(Finding::code).containsExactly(codes(off));
@@ -164,7 +164,7 @@ class GeneratorChecksTest {
   }
 
   @Test
-  void tellsBothCounts() {
+  void reportsBothCounts() {
     inFlight = new InFlight(5000, 4, 0.005, 0);
 
     assertThat(findings(2))
@@ -176,7 +176,7 @@ class GeneratorChecksTest {
 
   @ParameterizedTest
   @CsvSource({"0.1, 0", "0.005, 300000"})
-  void allowsForChanceAndForLateLooks(double standardError, double lateNs) {
+  void allowsForSamplingErrorAndLateSamples(double standardError, double lateNs) {
     // a difference of 0.25 is within three standard errors, or 1000/s x 0.3 ms of sampling delay
     inFlight = new InFlight(50, 1.75, standardError, lateNs);
 
@@ -291,7 +291,7 @@ class GeneratorChecksTest {
   }
 
   @Test
-  void takesManyUnderWayForNoOverload() {
+  void manyRequestsInFlightAreNotAnOverload() {
     inFlight = new InFlight(2000, 1000, 5, 0);
     schedule = new ScheduleResult(REQUESTS, REQUESTS, 1100, 1100, 0, 0);
 
@@ -309,7 +309,7 @@ class GeneratorChecksTest {
   }
 
   @Test
-  void doesNotJudgeByAFewLooks() {
+  void ignoresTooFewSamples() {
     inFlight = new InFlight(29, 9, 0, 0);
     assertThat(findings(1)).isEmpty();
 

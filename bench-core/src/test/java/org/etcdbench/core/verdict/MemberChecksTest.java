@@ -42,7 +42,7 @@ class MemberChecksTest {
   }
 
   @Test
-  void tellsAChangeOfTheLeaderOnceHoweverManySawIt() {
+  void reportsALeaderChangeOnce() {
     List<MemberMetrics> members = List.of(member("m1", false, 2), member("m2", false, 2));
 
     assertThat(MemberChecks.of(members, List.of()))

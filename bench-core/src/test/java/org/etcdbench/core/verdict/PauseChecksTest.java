@@ -132,7 +132,7 @@ class PauseChecksTest {
   }
 
   @Test
-  void hasNothingToSayWhereNobodyLooked() {
+  void reportsNothingWithoutObservations() {
     ScenarioResult row =
         new ScenarioResult(
             put, List.of(new ResultSamples().run(put, 1, MEAN_MS, 0)), new Verdict(List.of()));

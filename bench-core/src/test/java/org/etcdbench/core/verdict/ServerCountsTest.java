@@ -55,7 +55,7 @@ class ServerCountsTest {
   }
 
   @Test
-  void doesNotCompareWhatIsNotKnownWhole() {
+  void doesNotCompareIncompleteCounts() {
     assertThat(ServerCounts.of(PUT, 100, List.of())).isNull();
     assertThat(ServerCounts.of(PUT, 100, List.of(MembersRead.member("m1", false, Map.of()))))
         .isNull();

@@ -19,7 +19,7 @@ import org.etcdbench.core.result.Observations;
 import org.jspecify.annotations.Nullable;
 
 /** Builds ten seconds of observations. Members are lightly loaded by default. */
-final class Watched {
+final class ObservationsBuilder {
   private static final Instant FROM = Instant.parse("2026-01-31T12:00:00Z");
   private static final Duration LENGTH = Duration.ofSeconds(10);
 
@@ -29,8 +29,8 @@ final class Watched {
   private @Nullable MachineUse machine = new MachineUse(2, 30, 0);
 
   /** Members m1, the leader, to mN; each syncs 1000 times in 1 ms and commits in 2 ms. */
-  static Watched members(int count) {
-    Watched watched = new Watched();
+  static ObservationsBuilder members(int count) {
+    ObservationsBuilder watched = new ObservationsBuilder();
     for (int i = 0; i < count; i++) {
       Map<String, MetricReading> metrics = new HashMap<>();
       double leads = i == 0 ? 1 : 0;
@@ -46,13 +46,13 @@ final class Watched {
     return watched;
   }
 
-  Watched machine(double busyPct, double stolenPct) {
+  ObservationsBuilder machine(double busyPct, double stolenPct) {
     machine = new MachineUse(2, busyPct, stolenPct);
     return this;
   }
 
   /** Places the first {@code count} members on the generator's machine. */
-  Watched here(int count) {
+  ObservationsBuilder here(int count) {
     for (int i = 1; i <= count; i++) {
       here.add("m" + i);
     }
@@ -60,13 +60,13 @@ final class Watched {
   }
 
   /** Omits the machine's CPU usage. */
-  Watched silentMachine() {
+  ObservationsBuilder silentMachine() {
     machine = null;
     return this;
   }
 
   /** Adds log events for a member; the longest took {@code tookMs}. */
-  Watched logged(int member, LogEvents.Kind kind, long count, long tookMs) {
+  ObservationsBuilder logged(int member, LogEvents.Kind kind, long count, long tookMs) {
     LogEvents.Sample longest =
         new LogEvents.Sample(FROM, "text", tookMs * 1_000_000, null, null, null, null);
     logs.add(
@@ -75,16 +75,16 @@ final class Watched {
     return this;
   }
 
-  Watched counter(int member, String key, double increase) {
+  ObservationsBuilder counter(int member, String key, double increase) {
     return put(member, key, new MetricReading.Counter(increase));
   }
 
-  Watched gauge(int member, String key, double value) {
+  ObservationsBuilder gauge(int member, String key, double value) {
     return put(member, key, new MetricReading.Gauge(value, value, value, value, value));
   }
 
   /** Sets the share of throttled scheduler periods, which is not a scraped metric. */
-  Watched throttled(int member, double pct) {
+  ObservationsBuilder throttled(int member, double pct) {
     members
         .get(member - 1)
         .put(MemberMetrics.CPU_THROTTLED, new MetricReading.Gauge(pct, pct, pct, pct, pct));
@@ -92,36 +92,36 @@ final class Watched {
   }
 
   /** Adds a metric, after checking that the scraper would keep it. */
-  private Watched put(int member, String key, MetricReading reading) {
+  private ObservationsBuilder put(int member, String key, MetricReading reading) {
     assertThat(KeptMetrics.keeps(key)).as(key).isTrue();
     members.get(member - 1).put(key, reading);
     return this;
   }
 
-  Watched learner(int member) {
+  ObservationsBuilder learner(int member) {
     return gauge(member, "etcd_server_is_learner", 1);
   }
 
-  Watched syncs(int member, long count, double meanMs) {
+  ObservationsBuilder syncs(int member, long count, double meanMs) {
     return histogram(member, "etcd_disk_wal_fsync_duration_seconds", count, meanMs);
   }
 
-  Watched commits(int member, long count, double meanMs) {
+  ObservationsBuilder commits(int member, long count, double meanMs) {
     return histogram(member, "etcd_disk_backend_commit_duration_seconds", count, meanMs);
   }
 
-  Watched applies(int member, long count, double meanMs) {
+  ObservationsBuilder applies(int member, long count, double meanMs) {
     return histogram(
         member, "etcd_server_apply_duration_seconds{op=Put,success=true}", count, meanMs);
   }
 
   /** Sets the round trip from the leader to this member. */
-  Watched roundTrip(int member, double meanMs) {
+  ObservationsBuilder roundTrip(int member, double meanMs) {
     return histogram(1, "etcd_network_peer_round_trip_time_seconds{To=" + member + "}", 4, meanMs);
   }
 
   /** All observations take the mean, which is the upper end of their bucket. */
-  private Watched histogram(int member, String key, long count, double meanMs) {
+  private ObservationsBuilder histogram(int member, String key, long count, double meanMs) {
     return put(
         member,
         key,

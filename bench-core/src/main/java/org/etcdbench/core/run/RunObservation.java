@@ -32,7 +32,7 @@ import org.etcdbench.core.verdict.ServerCounts;
 import org.jspecify.annotations.Nullable;
 
 /** Collects metrics, logs and host usage across a run's measured iterations. */
-final class Observing implements AutoCloseable {
+final class RunObservation implements AutoCloseable {
   private final Time time;
   private final Cluster cluster;
   private final Scenario scenario;
@@ -46,7 +46,7 @@ final class Observing implements AutoCloseable {
   private @Nullable Observed observed;
   private @Nullable Observations observations;
 
-  Observing(Time time, Cluster cluster, Scenario scenario, ObserveSettings settings)
+  RunObservation(Time time, Cluster cluster, Scenario scenario, ObserveSettings settings)
       throws ClusterException {
     this.time = time;
     this.cluster = cluster;
@@ -165,7 +165,7 @@ final class Observing implements AutoCloseable {
     List<Finding> findings = new ArrayList<>(MemberChecks.of(members, known));
     if (observed != null) {
       observed.throttled().stream()
-          .filter(throttling -> !meant(throttling))
+          .filter(throttling -> !isOwnQuota(throttling))
           .map(throttling -> new Finding(Finding.Code.CPU_THROTTLED, throttling.sentence()))
           .forEach(findings::add);
       throttledLatency(observed).ifPresent(findings::add);
@@ -176,7 +176,7 @@ final class Observing implements AutoCloseable {
   /** A quota counts as throttling unless the kernel shows that it was not reached. */
   private Optional<Finding> throttledLatency(Observed seen) {
     boolean waited =
-        cluster.processIds().isEmpty() || seen.throttled().stream().anyMatch(this::meant);
+        cluster.processIds().isEmpty() || seen.throttled().stream().anyMatch(this::isOwnQuota);
     return cluster
         .memberCpus()
         .filter(cpus -> cpus.throttles() && waited)
@@ -190,7 +190,7 @@ final class Observing implements AutoCloseable {
   }
 
   /** Whether the throttling comes from the CPU quota that etcd-bench set. */
-  private boolean meant(CpuThrottling throttling) {
+  private boolean isOwnQuota(CpuThrottling throttling) {
     return cluster.memberCpus().flatMap(MemberCpus::equalShare).isPresent()
         && cluster.processIds().keySet().containsAll(throttling.processes());
   }

@@ -28,7 +28,7 @@ import org.etcdbench.core.scenario.Scenario;
  * @param cacheDiskBytes free space for building databases; empty if unknown or none are built
  * @param oneDisk whether the data and the cache share a file system
  */
-record DatabaseRoom(
+record DatabaseSpaceCheck(
     OptionalLong memoryBytes,
     OptionalLong dataDiskBytes,
     OptionalLong cacheDiskBytes,
@@ -41,11 +41,11 @@ record DatabaseRoom(
   /** A stored key, its record, and its share of a partly filled page. */
   private static final double RECORD_BYTES = 200;
 
-  static DatabaseRoom of(Job job, Map<String, String> environment) {
+  static DatabaseSpaceCheck of(Job job, Map<String, String> environment) {
     ResourceCheck machine = ResourceCheck.of(job, environment);
     Optional<Path> cache =
         DatabaseCacheSettings.of(job.site(), environment).map(DatabaseCacheSettings::directory);
-    return new DatabaseRoom(
+    return new DatabaseSpaceCheck(
         machine.memoryBytes(),
         machine.freeDiskBytes(),
         cache.map(ResourceCheck::freeBytes).orElse(OptionalLong.empty()),
@@ -57,14 +57,15 @@ record DatabaseRoom(
     if (databases.isEmpty()) {
       return;
     }
-    plan.scenarios().forEach(DatabaseRoom::requireOwnKeysFit);
+    plan.scenarios().forEach(DatabaseSpaceCheck::requireOwnKeysFit);
     Database largest = Collections.max(databases, Comparator.comparingLong(Database::sizeBytes));
     int members = membersAtOnce(plan);
     String forMembers = " for " + Units.count(members, "member");
     double built = databases.stream().mapToDouble(Database::sizeBytes).sum();
     require(
         largest,
-        members * databases.stream().mapToDouble(DatabaseRoom::memoryEach).max().orElseThrow(),
+        members
+            * databases.stream().mapToDouble(DatabaseSpaceCheck::memoryEach).max().orElseThrow(),
         memoryBytes,
         "of memory" + forMembers,
         "is installed; reduce db-size or members, or use --cluster ssh");
@@ -97,7 +98,7 @@ record DatabaseRoom(
         databases.stream().mapToLong(Database::sizeBytes).sum()
             + (1 + spareCopies(plan))
                 * databases.stream().mapToLong(Database::sizeBytes).max().orElse(0),
-        (long) databases.stream().mapToDouble(DatabaseRoom::memoryEach).max().orElse(0));
+        (long) databases.stream().mapToDouble(DatabaseSpaceCheck::memoryEach).max().orElse(0));
   }
 
   private static List<Database> databases(Plan plan) {

@@ -25,9 +25,9 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /** Applies events to a cluster at their scheduled times, retrying refused membership changes. */
-final class Conductor {
+final class EventExecutor {
   /** Matches kubeadm's timeout for promoting a member. */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
 
   /** Long enough to transfer and load a large database. */
   private static final Duration CATCH_UP = Duration.ofMinutes(30);
@@ -63,7 +63,7 @@ final class Conductor {
    * @param binaries etcd binaries by version
    * @param originNs when the load started
    */
-  Conductor(
+  EventExecutor(
       Time time,
       Cluster cluster,
       MemberTimeline timeline,
@@ -80,7 +80,7 @@ final class Conductor {
   }
 
   /** Waits until the event is due, then applies it. */
-  StepRecord carryOut(DisturbEvent event) throws InterruptedException {
+  StepRecord execute(DisturbEvent event) throws InterruptedException {
     long fromNs = time.nanoTime();
     joined = null;
     work = null;
@@ -88,7 +88,7 @@ final class Conductor {
     try {
       await(event.when());
       fromNs = time.nanoTime();
-      String what = act(event);
+      String what = apply(event);
       lastDoneNs = doneNs.orElseGet(time::nanoTime);
       return step(event, what, null, fromNs);
     } catch (ClusterException | IllegalArgumentException e) {
@@ -132,16 +132,16 @@ final class Conductor {
   private void awaitCaughtUp() throws ClusterException, InterruptedException {
     String who = learner();
     long startNs = time.nanoTime();
-    Duration toRespond = toRespond();
+    Duration responseTimeout = responseTimeout();
     while (timeline.joining(who).map(MemberTimeline.Joining::caughtUpNs).isEmpty()) {
       long waitedNs = time.nanoTime() - startNs;
       String gone = cluster.gone().get(who);
       if (gone != null) {
         throw new ClusterException("learner " + who + " is not running: " + gone);
       }
-      if (waitedNs > toRespond.toNanos() && !timeline.answeredSince(who, startNs)) {
+      if (waitedNs > responseTimeout.toNanos() && !timeline.respondedSince(who, startNs)) {
         throw new ClusterException(
-            "learner " + who + " did not respond within " + toRespond.toSeconds() + " s");
+            "learner " + who + " did not respond within " + responseTimeout.toSeconds() + " s");
       }
       if (waitedNs > CATCH_UP.toNanos()) {
         throw new ClusterException(
@@ -151,7 +151,7 @@ final class Conductor {
     }
   }
 
-  private String act(DisturbEvent event) throws ClusterException, InterruptedException {
+  private String apply(DisturbEvent event) throws ClusterException, InterruptedException {
     return switch (event.action()) {
       case ADD -> add();
       case PROMOTE ->
@@ -159,27 +159,27 @@ final class Conductor {
               event.who().isEmpty() || event.who().equals(DisturbEvent.LEARNER)
                   ? learner()
                   : event.who());
-      case REMOVE -> remove(one(event));
-      case REPLACE -> remove(one(event)) + "; " + add();
+      case REMOVE -> remove(target(event));
+      case REPLACE -> remove(target(event)) + "; " + add();
       case MOVE_LEADER -> moveLeader();
-      case STOP, KILL, PAUSE -> end(event.action(), one(event));
-      case RESUME -> resume(downOr(event));
-      case RESTART -> restart(downOr(event));
+      case STOP, KILL, PAUSE -> end(event.action(), target(event));
+      case RESUME -> resume(lastDownOrTarget(event));
+      case RESTART -> restart(lastDownOrTarget(event));
       case CUT_OFF -> cutOff(event);
       case RECONNECT -> {
         changes.cutOff(List.of());
         yield "the network partition was healed";
       }
       case UPGRADE -> upgrade(event.version());
-      case DEFRAGMENT -> defragment(one(event));
-      case LIST, PAGED_LIST -> list(one(event), event.action() == Action.PAGED_LIST);
+      case DEFRAGMENT -> defragment(target(event));
+      case LIST, PAGED_LIST -> list(target(event), event.action() == Action.PAGED_LIST);
       case COMPACT -> {
         changes.compact();
         work = new Work(Kind.COMPACTION, "", null, null);
         yield "the key history was compacted";
       }
       case SNAPSHOT -> {
-        String who = one(event);
+        String who = target(event);
         String named = named(who);
         yield String.format(
             Locale.ROOT,
@@ -196,8 +196,8 @@ final class Conductor {
     changes.defragment(who);
     doneNs = OptionalLong.of(time.nanoTime());
     // the second response is to a poll that started after the defragmentation
-    awaitAnswer(who, time.nanoTime());
-    awaitAnswer(who, time.nanoTime());
+    awaitResponse(who, time.nanoTime());
+    awaitResponse(who, time.nanoTime());
     OptionalLong after = timeline.databaseBytes(who);
     work =
         new Work(
@@ -213,7 +213,7 @@ final class Conductor {
   private String list(String who, boolean paged) throws ClusterException, InterruptedException {
     Endpoint member =
         changes.members().stream()
-            .filter(one -> one.member().equals(who))
+            .filter(target -> target.member().equals(who))
             .findFirst()
             .orElseThrow(() -> new ClusterException("there is no member named " + who));
     String named = named(who);
@@ -228,14 +228,14 @@ final class Conductor {
   }
 
   /** A change that an unhealthy cluster may refuse temporarily. */
-  private interface Attempt<T> {
+  private interface Change<T> {
     T run() throws ClusterException, InterruptedException;
   }
 
   /** Retries until the timeout. Returns the result and a suffix such as " on attempt 3". */
-  private <T> Map.Entry<T, String> persist(Attempt<T> attempt)
+  private <T> Map.Entry<T, String> retry(Change<T> attempt)
       throws ClusterException, InterruptedException {
-    long deadlineNs = time.nanoTime() + PATIENCE.toNanos();
+    long deadlineNs = time.nanoTime() + RETRY_TIMEOUT.toNanos();
     for (int number = 1; ; number++) {
       try {
         T result = attempt.run();
@@ -250,7 +250,7 @@ final class Conductor {
   }
 
   private String add() throws ClusterException, InterruptedException {
-    Map.Entry<Endpoint, String> added = persist(changes::add);
+    Map.Entry<Endpoint, String> added = retry(changes::add);
     timeline.follow(added.getKey(), true);
     joined = added.getKey().member();
     work = new Work(Kind.JOIN, added.getKey().member(), null, null);
@@ -259,7 +259,7 @@ final class Conductor {
 
   private String promote(String who) throws ClusterException, InterruptedException {
     Map.Entry<String, String> promoted =
-        persist(
+        retry(
             () -> {
               changes.promote(who);
               return who;
@@ -270,7 +270,7 @@ final class Conductor {
   private String remove(String who) throws ClusterException, InterruptedException {
     String named = named(who);
     Map.Entry<String, String> removed =
-        persist(
+        retry(
             () -> {
               changes.remove(who);
               return who;
@@ -304,7 +304,7 @@ final class Conductor {
   }
 
   private String cutOff(DisturbEvent event) throws ClusterException, InterruptedException {
-    List<String> apart = event.members().size() > 1 ? event.members() : List.of(one(event));
+    List<String> apart = event.members().size() > 1 ? event.members() : List.of(target(event));
     String named = String.join(" and ", apart.stream().map(this::named).toList());
     changes.cutOff(apart);
     return named + (apart.size() > 1 ? " were" : " was") + " cut off from the others";
@@ -314,7 +314,7 @@ final class Conductor {
     long fromNs = time.nanoTime();
     control.resume(who);
     down.remove(who);
-    awaitAnswer(who, fromNs);
+    awaitResponse(who, fromNs);
     return who + " resumed";
   }
 
@@ -325,7 +325,7 @@ final class Conductor {
     changes.stop(who);
     long fromNs = time.nanoTime();
     changes.start(who);
-    awaitAnswer(who, fromNs);
+    awaitResponse(who, fromNs);
     work = new Work(Kind.RESTART, who, (time.nanoTime() - fromNs) / NS_PER_S, null);
     return named + " was restarted";
   }
@@ -348,15 +348,16 @@ final class Conductor {
       changes.stop(who);
       long fromNs = time.nanoTime();
       changes.startWith(etcd, who);
-      awaitAnswer(who, fromNs);
+      awaitResponse(who, fromNs);
     }
     return "rolling restart to etcd " + version + " finished";
   }
 
-  private void awaitAnswer(String who, long sinceNs) throws ClusterException, InterruptedException {
-    Duration limit = toRespond();
+  private void awaitResponse(String who, long sinceNs)
+      throws ClusterException, InterruptedException {
+    Duration limit = responseTimeout();
     long deadlineNs = time.nanoTime() + limit.toNanos();
-    while (!timeline.answeredSince(who, sinceNs)) {
+    while (!timeline.respondedSince(who, sinceNs)) {
       String gone = cluster.gone().get(who);
       if (gone != null) {
         throw new ClusterException(who + " is not running: " + gone);
@@ -368,8 +369,8 @@ final class Conductor {
     }
   }
 
-  private Duration toRespond() {
-    return PATIENCE.plusSeconds(timeline.largestDatabaseBytes() / SLOWEST_BYTES_PER_SEC);
+  private Duration responseTimeout() {
+    return RETRY_TIMEOUT.plusSeconds(timeline.largestDatabaseBytes() / SLOWEST_BYTES_PER_SEC);
   }
 
   /** Returns the member's name for messages, such as {@code m1, the leader,}. */
@@ -377,7 +378,7 @@ final class Conductor {
     return timeline.leader().filter(who::equals).map(leads -> who + ", the leader,").orElse(who);
   }
 
-  private String one(DisturbEvent event) throws ClusterException {
+  private String target(DisturbEvent event) throws ClusterException {
     if (event.who().equals(DisturbEvent.LEADER)) {
       return timeline
           .leader()
@@ -400,8 +401,8 @@ final class Conductor {
   }
 
   /** Returns the named member, or else the last one to go down, or else a follower. */
-  private String downOr(DisturbEvent event) throws ClusterException {
-    return event.who().isEmpty() && !down.isEmpty() ? down.get(down.size() - 1) : one(event);
+  private String lastDownOrTarget(DisturbEvent event) throws ClusterException {
+    return event.who().isEmpty() && !down.isEmpty() ? down.get(down.size() - 1) : target(event);
   }
 
   private String follower() throws ClusterException {

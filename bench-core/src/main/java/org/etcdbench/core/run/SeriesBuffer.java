@@ -8,10 +8,10 @@ import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Holds back a run's time series, so that those of a replaced run reach no log or chart. */
-final class HeldSeries extends ForwardingListener {
+final class SeriesBuffer extends ForwardingListener {
   private final List<Runnable> events = new ArrayList<>();
 
-  HeldSeries(RunListener target) {
+  SeriesBuffer(RunListener target) {
     super(target);
   }
 

@@ -26,9 +26,9 @@ import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
 /** Measures a cluster's latency and reference throughput between trials. */
-final class Trickle {
+final class RecoveryProbe {
   /** Enough for a median each second, but negligible for a healthy cluster. */
-  static final int MOST_PER_SEC = 50;
+  static final int MAX_PER_SEC = 50;
 
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final int CLIENTS = 64;
@@ -48,31 +48,31 @@ final class Trickle {
    *
    * @param test supplies the requests and caps the probe's rate
    */
-  Trickle(Time time, HeldCluster held, Scenario test, Plan plan) {
+  RecoveryProbe(Time time, HeldCluster held, Scenario test, Plan plan) {
     this.time = time;
     this.cluster = held.cluster();
     this.prefill = held.prefill();
-    this.scenario = few(test);
+    this.scenario = atProbeRate(test);
     this.plan = plan;
   }
 
-  private static Scenario few(Scenario test) {
+  private static Scenario atProbeRate(Scenario test) {
     OpenLoad load = (OpenLoad) test.load();
-    double perSec = Math.min(MOST_PER_SEC, load.warmupPerSec());
+    double perSec = Math.min(MAX_PER_SEC, load.warmupPerSec());
     return CapacityBenchmark.at(
         test,
         new OpenLoad(load.conns(), new Rate.Constant(perSec), Arrival.POISSON, load.maxInFlight()));
   }
 
-  private interface Asking<T> {
-    T ask(ActiveLoad lane) throws ClusterException, InterruptedException;
+  private interface Measurement<T> {
+    T measure(ActiveLoad lane) throws ClusterException, InterruptedException;
   }
 
-  private <T> T with(Asking<T> asking) throws ClusterException, InterruptedException {
+  private <T> T with(Measurement<T> measurement) throws ClusterException, InterruptedException {
     try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start();
         ActiveLoad lane =
             ActiveLoad.unmeasured(scenario, prefill, plan.iterationLimit(), monitor)) {
-      return asking.ask(lane);
+      return measurement.measure(lane);
     }
   }
 

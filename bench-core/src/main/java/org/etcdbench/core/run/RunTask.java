@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * One run, from acquiring its cluster to its last iteration. Stores failures instead of throwing
  * them, because it may run on its own thread.
  */
-final class Attempt {
+final class RunTask {
 
   private final Plan plan;
   private final Session session;
-  private final Sharing sharing;
+  private final ClusterPool pool;
   private final RunOrder.Entry entry;
   private final Optional<RunOrder.Entry> next;
-  private Sharing.@Nullable Lent lent;
+  private ClusterPool.@Nullable Loan loan;
   private @Nullable MeasuredRun measured;
   private @Nullable Exception failure;
 
@@ -29,15 +29,15 @@ final class Attempt {
    *
    * @param next the run that will reuse this run's cluster, if any
    */
-  Attempt(
+  RunTask(
       Plan plan,
       Session session,
-      Sharing sharing,
+      ClusterPool pool,
       RunOrder.Entry entry,
       Optional<RunOrder.Entry> next) {
     this.plan = plan;
     this.session = session;
-    this.sharing = sharing;
+    this.pool = pool;
     this.entry = entry;
     this.next = next;
   }
@@ -50,14 +50,14 @@ final class Attempt {
   void measure(int position, int total, RunListener listener, Lockstep lockstep) {
     try {
       listener.runStarted(entry.scenario(), entry.run(), position, total);
-      Sharing.Lent taken = sharing.take(entry);
-      lent = taken;
+      ClusterPool.Loan taken = pool.take(entry);
+      loan = taken;
       ClusterEdges edges =
-          new ClusterEdges(taken.cluster(), session.time(), taken.left(), goesOn());
+          new ClusterEdges(taken.cluster(), session.time(), taken.left(), reusesCluster());
       MeasuredRun run =
           session
               .reportingTo(listener)
-              .carryOut(
+              .execute(
                   plan,
                   entry.scenario(),
                   entry.run(),
@@ -80,8 +80,8 @@ final class Attempt {
   }
 
   /** Whether the next run will reuse this run's cluster. */
-  boolean goesOn() {
-    return lent != null && Sharing.goesOn(lent, entry, next);
+  boolean reusesCluster() {
+    return loan != null && ClusterPool.reusesCluster(loan, entry, next);
   }
 
   /** Whether the run failed or was interrupted. */
@@ -115,15 +115,15 @@ final class Attempt {
   }
 
   /** Transfers ownership of the cluster to the caller. */
-  Sharing.Lent releaseCluster() {
-    Sharing.Lent released = Objects.requireNonNull(lent);
-    lent = null;
+  ClusterPool.Loan releaseCluster() {
+    ClusterPool.Loan released = Objects.requireNonNull(loan);
+    loan = null;
     return released;
   }
 
   /** Closes the cluster unless it was released. */
   void closeAfter(Exception cause) {
-    if (lent != null) {
+    if (loan != null) {
       releaseCluster().held().closeAfter(cause);
     }
   }

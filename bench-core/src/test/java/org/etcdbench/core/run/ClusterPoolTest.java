@@ -26,9 +26,9 @@ import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 
-class SharingTest {
+class ClusterPoolTest {
   private final List<FakeCluster> opened = new ArrayList<>();
-  private final Listening listening = new Listening();
+  private final LineRecorder listening = new LineRecorder();
   private boolean ours = true;
 
   private final ClusterProvider clusters =
@@ -113,22 +113,22 @@ class SharingTest {
     return new OutcomeResult(Outcome.TIMEOUT, latency, latency, null);
   }
 
-  private Sharing sharing(FreshMembers fresh) {
-    return new Sharing(new Session("test", clusters, "test", Time.SYSTEM, listening), fresh);
+  private ClusterPool sharing(FreshMembers fresh) {
+    return new ClusterPool(new Session("test", clusters, "test", Time.SYSTEM, listening), fresh);
   }
 
   /** Simulates successful runs in sequence, and returns each one's place on its cluster. */
-  private List<Optional<SharedCluster>> places(Sharing sharing, RunOrder.Entry... entries)
+  private List<Optional<SharedCluster>> places(ClusterPool sharing, RunOrder.Entry... entries)
       throws Exception {
     List<Optional<SharedCluster>> places = new ArrayList<>();
     for (int i = 0; i < entries.length; i++) {
       Optional<RunOrder.Entry> next =
           i + 1 < entries.length ? Optional.of(entries[i + 1]) : Optional.empty();
-      Sharing.Lent lent = sharing.take(entries[i]);
-      places.add(Optional.ofNullable(lent.place()));
-      boolean goesOn = Sharing.goesOn(lent, entries[i], next);
-      if (!sharing.keep(entries[i], lent, run(lent.cluster().snapshot(false), 0), goesOn)) {
-        lent.held().close();
+      ClusterPool.Loan loan = sharing.take(entries[i]);
+      places.add(Optional.ofNullable(loan.place()));
+      boolean reusesCluster = ClusterPool.reusesCluster(loan, entries[i], next);
+      if (!sharing.keep(entries[i], loan, run(loan.cluster().snapshot(false), 0), reusesCluster)) {
+        loan.held().close();
       }
     }
     return places;
@@ -170,9 +170,9 @@ class SharingTest {
   }
 
   @Test
-  void tellsTheNextTestWhatTheLastOneLeft() throws Exception {
-    Sharing sharing = sharing(FreshMembers.REPETITION);
-    Sharing.Lent first = sharing.take(entry(3, 1, 1));
+  void passesTheLastSnapshotToTheNextTest() throws Exception {
+    ClusterPool sharing = sharing(FreshMembers.REPETITION);
+    ClusterPool.Loan first = sharing.take(entry(3, 1, 1));
     RunResult run = run(first.cluster().snapshot(false), 0);
 
     assertThat(first.left()).isNull();
@@ -181,9 +181,9 @@ class SharingTest {
   }
 
   @Test
-  void givesFreshMembersToWhoeverComesAfterATestThatWentWrong() throws Exception {
-    Sharing sharing = sharing(FreshMembers.REPETITION);
-    Sharing.Lent lent = sharing.take(entry(3, 1, 1));
+  void startsFreshMembersAfterAFailedTest() throws Exception {
+    ClusterPool sharing = sharing(FreshMembers.REPETITION);
+    ClusterPool.Loan loan = sharing.take(entry(3, 1, 1));
     FakeCluster cluster = opened.get(0);
     ClusterSnapshot good = cluster.snapshot(false);
     ClusterSnapshot alarmed = cluster.look(List.of(new ActiveAlarm("m1", "CORRUPT")));
@@ -196,29 +196,29 @@ class SharingTest {
     assertThat(
             sharing.keep(
                 entry(3, 1, 1),
-                lent,
+                loan,
                 run(good, 0, new Finding(Code.LEADER_CHANGED, "m1 to m2")),
                 true))
         .isFalse();
-    assertThat(sharing.keep(entry(3, 1, 1), lent, run(good, 1), true)).isFalse();
-    assertThat(sharing.keep(entry(3, 1, 1), lent, run(alarmed, 0), true)).isFalse();
-    assertThat(sharing.keep(entry(3, 1, 1), lent, run(full, 0), true)).isFalse();
-    assertThat(sharing.keep(entry(3, 1, 1), lent, run(silent, 0), true)).isFalse();
-    assertThat(sharing.keep(entry(3, 1, 1), lent, run(ClusterSnapshot.NONE, 0), true)).isFalse();
+    assertThat(sharing.keep(entry(3, 1, 1), loan, run(good, 1), true)).isFalse();
+    assertThat(sharing.keep(entry(3, 1, 1), loan, run(alarmed, 0), true)).isFalse();
+    assertThat(sharing.keep(entry(3, 1, 1), loan, run(full, 0), true)).isFalse();
+    assertThat(sharing.keep(entry(3, 1, 1), loan, run(silent, 0), true)).isFalse();
+    assertThat(sharing.keep(entry(3, 1, 1), loan, run(ClusterSnapshot.NONE, 0), true)).isFalse();
     assertThat(
             sharing.keep(
-                entry(3, 1, 1), lent, run(good, 0, new Finding(Code.SILENT_ASIDE, "m2")), true))
+                entry(3, 1, 1), loan, run(good, 0, new Finding(Code.SILENT_ASIDE, "m2")), true))
         .isTrue();
   }
 
   @Test
   void givesFreshMembersIfOneDiedBetweenTwoTests() throws Exception {
-    Sharing sharing = sharing(FreshMembers.REPETITION);
-    Sharing.Lent first = sharing.take(entry(3, 1, 1));
+    ClusterPool sharing = sharing(FreshMembers.REPETITION);
+    ClusterPool.Loan first = sharing.take(entry(3, 1, 1));
     sharing.keep(entry(3, 1, 1), first, run(first.cluster().snapshot(false), 0), true);
     opened.get(0).kill("m3", "its process ended with 137");
 
-    Sharing.Lent second = sharing.take(entry(3, 9, 1));
+    ClusterPool.Loan second = sharing.take(entry(3, 9, 1));
 
     assertThat(second.place()).isEqualTo(new SharedCluster(2, 1));
     assertThat(second.left()).isNull();
@@ -227,7 +227,7 @@ class SharingTest {
 
   @Test
   void opensTheFirstClusterBeforeItsTimeAndKeepsIt() throws Exception {
-    Sharing sharing = sharing(FreshMembers.TEST);
+    ClusterPool sharing = sharing(FreshMembers.TEST);
 
     assertThat(sharing.prepare(entry(3, 1, 1))).containsExactly("m1", "m2", "m3");
     assertThat(sharing.take(entry(3, 1, 1)).cluster()).isSameAs(opened.get(0));
@@ -235,9 +235,9 @@ class SharingTest {
   }
 
   @Test
-  void letsGoOfMembersThatOthersUseUntilTheirRun() throws Exception {
+  void closesAnExistingClusterUntilItsRun() throws Exception {
     ours = false;
-    Sharing sharing = sharing(FreshMembers.TEST);
+    ClusterPool sharing = sharing(FreshMembers.TEST);
 
     sharing.prepare(entry(3, 1, 1));
 
@@ -246,8 +246,8 @@ class SharingTest {
   }
 
   @Test
-  void closesWhatWaitsForARunThatWillNotCome() throws Exception {
-    Sharing sharing = sharing(FreshMembers.REPETITION);
+  void closesIdleClustersAfterAFailure() throws Exception {
+    ClusterPool sharing = sharing(FreshMembers.REPETITION);
     sharing.prepare(entry(3, 1, 1));
 
     sharing.closeAfter(new IllegalStateException("a listener failed"));

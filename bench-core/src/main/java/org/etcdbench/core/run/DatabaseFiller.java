@@ -13,14 +13,14 @@ import org.etcdbench.core.time.Time;
  * Brings a database to a requested state with keys that no load uses. How many pages a key takes
  * depends on how they are packed, so it writes in rounds and reads the size after each.
  */
-record Ballast(Database database, ControlPlane control, BulkWriter writer, Time time) {
+record DatabaseFiller(Database database, ControlPlane control, BulkWriter writer, Time time) {
   private static final String STORED = "/stored/";
   private static final String DELETED = "/deleted/";
 
   /** Keys of about 48 bytes, like those of Kubernetes. */
   private static final int DIGITS = 40;
 
-  private static final long MOST_KEYS = 1L << 40;
+  private static final long MAX_KEYS = 1L << 40;
 
   /** The maximum overhead of etcd and bbolt per revision. */
   private static final int RECORD_BYTES = 100;
@@ -65,7 +65,7 @@ record Ballast(Database database, ControlPlane control, BulkWriter writer, Time 
 
   private void fill(String prefix, int revisions, long targetBytes)
       throws ClusterException, InterruptedException {
-    KeySet set = KeySet.of(prefix, DIGITS, database.valueSizeBytes(), MOST_KEYS);
+    KeySet set = KeySet.of(prefix, DIGITS, database.valueSizeBytes(), MAX_KEYS);
     long startBytes = sizeBytes();
     double bytesPerKey = revisions * (set.pairBytes() + RECORD_BYTES) * WORST_PACKING;
     long keys = 0;

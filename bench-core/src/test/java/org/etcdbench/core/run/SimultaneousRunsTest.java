@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DuetTest {
+class SimultaneousRunsTest {
 
   private static final IterationLength SHORT = new IterationLength.Time(Duration.ofMillis(50));
   private static final Plan BOTH_SIZES = Plans.of(1, test(3, 32), test(7, 32));
@@ -71,7 +71,7 @@ class DuetTest {
   @Test
   void reportsOneRunAfterTheOtherOnTheCallingThread() {
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
-    Listening listening = new Listening(line -> threads.add(Thread.currentThread()));
+    LineRecorder listening = new LineRecorder(line -> threads.add(Thread.currentThread()));
 
     run(BOTH_SIZES, listening);
 
@@ -94,15 +94,15 @@ class DuetTest {
 
   @Test
   void measuresOneClientWithoutAQuota() {
-    run(Plans.of(1, test(3, 1), test(3, 32)), new Listening());
+    run(Plans.of(1, test(3, 1), test(3, 32)), new LineRecorder());
 
     assertThat(clusters.opened).containsOnlyKeys("3 unlimited", "3");
   }
 
   @Test
   void closesAllClustersWhenItIsInterrupted() {
-    Listening interrupting =
-        new Listening(
+    LineRecorder interrupting =
+        new LineRecorder(
             line -> {
               if (line.equals("started MEASUREMENT 1")
                   && clusters.opened.values().stream().noneMatch(FakeCluster::closed)) {
@@ -123,7 +123,7 @@ class DuetTest {
   void closesTheOtherClusterIfOneDoesNotStart(int broken) {
     clusters.broken = Set.of(broken);
 
-    Benchmark.End end = run(BOTH_SIZES, new Listening());
+    Benchmark.End end = run(BOTH_SIZES, new LineRecorder());
 
     assertThat(end.result().status()).isEqualTo(Status.FAILED);
     assertThat(end.failed()).contains(broken + " members did not start");

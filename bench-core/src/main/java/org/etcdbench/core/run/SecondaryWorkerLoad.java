@@ -22,12 +22,13 @@ import org.etcdbench.core.workload.WorkerShare;
 import org.etcdbench.core.workload.Workload;
 
 /** A secondary worker's share of one run. Connections stay open between iterations. */
-final class FollowedLoad implements AutoCloseable {
+final class SecondaryWorkerLoad implements AutoCloseable {
   private final LoadWatch watch;
   private final ActiveLoad load;
 
   /** Connects over this driver, which is closed with the load, or at once if connecting fails. */
-  FollowedLoad(Order first, WorkerShare share, Driver driver, ControlPlane control, Time time)
+  SecondaryWorkerLoad(
+      Order first, WorkerShare share, Driver driver, ControlPlane control, Time time)
       throws ClusterException, InterruptedException {
     SharedLoad shared = first.load();
     Workload workload = new Workload(shared.scenario(), shared.keyPrefix(), share);
@@ -61,7 +62,7 @@ final class FollowedLoad implements AutoCloseable {
   }
 
   /** Runs this worker's share of an iteration and reports the result. */
-  void carryOut(Order order, Round round) throws ClusterException, InterruptedException {
+  void execute(Order order, Round round) throws ClusterException, InterruptedException {
     if (!load.pinned().equals(order.pinned())) {
       load.connect(order.pinned());
     }

@@ -13,7 +13,7 @@ import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Forwards each event to two listeners, in order. */
-record BothListeners(RunListener first, RunListener second) implements RunListener {
+record CompositeRunListener(RunListener first, RunListener second) implements RunListener {
   @Override
   public void generatorWarmup(Duration duration) {
     first.generatorWarmup(duration);

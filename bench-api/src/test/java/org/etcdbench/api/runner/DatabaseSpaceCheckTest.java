@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class DatabaseRoomTest {
+class DatabaseSpaceCheckTest {
   private static final OptionalLong GIB_16 = OptionalLong.of(16L << 30);
   private static final OptionalLong PLENTY = OptionalLong.of(1L << 50);
 
@@ -26,7 +26,7 @@ class DatabaseRoomTest {
 
   @Test
   void countsTheMemberThatJoinsAgainstTheMemory() {
-    DatabaseRoom room = new DatabaseRoom(GIB_16, PLENTY, PLENTY, true);
+    DatabaseSpaceCheck room = new DatabaseSpaceCheck(GIB_16, PLENTY, PLENTY, true);
 
     room.require(plan("db-size=3GiB"));
     assertThatThrownBy(() -> room.require(plan("db-size=1GiB,4GiB")))
@@ -36,13 +36,15 @@ class DatabaseRoomTest {
 
   @Test
   void countsTheBuiltFilesAndTheDefragmentedCopyAgainstTheDisk() {
-    new DatabaseRoom(PLENTY, GIB_16, PLENTY, false).require(plan("db-size=3GiB"));
+    new DatabaseSpaceCheck(PLENTY, GIB_16, PLENTY, false).require(plan("db-size=3GiB"));
 
     assertThatThrownBy(
-            () -> new DatabaseRoom(PLENTY, GIB_16, GIB_16, true).require(plan("db-size=3GiB")))
+            () ->
+                new DatabaseSpaceCheck(PLENTY, GIB_16, GIB_16, true).require(plan("db-size=3GiB")))
         .hasMessageContainingAll("needs 18.0 GiB of disk space", "--work-dir");
     assertThatThrownBy(
-            () -> new DatabaseRoom(PLENTY, PLENTY, GIB_16, false).require(plan("db-size=9GiB")))
+            () ->
+                new DatabaseSpaceCheck(PLENTY, PLENTY, GIB_16, false).require(plan("db-size=9GiB")))
         .hasMessageContaining("ETCD_BENCH_CACHE");
   }
 
@@ -54,7 +56,8 @@ class DatabaseRoomTest {
         "value-size=64KiB|does not fit in db-size 256MiB with 10% free"
       })
   void refusesWhatTheQuotaOrTheSizeCannotHold(String override, String message) {
-    assertThatThrownBy(() -> new DatabaseRoom(PLENTY, PLENTY, PLENTY, true).require(plan(override)))
+    assertThatThrownBy(
+            () -> new DatabaseSpaceCheck(PLENTY, PLENTY, PLENTY, true).require(plan(override)))
         .isInstanceOf(RunRefusedException.class)
         .hasMessageContaining(message);
   }

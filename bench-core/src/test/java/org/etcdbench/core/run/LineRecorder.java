@@ -12,18 +12,18 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Records each listener event as a line of text, and passes it to a callback. */
-final class Listening implements RunListener {
+final class LineRecorder implements RunListener {
   private final List<String> lines = new ArrayList<>();
   private final List<BenchResult> measured = new ArrayList<>();
   private final List<BenchResult> results = new ArrayList<>();
   private final List<IntervalRecording> intervals = new ArrayList<>();
   private final Consumer<String> also;
 
-  Listening() {
+  LineRecorder() {
     this(line -> {});
   }
 
-  Listening(Consumer<String> also) {
+  LineRecorder(Consumer<String> also) {
     this.also = also;
   }
 

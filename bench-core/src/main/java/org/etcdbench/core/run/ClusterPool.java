@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  * one. Existing clusters are never pooled, so their keys are deleted after each test. Simultaneous
  * runs may call {@link #take} from their own threads.
  */
-final class Sharing {
+final class ClusterPool {
   private final Session session;
   private final FreshMembers fresh;
   private final RunListener listener;
-  private final Map<RunOrder.ClusterKey, Lent> kept = new ConcurrentHashMap<>();
+  private final Map<RunOrder.ClusterKey, Loan> kept = new ConcurrentHashMap<>();
   private final AtomicInteger shared = new AtomicInteger();
 
-  Sharing(Session session, FreshMembers fresh) {
+  ClusterPool(Session session, FreshMembers fresh) {
     this.session = session;
     this.fresh = fresh;
     this.listener = session.listener();
@@ -41,7 +41,7 @@ final class Sharing {
    * @param place the run's position on the cluster; null if it cannot be shared
    * @param left the cluster's latest snapshot; null if the run must take one
    */
-  record Lent(HeldCluster held, @Nullable SharedCluster place, @Nullable ClusterSnapshot left) {
+  record Loan(HeldCluster held, @Nullable SharedCluster place, @Nullable ClusterSnapshot left) {
     Cluster cluster() {
       return held.cluster();
     }
@@ -53,35 +53,35 @@ final class Sharing {
    * @return the members' names
    */
   List<String> prepare(RunOrder.Entry first) throws ClusterException, InterruptedException {
-    Lent lent = open(first);
-    List<String> members = lent.cluster().endpoints().stream().map(Endpoint::member).toList();
-    if (lent.cluster().managed()) {
-      kept.put(first.cluster(), lent);
+    Loan loan = open(first);
+    List<String> members = loan.cluster().endpoints().stream().map(Endpoint::member).toList();
+    if (loan.cluster().managed()) {
+      kept.put(first.cluster(), loan);
     } else {
-      lent.cluster().close();
+      loan.cluster().close();
     }
     return members;
   }
 
   /** Whether a managed cluster is waiting for the next run. */
-  boolean waits() {
+  boolean hasIdleCluster() {
     return !kept.isEmpty();
   }
 
   /** The cluster that was kept for this run, or a new one. */
-  Lent take(RunOrder.Entry entry) throws ClusterException, InterruptedException {
-    Lent waiting = kept.remove(entry.cluster());
+  Loan take(RunOrder.Entry entry) throws ClusterException, InterruptedException {
+    Loan waiting = kept.remove(entry.cluster());
     if (waiting != null) {
       if (waiting.cluster().gone().isEmpty()) {
         return waiting;
       }
       // a member died after the previous run, so start a new cluster
-      giveUp(waiting);
+      discard(waiting);
     }
     return open(entry);
   }
 
-  private Lent open(RunOrder.Entry entry) throws ClusterException, InterruptedException {
+  private Loan open(RunOrder.Entry entry) throws ClusterException, InterruptedException {
     String name = entry.scenario().id() + ".r" + entry.run();
     InitialData data = InitialData.of(List.of(entry.scenario()), List.of());
     HeldCluster held =
@@ -94,7 +94,7 @@ final class Sharing {
         fresh == FreshMembers.REPETITION
             && held.cluster().managed()
             && entry.scenario().driver() != DriverKind.LOOPBACK;
-    return new Lent(
+    return new Loan(
         held,
         sharable ? new SharedCluster(shared.incrementAndGet(), 1) : null,
         data.large() && held.cluster().managed() ? unhashed(held) : null);
@@ -112,17 +112,17 @@ final class Sharing {
     }
   }
 
-  private void giveUp(Lent lent) {
+  private void discard(Loan loan) {
     try {
-      lent.held().close();
+      loan.held().close();
     } catch (ClusterException e) {
       listener.aftermath(String.valueOf(e.getMessage()));
     }
   }
 
   /** Whether the next run is scheduled to reuse this cluster. */
-  static boolean goesOn(Lent lent, RunOrder.Entry entry, Optional<RunOrder.Entry> next) {
-    return lent.place() != null && next.filter(entry::sharesClusterWith).isPresent();
+  static boolean reusesCluster(Loan loan, RunOrder.Entry entry, Optional<RunOrder.Entry> next) {
+    return loan.place() != null && next.filter(entry::sharesClusterWith).isPresent();
   }
 
   /**
@@ -130,16 +130,16 @@ final class Sharing {
    *
    * @return false if the caller must close the cluster
    */
-  boolean keep(RunOrder.Entry entry, Lent lent, RunResult run, boolean goesOn) {
-    SharedCluster place = lent.place();
-    if (!goesOn
+  boolean keep(RunOrder.Entry entry, Loan loan, RunResult run, boolean reusesCluster) {
+    SharedCluster place = loan.place();
+    if (!reusesCluster
         || place == null
         || !Reusable.after(run.after(), run.findings(), run.iterations())) {
       return false;
     }
     kept.put(
         entry.cluster(),
-        new Lent(lent.held(), new SharedCluster(place.cluster(), place.place() + 1), run.after()));
+        new Loan(loan.held(), new SharedCluster(place.cluster(), place.place() + 1), run.after()));
     return true;
   }
 

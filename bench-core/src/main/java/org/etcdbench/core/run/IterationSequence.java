@@ -17,7 +17,7 @@ import org.etcdbench.core.steady.SteadyState;
  * Generates a run's iterations. An adaptive warm-up adds one iteration per steadiness check, so
  * their number is not known in advance.
  */
-final class Steps {
+final class IterationSequence {
 
   /** An iteration to run. */
   record Step(Kind kind, int index, IterationLength length) {}
@@ -31,7 +31,7 @@ final class Steps {
   private Kind kind = Kind.WARMUP;
   private int done;
 
-  Steps(Scenario scenario) {
+  IterationSequence(Scenario scenario) {
     this.scenario = scenario;
     this.steady = rule(scenario);
   }
@@ -83,12 +83,12 @@ final class Steps {
     if (step.kind() == Kind.WARMUP && steady.isPresent()) {
       warmups.add(result);
       warmed = warmed.plusNanos(result.windowNs());
-      askGate(steady.get());
+      checkSteady(steady.get());
     }
   }
 
-  private void askGate(SteadyState rule) {
-    var asked = rule.settled(SecondBySecond.of(warmups));
+  private void checkSteady(SteadyState rule) {
+    var asked = rule.settled(PerSecondSeries.of(warmups));
     Duration limit = ((IterationLength.Steady) scenario.warmup().length()).limit();
     settled = asked.passed();
     if (!settled && warmed.compareTo(limit) >= 0) {

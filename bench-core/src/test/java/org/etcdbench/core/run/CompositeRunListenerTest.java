@@ -10,7 +10,7 @@ import java.util.List;
 import org.etcdbench.core.record.RequestListener;
 import org.junit.jupiter.api.Test;
 
-class BothListenersTest {
+class CompositeRunListenerTest {
   private final List<String> told = new ArrayList<>();
 
   private RunListener listener(String name) {
@@ -33,7 +33,7 @@ class BothListenersTest {
   }
 
   @Test
-  void hearOfEverythingInTheirOrder() throws ReflectiveOperationException {
+  void forwardsEveryEventToBothListenersInOrder() throws ReflectiveOperationException {
     RunListener both = RunListener.both(listener("first"), listener("second"));
 
     for (Method method : RunListener.class.getMethods()) {

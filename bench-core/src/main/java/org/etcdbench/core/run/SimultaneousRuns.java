@@ -7,16 +7,16 @@ import java.util.List;
  * Measures the runs of a turn at the same time, so that noise on the machine affects all of them
  * equally (Bulej et al., "Duet benchmarking", ICPE 2020). The first run uses the calling thread.
  */
-final class Duet {
+final class SimultaneousRuns {
 
-  private final List<Attempt> attempts;
+  private final List<RunTask> tasks;
   private final RunListener listener;
   private final List<DeferredListener> deferred;
 
-  Duet(List<Attempt> attempts, RunListener listener) {
-    this.attempts = List.copyOf(attempts);
+  SimultaneousRuns(List<RunTask> tasks, RunListener listener) {
+    this.tasks = List.copyOf(tasks);
     this.listener = listener;
-    this.deferred = attempts.stream().map(attempt -> new DeferredListener(listener)).toList();
+    this.deferred = tasks.stream().map(task -> new DeferredListener(listener)).toList();
   }
 
   /**
@@ -26,14 +26,14 @@ final class Duet {
    * @param total number of all runs
    */
   void measure(int firstPosition, int total) {
-    Lockstep lockstep = attempts.size() == 1 ? Lockstep.alone() : new Lockstep(attempts.size());
+    Lockstep lockstep = tasks.size() == 1 ? Lockstep.alone() : new Lockstep(tasks.size());
     List<Thread> threads = new ArrayList<>();
-    for (int i = 1; i < attempts.size(); i++) {
+    for (int i = 1; i < tasks.size(); i++) {
       int index = i;
       Thread thread =
           new Thread(
               () ->
-                  attempts
+                  tasks
                       .get(index)
                       .measure(firstPosition + index, total, deferred.get(index), lockstep),
               "simultaneous-run-" + index);
@@ -41,15 +41,15 @@ final class Duet {
       thread.start();
       threads.add(thread);
     }
-    attempts.get(0).measure(firstPosition, total, listener, lockstep);
-    if (attempts.get(0).endedEarly()) {
+    tasks.get(0).measure(firstPosition, total, listener, lockstep);
+    if (tasks.get(0).endedEarly()) {
       threads.forEach(Thread::interrupt);
     }
     join(threads);
-    List<MeasuredRun> runs = attempts.stream().flatMap(one -> one.measured().stream()).toList();
-    if (runs.size() > 1 && runs.size() == attempts.size()) {
+    List<MeasuredRun> runs = tasks.stream().flatMap(one -> one.measured().stream()).toList();
+    if (runs.size() > 1 && runs.size() == tasks.size()) {
       SharedMachine machine = new SharedMachine(runs);
-      attempts.forEach(one -> one.measured().map(machine::apportioned).ifPresent(one::correct));
+      tasks.forEach(one -> one.measured().map(machine::apportioned).ifPresent(one::correct));
     }
   }
 
@@ -72,7 +72,7 @@ final class Duet {
   }
 
   /** Delivers a run's deferred events to the listener. */
-  void report(Attempt attempt) {
-    deferred.get(attempts.indexOf(attempt)).replay();
+  void report(RunTask task) {
+    deferred.get(tasks.indexOf(task)).replay();
   }
 }

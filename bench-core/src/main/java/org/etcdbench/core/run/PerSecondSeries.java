@@ -7,14 +7,14 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.steady.SteadySeries;
 
 /** Converts consecutive measurement windows to a per-second series. */
-final class SecondBySecond {
+final class PerSecondSeries {
   private static final long NS_PER_S = 1_000_000_000L;
 
-  private SecondBySecond() {}
+  private PerSecondSeries() {}
 
   /** Concatenates the results, dropping partial seconds. */
   static SteadySeries of(List<LoopResult> results) {
-    int all = results.stream().mapToInt(SecondBySecond::wholeSeconds).sum();
+    int all = results.stream().mapToInt(PerSecondSeries::wholeSeconds).sum();
     double[] ok = new double[all];
     double[] okNs = new double[all];
     double[] bad = new double[all];
