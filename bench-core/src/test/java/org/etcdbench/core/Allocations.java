@@ -9,12 +9,12 @@ public final class Allocations {
 
   private Allocations() {}
 
-  /** Bytes that a thread has allocated since it began; each call costs the calling thread some. */
+  /** Returns the total bytes a thread has allocated. The call itself allocates a little. */
   public static long soFar(Thread thread) {
     return THREADS.getThreadAllocatedBytes(thread.getId());
   }
 
-  /** Bytes that the calling thread allocates while it does this. */
+  /** Returns the bytes that the calling thread allocates while running {@code work}. */
   public static long bytesOf(Runnable work) {
     long thread = Thread.currentThread().getId();
     long before = THREADS.getThreadAllocatedBytes(thread);

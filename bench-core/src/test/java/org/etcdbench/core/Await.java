@@ -7,14 +7,13 @@ import org.etcdbench.core.time.Time;
 
 /** Waits for something that another thread or process does. */
 public final class Await {
-  /** Only a hang reaches it, however slow the machine is. */
+  /** Long enough that only a hang times out, even on a slow machine. */
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private static final Duration POLL = Duration.ofMillis(20);
 
   private Await() {}
 
-  /** What is waited for. */
   public interface Condition<E extends Exception> {
     boolean holds() throws E, InterruptedException;
   }
@@ -25,13 +24,13 @@ public final class Await {
     until(what, condition, LIMIT);
   }
 
-  /** The same, where the product promises a time limit. */
+  /** Waits with a custom timeout, for behavior that has a guaranteed time limit. */
   public static <E extends Exception> void until(
       String what, Condition<E> condition, Duration limit) throws E, InterruptedException {
     until(what, condition, limit, POLL);
   }
 
-  /** The same for a condition that is expensive to check. */
+  /** Waits with a custom polling interval, for conditions that are expensive to check. */
   public static <E extends Exception> void until(
       String what, Condition<E> condition, Duration limit, Duration poll)
       throws E, InterruptedException {

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How tests start Java once more. */
+/** Builds commands that start a child JVM from a test. */
 public final class JavaProcess {
   private JavaProcess() {}
 
   /**
-   * The command of a class of these tests. It lives shortly, so the second compiler never pays; and
-   * what it prints is its own: where processes share a temporary directory but not their numbers,
-   * Java says on standard output that it cannot keep its counters there.
+   * Returns the command that runs a test main class. Disables the C2 compiler, which does not help
+   * a short-lived process, and performance data files, which cause warnings on stdout when
+   * containers share a temporary directory.
    */
   public static List<String> command(Class<?> main, String... args) {
     List<String> command = new ArrayList<>();

@@ -6,7 +6,7 @@ import org.etcdbench.core.access.AccessSettings;
 import org.etcdbench.core.access.Tls;
 import org.jspecify.annotations.Nullable;
 
-/** Reads how members that are there already let us in. */
+/** Reads the TLS settings and credentials for an existing cluster. */
 final class AccessReader {
   private static final Pattern NOT_BLANK = Pattern.compile("\\S.*");
 

@@ -16,7 +16,7 @@ final class AnchorParser extends YAMLParser {
     super(context, features, yamlFeatures, new LoaderOptions(), null, reader);
   }
 
-  /** A parser of this text that refuses deeper nesting. */
+  /** Creates a parser that rejects nesting deeper than {@code maxDepth}. */
   static AnchorParser of(String text, int maxDepth) throws IOException {
     Factory factory = new Factory();
     factory.setStreamReadConstraints(

@@ -8,16 +8,15 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Operation;
 
 /**
- * How long a scenario is measured that is over when leases have ended.
+ * Chooses iteration lengths for a scenario that waits for leases to expire.
  *
- * @param count how many end at once, where they do
- * @param ttl after which they end
+ * @param count number of leases that expire together in an expiry scenario
  */
 record AwaitedLeases(Operation operation, Load load, long count, Duration ttl) {
-  /** As many as etcd ends at the most. */
+  /** Maximum number of leases that etcd expires per second. */
   private static final int PER_SECOND = 1000;
 
-  /** Clients that only wait have nothing to warm up. */
+  /** Skips the warm-up when clients only wait for a lock. */
   Iterations warmup(Layer layer) {
     return operation.takesTurns()
         ? new Iterations(0, Defaults.WARMUP_LENGTH)
@@ -35,7 +34,7 @@ record AwaitedLeases(Operation operation, Load load, long count, Duration ttl) {
     return load instanceof ClosedLoad closed ? inRounds(asked, closed.clients()) : asked;
   }
 
-  /** All clients are done at about the same time: a window by time would see few of them. */
+  /** Measures whole rounds: clients finish together, so a timed window would miss many. */
   private Iterations inRounds(Iterations asked, int clients) {
     if (!(asked.length() instanceof IterationLength.Time time)) {
       return asked;

@@ -3,15 +3,15 @@ package org.etcdbench.core.profile;
 import java.util.List;
 
 /**
- * The values of one key, each with its place.
+ * The values of one profile key, with their source locations.
  *
- * @param given whether the key was written at all, be it with bad values
- * @param broken whether a value was left out because it was bad
- * @param values the good ones
+ * @param given whether the key is present, even if its values are invalid
+ * @param broken whether an invalid value was dropped
+ * @param values the valid values
  */
 record Axis<T>(boolean given, boolean broken, List<Located<T>> values) {
 
-  /** A value and where it stands. */
+  /** A value and its source location. */
   record Located<T>(T value, Place place) {}
 
   Axis {
@@ -26,17 +26,17 @@ record Axis<T>(boolean given, boolean broken, List<Located<T>> values) {
     return new Axis<>(true, false, List.of(new Located<>(value, Place.DEFAULT)));
   }
 
-  /** This if given, else what lies below it. */
+  /** Returns this axis if the key is present, otherwise {@code below}. */
   Axis<T> over(Axis<T> below) {
     return given ? this : below;
   }
 
-  /** This if given, else the default. */
+  /** Returns this axis if the key is present, otherwise an axis of the default value. */
   Axis<T> orDefault(T value) {
     return over(of(value));
   }
 
-  /** The only value of a key that takes one; the default if it is absent or bad. */
+  /** Returns the key's single value, or the default if it is absent or invalid. */
   T only(T otherwise) {
     return values.isEmpty() ? otherwise : values.get(0).value();
   }

@@ -25,8 +25,8 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 
 /**
- * Asks the records of a plan whether a single value is within their bounds, by building one around
- * it, so that no bound is stated twice and several bad values are found at once.
+ * Validates single values by constructing the plan record that holds them. Each bound is thus
+ * defined only once, and several invalid values can be reported together.
  */
 final class Bounds {
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -59,7 +59,7 @@ final class Bounds {
   static final ValueParser<Duration> ITERATION_LIMIT =
       within(Values::duration, v -> plan(1, 0, SECOND, v));
 
-  /** Parses, then lets a record object to the value. */
+  /** Returns a parser that validates each value with a record's constructor. */
   private static <T> ValueParser<T> within(ValueParser<T> parser, Consumer<T> record) {
     return (name, text) -> {
       T value = parser.parse(name, text);
@@ -93,7 +93,7 @@ final class Bounds {
         null);
   }
 
-  /** Lets a scenario object to lists of so many values of this size. */
+  /** Throws if a scenario would reject this list limit and value size. */
   static void list(int limit, int valueSizeBytes) {
     var unused =
         new Scenario(

@@ -7,7 +7,7 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 
-/** What a profile says of one call of a mix; all but operation and share or rate may be absent. */
+/** Profile settings for one call of a mix. Only operation and share or rate are required. */
 record CallLayer(
     Place place,
     Axis<Operation> operation,
@@ -39,7 +39,7 @@ record CallLayer(
         map.single("key-order", Values.oneOf(KeyOrder.class, KeyOrder::label)));
   }
 
-  /** Of the short form, {@code range: 70}. */
+  /** Creates a call from the short form, such as {@code range: 70}. */
   static CallLayer of(Located<Operation> operation, Located<Double> share) {
     return new CallLayer(
         operation.place(),
@@ -65,7 +65,7 @@ record CallLayer(
     return value;
   }
 
-  /** Whether a value of it is bad. */
+  /** Returns whether any setting is invalid. */
   boolean broken() {
     return operation.broken()
         || share.broken()

@@ -18,7 +18,7 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 
-/** Finds values that are good alone and wrong together, pair by pair, in one kind of scenario. */
+/** Finds settings of a scenario that are valid separately but conflict with each other. */
 final class Contradictions {
   private final Layer layer;
   private final MemberNames names;
@@ -31,9 +31,9 @@ final class Contradictions {
   }
 
   /**
-   * Checks the parts of a merged layer with the defaults in place.
+   * Checks a merged layer, using defaults for absent settings.
    *
-   * @param own what the entry itself states
+   * @param own the entry's own settings, without those inherited from the top level
    */
   static void find(Layer layer, Layer own, Place entry, MemberNames names, Problems problems) {
     Contradictions self = new Contradictions(layer, names, problems);
@@ -72,7 +72,7 @@ final class Contradictions {
         "limit applies only to list, list-all and keys, and this scenario uses none of them");
   }
 
-  /** What only a whole mix shows. */
+  /** Builds each mix to find conflicts between its calls. */
   private void mixes(Place entry) {
     if (layer.mix().calls().broken()) {
       return;
@@ -202,7 +202,7 @@ final class Contradictions {
     }
   }
 
-  /** What only an open load has, and what it cannot have. */
+  /** Checks settings that require an open load or conflict with one. */
   private void openLoad(LoadLayer own) {
     if (!layer.load().open()) {
       own.arrival().values().forEach(a -> belongsToOpen("arrival", a.place()));
@@ -237,7 +237,6 @@ final class Contradictions {
     problems.add(place, belongsToOpen(key));
   }
 
-  /** What to say of a key that only open loads have, where the load is closed. */
   static String belongsToOpen(String key) {
     return key + " applies only to an open load (a scenario with rate or phases)";
   }
@@ -285,7 +284,7 @@ final class Contradictions {
     }
   }
 
-  /** The gate and the number may stand in different maps. */
+  /** Checked after merging, as gate and iteration count may be set in different maps. */
   private void gate(LengthLayer own) {
     boolean gated = layer.warmup().length().plain().stream().anyMatch(Steady.class::isInstance);
     own.iterations().values().stream()
@@ -293,7 +292,7 @@ final class Contradictions {
         .forEach(count -> problems.add(count.place(), LengthLayer.notOneWarmup(count.value())));
   }
 
-  /** What the top level says holds for other entries; what the command line says is for this. */
+  /** Rejects command-line overrides only; top-level values may be meant for other entries. */
   private void overridden(Axis<?> axis, String key) {
     axis.values().stream()
         .map(Located::place)
@@ -323,7 +322,6 @@ final class Contradictions {
     }
   }
 
-  /** What belongs to leases, and what they cannot have. */
   private void leases(Layer own, Place entry) {
     belongsTo(
         Operation::hasLeases,
@@ -363,7 +361,7 @@ final class Contradictions {
     }
   }
 
-  /** A list must fit into an answer. */
+  /** Checks that a list fits in one response. */
   private void lists() {
     if (layer.operation().plain().stream().noneMatch(one -> one.hasLimit() && one.readsValues())) {
       return;

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Quantities;
 
-/** What one map says of the database that members start with. */
+/** Profile settings for the members' initial database. */
 record DatabaseLayer(
     Axis<Long> size, Axis<Integer> history, Axis<Integer> free, Axis<Integer> valueSize) {
   private static final long LARGE_BYTES = 1L << 40;

@@ -10,7 +10,7 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Target;
 
-/** What a profile need not say. */
+/** Default values of profile settings. */
 final class Defaults {
   static final int RUNS = 5;
   static final long SEED = 1;
@@ -35,17 +35,17 @@ final class Defaults {
 
   private static final int MAX_IN_FLIGHT = 10_000;
 
-  /** What values of requests under way may take of the generator's memory, unless asked for. */
+  /** Default memory budget for the values of in-flight requests. */
   private static final int VALUES_BYTES = 64 << 20;
 
   private Defaults() {}
 
-  /** Each connection needs a slot. */
+  /** Allows at least one in-flight request per connection. */
   static int maxInFlight(int conns) {
     return Math.max(conns, MAX_IN_FLIGHT);
   }
 
-  /** The same for values of this size: fewer of large ones, since each slot holds one. */
+  /** Lowers the limit for large values, because each in-flight request holds one. */
   static int maxInFlight(int conns, int valueBytes) {
     int fitting = VALUES_BYTES / Math.max(1, valueBytes);
     return Math.max(conns, Math.min(MAX_IN_FLIGHT, fitting));
@@ -56,7 +56,7 @@ final class Defaults {
     return operation.hasConsistency() ? Target.ALL : Target.LEADER;
   }
 
-  /** Clients are to meet at a lock, unless somebody wants several. */
+  /** By default, all clients contend for a single lock. */
   static KeySpace keySpace(Operation operation) {
     return operation.takesTurns() ? new KeySpace.Count(1) : KEY_SPACE;
   }

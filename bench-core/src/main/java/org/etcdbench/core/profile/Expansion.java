@@ -25,10 +25,9 @@ import org.etcdbench.core.scenario.Watching;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Multiplies the lists of a merged layer without problems into scenarios, in a fixed order:
- * operation, consistency, limit, target, load, key size, value size, key space, ttl, watchers,
- * database, driver, members; the last varies fastest, so that the sizes of one row stand side by
- * side.
+ * Expands a valid, merged layer into the Cartesian product of its lists. The order is operation,
+ * consistency, limit, target, load, key size, value size, key space, ttl, watchers, database,
+ * driver, members. Members vary fastest, so the cluster sizes of one row are adjacent.
  */
 final class Expansion {
   private final Layer layer;
@@ -49,7 +48,7 @@ final class Expansion {
     return self.scenarios;
   }
 
-  /** How many scenarios {@link #of} would make, at most; as a double, which cannot overflow. */
+  /** Returns an upper bound on the number of scenarios, as a double to avoid overflow. */
   static double size(Layer layer) {
     return Stream.of(
             layer.operation().orDefault(Operation.MIX),
@@ -112,7 +111,7 @@ final class Expansion {
     }
   }
 
-  /** What makes or uses up keys is half of a mix. */
+  /** Pairs an operation that creates or deletes keys with its counterpart in a mix. */
   private void turnovers(Operation half) {
     Operation user = half.needsDeletions() ? Operation.REMOVE : half;
     for (Target target : layer.target().orDefault(Defaults.target(user)).plain()) {
@@ -146,7 +145,7 @@ final class Expansion {
     }
   }
 
-  /** What scenarios share that differ in driver and size. */
+  /** Settings shared by scenarios that differ in driver and cluster size. */
   private record Row(
       Operation operation,
       @Nullable Consistency consistency,
@@ -157,7 +156,7 @@ final class Expansion {
       @Nullable Mix mix,
       @Nullable Duration ttl) {
 
-    /** To measure watches is to put, with watchers. */
+    /** Returns the operation to send. A watch scenario sends puts to generate events. */
     Operation sent() {
       return operation == Operation.WATCH ? Operation.PUT : operation;
     }
@@ -168,7 +167,7 @@ final class Expansion {
           : mix.calls().stream().anyMatch(call -> call.operation().makesEvent());
     }
 
-    /** Those that must end before it is over; empty if none must. */
+    /** Returns the leases whose expiry the scenario waits for, if any. */
     Optional<AwaitedLeases> leases() {
       return ttl != null && operation.waitsForLeases()
           ? Optional.of(new AwaitedLeases(operation, load, data.keySpace(), ttl))

@@ -3,10 +3,10 @@ package org.etcdbench.core.profile;
 import java.time.Duration;
 
 /**
- * For how long the load generator is warmed up.
+ * The length of the load generator's warm-up.
  *
- * @param longest at the most, or exactly if nothing ends it before
- * @param untilSteady whether it is over as soon as a request costs no less than before
+ * @param longest the exact length, or the maximum if {@code untilSteady} is set
+ * @param untilSteady whether to stop once the cost per request no longer falls
  */
 record GeneratorWarmupTime(Duration longest, boolean untilSteady) {
   static final GeneratorWarmupTime DEFAULT =
@@ -14,7 +14,7 @@ record GeneratorWarmupTime(Duration longest, boolean untilSteady) {
 
   private static final String STEADY = "steady";
 
-  /** A runtime that has not compiled it by then is kept from it by something else. */
+  /** If JIT compilation has not finished by this time, waiting longer will not help. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   static GeneratorWarmupTime parse(String name, String text) {

@@ -4,16 +4,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.KeyOrder;
 
-/**
- * What {@code key-space} says: a number of keys, or how large they are together with their values.
- */
+/** The {@code key-space} setting: a key count, or the total size of keys and values. */
 sealed interface KeySpace {
   Pattern SIZE = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?)\\s?([MG])(i?)(?:B|(?<=i))");
 
-  /** How many keys of these sizes that are. */
+  /** Returns the number of keys for the given key and value sizes. */
   long keys(int keySizeBytes, ValueSize values);
 
-  /** So many keys. */
+  /** A fixed number of keys. */
   record Count(long count) implements KeySpace {
     @Override
     public long keys(int keySizeBytes, ValueSize values) {
@@ -21,7 +19,7 @@ sealed interface KeySpace {
     }
   }
 
-  /** As many keys as it takes to store so much. */
+  /** Enough keys to store the given number of bytes. */
   record Bytes(double bytes) implements KeySpace {
     @Override
     public long keys(int keySizeBytes, ValueSize values) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** The keys of a profile: which are allowed where, and which exclude each other. */
 final class Keys {
-  /** What one map of {@code scenarios} may hold; the top level may hold it as the default. */
+  /** Keys allowed in a {@code scenarios} entry, and at the top level as defaults. */
   static final List<String> SCENARIO =
       List.of(
           "operation",
@@ -44,7 +44,7 @@ final class Keys {
           "timeout",
           "driver");
 
-  /** What stands at the top level only, once for the whole profile, and can be overridden. */
+  /** Keys that are allowed only at the top level and can be overridden. */
   private static final List<String> WHOLE =
       List.of(
           "runs",
@@ -82,7 +82,7 @@ final class Keys {
   static final List<String> PHASE =
       List.of("at", "time", "rate", "ramp", "steps", "name", "factor");
 
-  /** What a call of a mix may say. */
+  /** Keys allowed in a call of a mix. */
   static final List<String> CALL =
       List.of(
           "operation",
@@ -111,7 +111,7 @@ final class Keys {
 
   static final List<String> OBSERVE = List.of("metrics", "metrics-urls");
 
-  /** What {@code -p} may name. */
+  /** Keys that {@code -p} can override. */
   static final List<String> OVERRIDE =
       concat(
           Stream.of(
@@ -136,7 +136,7 @@ final class Keys {
 
   private Keys() {}
 
-  /** The keys that an override of this key takes out of the profile: itself and its rivals. */
+  /** Returns the keys that an override removes: its own key and any that conflict with it. */
   static Set<String> displacedBy(String key) {
     return switch (key) {
       case "runs", "forks" -> Set.of("runs", "forks");
@@ -155,7 +155,6 @@ final class Keys {
     };
   }
 
-  /** What to say of a key that is not among the allowed ones. */
   static String unknown(String key, List<String> allowed) {
     String message = "unknown key '" + key + "'; allowed here: " + String.join(", ", allowed);
     if (TOP.contains(key)) {
@@ -166,7 +165,6 @@ final class Keys {
         .orElse(message);
   }
 
-  /** What to say of a key that {@code -p} cannot change. */
   static String notOverridable(String key) {
     return TOP.contains(key)
         ? "'"

@@ -8,8 +8,8 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Target;
 
 /**
- * What one map, the top level or an entry of {@code scenarios}, says of scenarios. All parts may be
- * absent; an entry is laid over the top level.
+ * Scenario settings from one YAML map: the top level or a {@code scenarios} entry. All are
+ * optional, and an entry's settings override those of the top level.
  */
 record Layer(
     Axis<Operation> operation,
@@ -33,7 +33,7 @@ record Layer(
     WatchLayer watch,
     DatabaseLayer database) {
 
-  /** More than any Kubernetes cluster has. */
+  /** Exceeds the node count of any Kubernetes cluster. */
   private static final int MAX_NODES = 1_000_000;
 
   static Layer read(Section section) {
@@ -69,7 +69,7 @@ record Layer(
     return nodes;
   }
 
-  /** An entry's operation hides the mix of the top level, and the other way round. */
+  /** Merges two layers. An entry's operation replaces a top-level mix, and vice versa. */
   Layer over(Layer below) {
     return new Layer(
         mix.calls().given() ? Axis.absent() : operation.over(below.operation),

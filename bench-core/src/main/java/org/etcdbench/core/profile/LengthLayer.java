@@ -6,10 +6,9 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 
 /**
- * What one map says of a warm-up or a measurement; the parts may come from different maps.
+ * Profile settings for a warm-up or measurement, possibly merged from several maps.
  *
- * @param iterations how many
- * @param length of each: {@code time} or {@code requests}
+ * @param length the {@code time} or {@code requests} of each iteration
  */
 record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
   private static final String TIME = "time";
@@ -29,7 +28,7 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
     return new LengthLayer(section.single("iterations", iterations), time.over(requests));
   }
 
-  /** A warm-up may also have a gate, which says when it is over. */
+  /** Reads a warm-up, including the optional gate that decides when it ends. */
   static LengthLayer readWarmup(Section section, ValueParser<Integer> iterations) {
     LengthLayer plain = read(section, iterations);
     Axis<Duration> window = section.single("window", Values::duration);
@@ -85,13 +84,12 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
     return new LengthLayer(iterations.over(below.iterations), length.over(below.length));
   }
 
-  /** What to say of a gated warm-up that is to be repeated, or left out. */
   static String notOneWarmup(int iterations) {
     return "warmup.iterations must be 1 with gate: steady, which runs a single warm-up until the load is steady, got: "
         + iterations;
   }
 
-  /** A number that another map gives to lengths of its own does not repeat a gate. */
+  /** Applies defaults. A steady-state warm-up runs once, whatever count it inherits. */
   Iterations orDefault(int count, IterationLength otherwise) {
     IterationLength each = length.only(otherwise);
     boolean gated = each instanceof IterationLength.Steady;

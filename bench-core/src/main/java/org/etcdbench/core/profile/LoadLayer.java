@@ -11,16 +11,10 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 
 /**
- * What one map says of the load: pairs, or lists that multiply with each other; closed, or open.
+ * Profile settings for a closed or open load, as conns/clients pairs or as lists to combine.
  *
- * @param pairs {@code load}
- * @param conns {@code conns}
- * @param clients {@code clients}
- * @param rate {@code rate}
- * @param phases {@code phases}
- * @param arrival {@code arrival}
- * @param maxInFlight {@code max-in-flight}
- * @param rated whether the calls of a mix have rates, which make up that of the load
+ * @param pairs the values of the {@code load} key
+ * @param rated whether the load's rate is the sum of the mix's call rates
  */
 record LoadLayer(
     Axis<Load> pairs,
@@ -62,12 +56,11 @@ record LoadLayer(
         rated);
   }
 
-  /** Whether it asks for an open load. */
   boolean open() {
     return rate.given() || phases.given() || rated;
   }
 
-  /** Whether the command line says the load: rates of calls are then their shares in it. */
+  /** Returns whether the command line sets the load, which turns call rates into shares. */
   private boolean overrides() {
     return Stream.of(pairs, clients, rate)
         .anyMatch(axis -> axis.values().stream().anyMatch(value -> value.place().overrides()));
@@ -78,8 +71,8 @@ record LoadLayer(
   }
 
   /**
-   * Pairs hide everything, an open load hides a closed one and the other way round; conns may come
-   * from another map.
+   * Merges two layers. Pairs replace all inherited settings. An open load replaces a closed one and
+   * vice versa, but may inherit conns.
    */
   LoadLayer over(LoadLayer below) {
     if (pairs.given()) {
@@ -102,7 +95,7 @@ record LoadLayer(
         decided ? rated : below.rated);
   }
 
-  /** All loads, conns before clients, or rates; 1/1 if nothing is given. */
+  /** Returns all load combinations, with conns varying slowest. The default is 1/1. */
   List<Located<Load>> loads() {
     if (pairs.given()) {
       return pairs.values();
@@ -126,7 +119,7 @@ record LoadLayer(
     if (inFlight < of.value()) {
       return;
     }
-    // which rate it is depends on the calls of the mix
+    // The placeholder rate is later replaced by the sum of the mix's call rates.
     Axis<Rate> any = rated ? phases.orDefault(new Rate.Constant(1)) : rate.over(phases);
     for (Located<Rate> one : any.values()) {
       for (Located<Arrival> spread : arrival.orDefault(Defaults.ARRIVAL).values()) {

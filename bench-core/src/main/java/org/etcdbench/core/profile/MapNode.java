@@ -4,21 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A map, in the order of the file.
- *
- * @param place where it begins
- * @param entries with distinct keys
- */
+/** A YAML map with distinct keys, in file order. */
 record MapNode(Place place, List<Entry> entries) implements Node {
 
-  /**
-   * A key and its value.
-   *
-   * @param key the key
-   * @param place of the key
-   * @param value its value
-   */
+  /** A map entry, with the source location of its key. */
   record Entry(String key, Place place, Node value) {}
 
   MapNode {
@@ -34,7 +23,7 @@ record MapNode(Place place, List<Entry> entries) implements Node {
     return entries.stream().filter(e -> e.key().equals(key)).findFirst();
   }
 
-  /** This map with the entry in place of the one of the same key, or at its end. */
+  /** Returns a copy with the entry appended, removing any entry with the same key. */
   MapNode with(Entry entry) {
     List<Entry> changed = new ArrayList<>(entries);
     changed.removeIf(e -> e.key().equals(entry.key()));

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The names by which a scenario may choose its target.
+ * The member names that a scenario can use as its target.
  *
- * @param existing names of members that are there already; empty for members of ours, which are
- *     named m1, m2, …
+ * @param existing the names in an existing cluster; empty for managed members, which are named m1,
+ *     m2, …
  */
 public record MemberNames(List<String> existing) {
   public MemberNames {
     existing = List.copyOf(existing);
   }
 
-  /** Members of ours. */
+  /** Returns the names for managed members. */
   public static MemberNames ours() {
     return new MemberNames(List.of());
   }

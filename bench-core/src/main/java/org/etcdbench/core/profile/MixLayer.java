@@ -13,10 +13,9 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
- * What one map says of a mix.
+ * Profile settings for a mix.
  *
- * @param calls {@code mix}: its calls, with shares that add up to 100 or with rates
- * @param name {@code mix-name}
+ * @param calls the calls, with either rates or shares that add up to 100
  */
 record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
   private static final double ALL_PCT = 100;
@@ -59,7 +58,7 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
     return calls;
   }
 
-  /** Says what is missing. */
+  /** Checks that every call has an operation and that shares or rates are consistent. */
   private boolean complete(Section section) {
     long shared = calls.plain().stream().filter(call -> call.share().given()).count();
     long rated = calls.plain().stream().filter(call -> call.rate().given()).count();
@@ -86,22 +85,22 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
     return true;
   }
 
-  /** Whether its calls have rates of their own, so that the load is open. */
+  /** Returns whether the calls have their own rates, which makes the load open. */
   boolean rated() {
     return calls.plain().stream().anyMatch(call -> call.rate().given());
   }
 
-  /** An entry's mix hides that of the top level. */
+  /** Merges two layers. An entry's mix replaces the top-level mix. */
   MixLayer over(MixLayer below) {
     return new MixLayer(calls.over(below.calls), name.over(below.name));
   }
 
   /**
-   * The mix for a Kubernetes cluster of so many nodes.
+   * Builds the mix for a Kubernetes cluster with the given node count.
    *
-   * @param layer has what calls do not say
-   * @param data likewise
-   * @throws IllegalArgumentException saying what is wrong with it
+   * @param layer supplies the default consistency and limit
+   * @param data supplies the default key and value settings
+   * @throws IllegalArgumentException if the mix is invalid
    */
   Mix mix(Layer layer, Data data, int nodes) {
     Map<String, Data> ofKeys = new LinkedHashMap<>();
@@ -134,7 +133,7 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
     }
     String called = name.given() ? name.only("") : null;
     if (layer.nodes().given()) {
-      // calls that do not grow with the nodes are told apart by nothing else
+      // Only the name distinguishes mixes whose calls do not scale with the node count.
       called =
           (called == null ? "" : called + " with ") + nodes + (nodes == 1 ? " node" : " nodes");
     }

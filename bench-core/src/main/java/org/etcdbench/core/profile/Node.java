@@ -1,11 +1,10 @@
 package org.etcdbench.core.profile;
 
-/** A value of a YAML document that knows where it stands. */
+/** A YAML value with its source location. */
 sealed interface Node permits MapNode, ListNode, ScalarNode {
 
-  /** Where it begins. */
   Place place();
 
-  /** What it is, for a message: {@code a map}. */
+  /** Describes the node type for error messages, such as {@code a map}. */
   String kind();
 }

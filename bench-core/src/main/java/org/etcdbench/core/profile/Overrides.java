@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Applies {@code -p} to the tree of a profile: out of every scenario, into the top level. */
+/** Applies {@code -p} overrides: removes each key everywhere and sets it at the top level. */
 final class Overrides {
   private final Problems problems;
   private final List<Placed> known = new ArrayList<>();
@@ -72,7 +72,7 @@ final class Overrides {
     if (entry.key().equals("mix")
         && displaced.contains("phases")
         && entry.value() instanceof ListNode calls) {
-      // calls of single phases go with these
+      // Removing the phases also removes calls that are limited to a phase.
       return new ListNode(
           calls.place(),
           calls.items().stream()
@@ -103,7 +103,7 @@ final class Overrides {
                 () ->
                     new MapNode.Entry(
                         outer, placed.place(), new MapNode(placed.place(), List.of())));
-    // what is no map though it should be stays, for the reader to complain of
+    // Keep a value that should be a map but is not, so that validation reports it.
     return entry.value() instanceof MapNode map
         ? root.with(new MapNode.Entry(outer, entry.place(), map.with(inner)))
         : root;

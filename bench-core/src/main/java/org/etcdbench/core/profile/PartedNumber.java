@@ -5,18 +5,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A number whose thousands somebody parted by a comma, which makes two values of it in a list:
- * {@code [256, 1,024]}.
+ * A number with a thousands separator that YAML reads as two list items, as in {@code [256,
+ * 1,024]}.
  *
- * @param place of its first half
- * @param first half
- * @param second half
+ * @param place location of the first item
  */
 record PartedNumber(Place place, String first, String second) {
   private static final Pattern FIRST = Pattern.compile("[1-9]\\d{0,2}");
   private static final Pattern THREE_DIGITS = Pattern.compile("\\d{3}");
 
-  /** The first in a list; empty if there is none. */
+  /** Finds the first comma-split number in a list. */
   static Optional<PartedNumber> in(List<Node> items) {
     for (int i = 0; i + 1 < items.size(); i++) {
       if (items.get(i) instanceof ScalarNode first
@@ -30,7 +28,7 @@ record PartedNumber(Place place, String first, String second) {
     return Optional.empty();
   }
 
-  /** Whether nothing but a comma is between the two. */
+  /** Returns whether the items are separated by a comma with no space. */
   private static boolean joined(ScalarNode first, ScalarNode second) {
     Place place = first.place();
     return place.origin() == Place.Origin.FILE
@@ -38,7 +36,7 @@ record PartedNumber(Place place, String first, String second) {
         && place.minor() + first.text().length() + 1 == second.place().minor();
   }
 
-  /** Who never writes a blank behind a comma parts values by it too. */
+  /** If no comma in the list is followed by a space, a missing space is not suspicious. */
   private static boolean allJoined(List<Node> items) {
     for (int i = 0; i + 1 < items.size(); i++) {
       if (items.get(i) instanceof ScalarNode first
@@ -50,7 +48,6 @@ record PartedNumber(Place place, String first, String second) {
     return true;
   }
 
-  /** What to say of it. */
   String sentence() {
     return first
         + ","

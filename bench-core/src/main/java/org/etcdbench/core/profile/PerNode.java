@@ -4,16 +4,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A number that may grow with the machines of a Kubernetes cluster, such as {@code 0.1/node} or
- * {@code 5 + 0.1/node}.
+ * A number that may scale with the Kubernetes node count, such as {@code 5 + 0.1/node}.
  *
- * @param fixed what it is without any
- * @param each how much each adds
+ * @param fixed the constant term
+ * @param each the increase per node
  */
 record PerNode(double fixed, double each) {
   private static final Pattern FORM = Pattern.compile("(?:([^+]+)\\+)?([^+]+?)\\s*/\\s*node");
 
-  /** Reads one; 0 and less are refused. */
+  /** Parses the number, rejecting terms that are not positive. */
   static PerNode parse(String name, String text) {
     Matcher matcher = FORM.matcher(text.strip());
     if (!matcher.matches()) {
@@ -31,7 +30,6 @@ record PerNode(double fixed, double each) {
     return value;
   }
 
-  /** The number for so many nodes. */
   double of(int nodes) {
     return fixed + each * nodes;
   }

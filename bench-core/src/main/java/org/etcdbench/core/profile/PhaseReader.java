@@ -15,8 +15,8 @@ import org.etcdbench.core.scenario.Rate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code phases}: a list of maps, each a rate, a ramp from one to another, or steps that last
- * the same time each; one after the other unless {@code at} says otherwise.
+ * Reads {@code phases}. Each entry is a constant rate, a ramp or a series of equally long steps.
+ * Phases are consecutive unless {@code at} sets a start time.
  */
 final class PhaseReader {
   private static final List<String> SHAPES = List.of("rate", "ramp", "steps");
@@ -31,9 +31,9 @@ final class PhaseReader {
   }
 
   /**
-   * All phases; absent if there are none, broken if one of them is.
+   * Reads all phases. The axis is broken if any phase is invalid.
    *
-   * @param rated whether the calls of a mix have rates, so that phases have none
+   * @param rated whether the mix's calls have rates, in which case phases must not
    */
   static Axis<Rate> read(Section section, boolean rated) {
     if (!section.has("phases")) {
@@ -76,11 +76,11 @@ final class PhaseReader {
     }
   }
 
-  /** What a map says beside its rates. */
+  /** The settings of a phase other than its rates. */
   private record Said(
       Section map, Duration length, @Nullable String name, Map<String, Double> factors) {}
 
-  /** By how much more often than otherwise calls on some keys come. */
+  /** Reads the phase's rate multipliers, by key set name. */
   private Map<String, Double> factors(Section map) {
     Map<String, Double> factors = new TreeMap<>();
     if (map.node("factor").orElse(null) instanceof MapNode given) {

@@ -3,13 +3,12 @@ package org.etcdbench.core.profile;
 import java.util.Comparator;
 
 /**
- * Where a value stands. Ordered: defaults, then the file by line and column, then the overrides as
- * given; of two values that contradict each other the greater place is the one to name.
+ * The source location of a value. Defaults sort first, then file positions, then overrides. A
+ * conflict between two values is reported at the later location.
  *
- * @param where as problems print it
- * @param origin what kind of place
- * @param major line in the file, from 1, or the override's number
- * @param minor column in the file, from 1
+ * @param where the location as shown in error messages
+ * @param major the 1-based line, or the index of the override
+ * @param minor the 1-based column
  */
 record Place(String where, Origin origin, int major, int minor) implements Comparable<Place> {
   private static final Comparator<Place> ORDER =
@@ -18,10 +17,9 @@ record Place(String where, Origin origin, int major, int minor) implements Compa
           .thenComparingInt(Place::minor)
           .thenComparing(Place::where);
 
-  /** Of a value that nobody wrote. */
+  /** The location used for default values. */
   static final Place DEFAULT = new Place("default", Origin.DEFAULT, 0, 0);
 
-  /** Who said it. */
   enum Origin {
     DEFAULT,
     FILE,

@@ -51,7 +51,7 @@ final class PlanReader {
     this.problems = problems;
   }
 
-  /** Makes the plan, unless there is any problem, found here or before. */
+  /** Builds the plan, or throws with all problems collected so far. */
   Plan read(String text, List<ProfileOverride> overrides) throws ProfileException {
     String name = name();
     Axis<Integer> forks = forks();
@@ -84,7 +84,7 @@ final class PlanReader {
     List<String> args = args(etcd);
     delay.tooLongFor(args).ifPresent(what -> top.complain("peer-delay", what));
     EtcdSecurity security = security(etcd);
-    // whoever connects to members asks for it; what is wrong with it is said with all the rest
+    // Only validates the access settings, so that all problems are reported together.
     AccessReader.read(top);
     Optional<ObserveSettings> observed = observed();
     Rows rows = Rows.read(top, names, ShortestLease.of(args), problems);
@@ -94,7 +94,7 @@ final class PlanReader {
     WhatIfReader.check(top, whatIf, scenarios, delay, args);
     checkDrivers(scenarios, security, !version.isEmpty() || !args.isEmpty());
     problems.throwIfAny();
-    // both are kept with the result
+    // Redact secrets, because the profile text and overrides are saved in the result.
     List<String> given = overrides.stream().map(o -> Secrets.UNKNOWN.hidden(o.source())).toList();
     return new Plan(
         new ProfileSource(name, Secrets.UNKNOWN.hidden(text), given, slo, events, null, null, null),
@@ -123,24 +123,24 @@ final class PlanReader {
     return observe.whole(() -> new ObserveSettings(metrics, metricsUrls));
   }
 
-  /** Repetitions that have a process each; they are said in this way or in the other. */
+  /** Reads {@code forks}, the alternative to {@code runs} with one process per run. */
   private Axis<Integer> forks() {
     top.exclude("runs", "forks");
     return top.single("forks", Bounds.RUNS);
   }
 
-  /** Sizes are compared on equal machines; one size has what the whole machine can do. */
+  /** Gives members equal CPU shares when comparing sizes, and no CPU limit otherwise. */
   private static CpuShare defaultShare(List<Scenario> scenarios) {
     long sizes = scenarios.stream().map(Scenario::members).distinct().count();
     return sizes > 1 ? CpuShare.Rule.EQUAL : CpuShare.Rule.SHARED;
   }
 
-  /** How much of the CPUs managed members get. */
+  /** Reads the CPU share of managed members. */
   static Axis<CpuShare> cpus(Section top) {
     return top.single("member-cpus", (name, value) -> CpuShare.parse(value));
   }
 
-  /** How far managed members are from each other. */
+  /** Reads the simulated network delay between managed members. */
   static PeerDelay delay(Section top) {
     Duration roundTrip = top.single("peer-delay", PlanReader::delay).only(Duration.ZERO);
     Duration jitter = top.single("peer-jitter", PlanReader::delay).only(Duration.ZERO);
@@ -155,7 +155,7 @@ final class PlanReader {
     }
   }
 
-  /** Each value is checked alone, where it stands; then whether they go together. */
+  /** Validates each stop rule at its own location, then the rules in combination. */
   private StopRules stopRules() {
     Axis<String> given =
         top.axis(
@@ -185,19 +185,19 @@ final class PlanReader {
     }
   }
 
-  /** What further arguments members of ours get, by what stands under {@code etcd}. */
+  /** Reads the extra etcd arguments for managed members. */
   static List<String> args(Section etcd) {
     return etcd.list("args", Values.text(NOT_BLANK, "an etcd argument")).plain();
   }
 
-  /** How members of ours are secured, by what stands under {@code etcd}. */
+  /** Reads the TLS and authentication settings for managed members. */
   static EtcdSecurity security(Section etcd) {
     return new EtcdSecurity(
         etcd.single("tls", Values::flag).only(false),
         etcd.single("auth", Values::flag).only(false));
   }
 
-  /** An iteration by time that is longer than the limit would always be cut off. */
+  /** Rejects timed iterations that the iteration limit would always cut short. */
   private void checkLimit(List<Scenario> scenarios, Duration limit) {
     scenarios.stream()
         .flatMap(PlanReader::knownTimes)
@@ -213,7 +213,7 @@ final class PlanReader {
                         + Durations.format(limit)));
   }
 
-  /** How long iterations take whose length does not depend on the cluster. */
+  /** Returns the iteration durations that do not depend on cluster speed. */
   private static Stream<Duration> knownTimes(Scenario scenario) {
     Stream<Duration> times =
         Stream.of(scenario.warmup(), scenario.measurement())
@@ -226,7 +226,7 @@ final class PlanReader {
     return atARate ? Stream.concat(times, Stream.of(Estimate.ofWarmup(scenario))) : times;
   }
 
-  /** One run has members or it has none. */
+  /** Rejects combining the loopback driver with anything that needs etcd. */
   private void checkDrivers(List<Scenario> scenarios, EtcdSecurity security, boolean equipped) {
     List<DriverKind> drivers = scenarios.stream().map(Scenario::driver).distinct().toList();
     if (!drivers.contains(DriverKind.LOOPBACK)) {
@@ -265,7 +265,7 @@ final class PlanReader {
     return top.single("name", Values.text(NAME, "letters, digits, '_' and '-'")).only(own);
   }
 
-  /** A blank cannot be in the name of a result, and says no more than a dash. */
+  /** Returns the base name, with dashes for whitespace, which result names cannot contain. */
   private String fileName() {
     Path last = Path.of(file).getFileName();
     String base = last == null ? "" : last.toString();

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Collects problems; what is found twice counts once. Not thread-safe. */
+/** Collects profile errors, ignoring duplicates. Not thread-safe. */
 final class Problems {
-  /** What would break a problem's line, or play with a terminal. */
+  /** Control characters, which could split a message or affect the terminal. */
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
   private final Set<Found> found = new LinkedHashSet<>();
@@ -23,7 +23,7 @@ final class Problems {
     return found.isEmpty();
   }
 
-  /** Throws all problems in the order of their places, if there is any. */
+  /** Throws an exception with all problems, sorted by location, if there are any. */
   void throwIfAny() throws ProfileException {
     if (!none()) {
       throw new ProfileException(sorted());

@@ -4,12 +4,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A change to a profile from outside, {@code -p name=value,value}. Not called {@code Override},
- * which would hide the annotation from its whole package.
+ * A command-line override of a profile setting: {@code -p name=value,value}.
  *
- * @param key an axis or setting; dotted inside a map: {@code warmup.time}
- * @param values one or more
- * @param source the argument as it was given, without {@code -p}
+ * @param key the setting, with a dot for nested keys, as in {@code warmup.time}
+ * @param values at least one value
+ * @param source the original argument, without {@code -p}
  */
 public record ProfileOverride(String key, List<String> values, String source) {
   public ProfileOverride {
@@ -22,9 +21,9 @@ public record ProfileOverride(String key, List<String> values, String source) {
   }
 
   /**
-   * Reads {@code name=value,value}; spaces around names and values do not count.
+   * Parses {@code name=value,value}, ignoring spaces around names and values.
    *
-   * @throws IllegalArgumentException if it has another form; the message names the argument
+   * @throws IllegalArgumentException if the argument is malformed
    */
   public static ProfileOverride parse(String argument) {
     int equals = argument.indexOf('=');
@@ -37,7 +36,7 @@ public record ProfileOverride(String key, List<String> values, String source) {
     if (values.contains("")) {
       throw new IllegalArgumentException("-p " + argument + ": a value is empty");
     }
-    // tables and files write value_size
+    // Accept underscores, because tables and result files use names like value_size.
     String key = argument.substring(0, equals).strip().replace('_', '-');
     return new ProfileOverride(key, values, argument);
   }

@@ -13,22 +13,18 @@ import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextFile;
 
-/**
- * Reads profiles; {@code docs/reference/profiles.md} is the reference of their format. Without
- * state, and so safe to use from several threads.
- */
+/** Reads profiles in the format of {@code docs/reference/profiles.md}. Thread-safe. */
 public final class Profiles {
-  /** Something else was named by mistake; the parser takes many seconds over a few MiB. */
+  /** A larger file is unlikely to be a profile, and a few MiB take many seconds to parse. */
   private static final int MAX_BYTES = 1 << 20;
 
   private Profiles() {}
 
   /**
-   * Reads a file.
+   * Reads a profile file and applies the overrides in order.
    *
-   * @param overrides what to change in it, in the order given
-   * @param names by which a scenario may choose its target
-   * @throws ProfileException with all that is wrong with the file or the overrides
+   * @param names the member names allowed as targets
+   * @throws ProfileException listing all problems in the file and overrides
    */
   public static Plan read(Path file, List<ProfileOverride> overrides, MemberNames names)
       throws ProfileException {
@@ -36,12 +32,11 @@ public final class Profiles {
   }
 
   /**
-   * Reads the text of a profile.
+   * Parses profile text and applies the overrides in order.
    *
-   * @param fileName names the text in messages and, without extension, the plan
-   * @param overrides what to change in it, in the order given
-   * @param names by which a scenario may choose its target
-   * @throws ProfileException with all that is wrong with the text or the overrides
+   * @param fileName used in messages and, without its extension, as the default plan name
+   * @param names the member names allowed as targets
+   * @throws ProfileException listing all problems in the text and overrides
    */
   public static Plan parse(
       String fileName, String text, List<ProfileOverride> overrides, MemberNames names)
@@ -53,19 +48,17 @@ public final class Profiles {
   }
 
   /**
-   * Reads from a file how members that are there already let us in, which must be known before it
-   * is known what the file may say of them.
+   * Reads the TLS settings and credentials for an existing cluster. They are needed to discover the
+   * members, which must happen before the rest of the profile can be validated.
    *
-   * @param overrides what to change in it, in the order given
-   * @throws ProfileException with what is wrong with that part, or that the file equips members of
-   *     ours, of which there will be none
+   * @throws ProfileException if the settings are invalid or the profile configures managed members
    */
   public static AccessSettings access(Path file, List<ProfileOverride> overrides)
       throws ProfileException {
     return access(file.toString(), text(file), overrides);
   }
 
-  /** The same for the text of a profile. */
+  /** Reads the TLS settings and credentials for an existing cluster from profile text. */
   public static AccessSettings access(String file, String text, List<ProfileOverride> overrides)
       throws ProfileException {
     Problems problems = new Problems();
@@ -81,11 +74,10 @@ public final class Profiles {
   }
 
   /**
-   * The versions of etcd between which a file has the clusters of a run take turns: the list that
-   * stands at {@code etcd.version}. Whoever runs it gives one of them as an override to {@link
-   * #read}, which knows one version only.
+   * Returns the etcd versions to interleave, from the {@code etcd.version} list. {@link #read}
+   * accepts only one version, so callers pass each as an override.
    *
-   * @return empty if it has no list there, or cannot be read, which {@link #read} explains
+   * @return an empty list if the profile has no version list or is unreadable
    */
   public static List<String> versionsInTurn(Path file) {
     try {
@@ -105,7 +97,7 @@ public final class Profiles {
     }
   }
 
-  /** Who asked for members with arguments, or secured ones, would be measured without. */
+  /** Rejects etcd arguments and security settings, which an existing cluster would ignore. */
   private static void refuseToEquip(Section top, String file, Problems problems) {
     Section etcd = top.inner("etcd", Keys.ETCD);
     EtcdSecurity security = PlanReader.security(etcd);
@@ -140,7 +132,7 @@ public final class Profiles {
     }
   }
 
-  /** An existing cluster is where it is: a limit that is not set must not be believed. */
+  /** Rejects CPU limits and delays, which cannot be applied to an existing cluster. */
   private static void refuseToPlace(Section top, String file, Problems problems) {
     if (PlanReader.cpus(top).only(CpuShare.Rule.SHARED) instanceof CpuShare.Cpus) {
       problems.add(

@@ -14,9 +14,9 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 
-/** The entries of {@code scenarios}: reads them over the top level and makes the plan's rows. */
+/** Merges each {@code scenarios} entry with the top level and expands it into scenarios. */
 final class Rows {
-  /** More is a slip in a list, and would run for weeks. */
+  /** More scenarios would run for weeks, and indicate a mistake in a list. */
   static final int MAX = 10_000;
 
   private final List<Entry> entries = new ArrayList<>();
@@ -46,7 +46,7 @@ final class Rows {
     return rows;
   }
 
-  /** What only open loads have would go unnoticed as the default of closed ones. */
+  /** Rejects top-level open-load settings that no scenario would use. */
   private void checkUse(LoadLayer base) {
     boolean open = entries.stream().anyMatch(entry -> entry.layer().load().open());
     if (entries.isEmpty() || open || base.open()) {
@@ -90,7 +90,7 @@ final class Rows {
   }
 
   /**
-   * The scenarios, without duplicates, in the file's order; call only if there is no problem.
+   * Returns the distinct scenarios in file order. The profile must be valid.
    *
    * @param overridden whether overrides may have turned different tests into the same one
    */
@@ -121,7 +121,7 @@ final class Rows {
     return List.copyOf(byId.values());
   }
 
-  /** The one that is measured for longer; empty if they differ in anything else. */
+  /** Returns the scenario with the longer measurement, if that is their only difference. */
   private static Optional<Scenario> longer(Scenario one, Scenario other) {
     if (one.measurement().length() instanceof IterationLength.Time oneTime
         && other.measurement().length() instanceof IterationLength.Time otherTime
@@ -132,7 +132,7 @@ final class Rows {
     return Optional.empty();
   }
 
-  /** Some problems show only in whole scenarios. */
+  /** Expands an entry, reporting problems that appear only in complete scenarios. */
   private List<Scenario> expand(Entry entry, long seed) {
     try {
       List<Scenario> scenarios = Expansion.of(entry.layer(), seed);
@@ -147,7 +147,7 @@ final class Rows {
     }
   }
 
-  /** Names leases that would last longer than is said. */
+  /** Rejects TTLs that etcd would silently raise to its minimum. */
   private void checkLeases(Duration shortest) {
     for (Entry entry : entries) {
       for (Operation operation : entry.layer().operation().plain()) {

@@ -1,11 +1,10 @@
 package org.etcdbench.core.profile;
 
 /**
- * A single value.
+ * A YAML scalar.
  *
- * @param place where it begins
- * @param text as written, without its quotes
- * @param absent whether nothing was written where a value should stand (YAML's null)
+ * @param text the value as written, without quotes
+ * @param absent whether the value is YAML null
  */
 record ScalarNode(Place place, String text, boolean absent) implements Node {
   @Override

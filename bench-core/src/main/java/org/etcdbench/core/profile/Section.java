@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** One map of a profile while it is read: values by key; what is wrong becomes a problem. */
+/** Reads typed values from one YAML map, recording errors as problems. */
 final class Section {
   private final String prefix;
   private final MapNode map;
@@ -17,12 +17,12 @@ final class Section {
     this.problems = problems;
   }
 
-  /** Begins to read a map in which only these keys are allowed. */
+  /** Creates a section and reports any key that is not allowed. */
   static Section of(MapNode map, List<String> allowed, Problems problems) {
     return new Section("", map, problems).allow(allowed);
   }
 
-  /** The map under a key; an empty one if there is none. */
+  /** Returns the nested section under a key, or an empty section if the key is absent. */
   Section inner(String key, List<String> allowed) {
     Node value = node(key).orElseGet(() -> (Node) new MapNode(map.place(), List.of()));
     if (value instanceof MapNode found) {
@@ -53,7 +53,7 @@ final class Section {
     return map.find(key).isPresent();
   }
 
-  /** Says that the two keys exclude each other, at the later one, if both are there. */
+  /** Reports a problem at the later key if both keys are present. */
   void exclude(String one, String other) {
     if (has(one) && has(other)) {
       Place place = map.find(one).orElseThrow().place();
@@ -63,17 +63,17 @@ final class Section {
     }
   }
 
-  /** Says this at the key, if it is there. */
+  /** Reports a problem at the key, if the key is present. */
   void complain(String key, String what) {
     map.find(key).ifPresent(entry -> problems.add(entry.place(), prefix + what));
   }
 
-  /** Says this at a place within it. */
+  /** Reports a problem at the given location. */
   void complainAt(Place place, String what) {
     problems.add(place, prefix + what);
   }
 
-  /** The maps of a list; what is no list of maps becomes a problem. */
+  /** Reads a list of maps, reporting any other value as a problem. */
   List<Section> maps(String key, List<String> allowed) {
     Optional<Node> node = node(key);
     if (node.isEmpty()) {
@@ -94,7 +94,7 @@ final class Section {
     return maps;
   }
 
-  /** What a parser makes of the whole section; an objection becomes a problem at its place. */
+  /** Runs a parser for the whole section, reporting a failure at the section's location. */
   <T> Optional<T> whole(Supplier<T> parser) {
     try {
       return Optional.of(parser.get());
@@ -104,7 +104,7 @@ final class Section {
     }
   }
 
-  /** A value, or a list of one or more. */
+  /** Reads a single value or a non-empty list. */
   <T> Axis<T> axis(String key, ValueParser<T> parser) {
     if (node(key).orElse(null) instanceof ListNode list && list.items().isEmpty()) {
       problems.add(list.place(), prefix + key + " must have at least one value, got: []");
@@ -113,7 +113,7 @@ final class Section {
     return list(key, parser);
   }
 
-  /** A value, or a list of any length. */
+  /** Reads a single value or a possibly empty list. */
   <T> Axis<T> list(String key, ValueParser<T> parser) {
     Optional<Node> node = node(key);
     if (node.isEmpty()) {
@@ -123,7 +123,7 @@ final class Section {
     return values(key, items, parser);
   }
 
-  /** Exactly one value. */
+  /** Reads exactly one value. */
   <T> Axis<T> single(String key, ValueParser<T> parser) {
     return node(key).map(node -> values(key, List.of(node), parser)).orElseGet(Axis::absent);
   }

@@ -4,21 +4,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Guesses which word was meant. */
+/** Suggests corrections for misspelled words. */
 final class Spelling {
-  /** More differences than this make another word, not a slip. */
+  /** The largest edit distance that counts as a typo. */
   private static final int MOST_EDITS = 2;
 
   private Spelling() {}
 
-  /** The candidate with the fewest edits, if few enough; the first of several. */
+  /** Returns the closest candidate, if it is close enough. The first one wins a tie. */
   static Optional<String> nearest(String word, List<String> candidates) {
     return candidates.stream()
         .filter(c -> edits(word, c) <= MOST_EDITS && edits(word, c) < c.length() / 2 + 1)
         .min(Comparator.comparingInt(c -> edits(word, c)));
   }
 
-  /** Levenshtein's distance: characters to insert, delete or replace. */
+  /** Returns the Levenshtein distance. */
   static int edits(String a, String b) {
     int[] previous = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {

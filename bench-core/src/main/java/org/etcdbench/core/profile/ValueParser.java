@@ -1,13 +1,13 @@
 package org.etcdbench.core.profile;
 
-/** Turns the text of a single value into what it means. */
+/** Parses a scalar profile value. */
 @FunctionalInterface
 interface ValueParser<T> {
   /**
-   * Reads one value.
+   * Parses one value.
    *
-   * @param name of the key, for the message
-   * @throws IllegalArgumentException if the text is not a good value; the message goes to the user
+   * @param name the key, for error messages
+   * @throws IllegalArgumentException with a message for the user, if the text is invalid
    */
   T parse(String name, String text);
 }

@@ -7,13 +7,13 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code value-size} says: one size, or {@code 1KiB..64KiB}.
+ * The {@code value-size} setting: one size, or a range such as {@code 1KiB..64KiB}.
  *
- * @param leastBytes the smallest of several; null for one
- * @param mostBytes the largest, or the only one
+ * @param leastBytes the lower end of the range; null for a fixed size
+ * @param mostBytes the upper end of the range, or the fixed size
  */
 record ValueSize(@Nullable Integer leastBytes, int mostBytes) {
-  /** Where there are no values. */
+  /** The size for operations that have no values. */
   static final ValueSize NONE = new ValueSize(null, 0);
 
   private static final Pattern RANGE = Pattern.compile("(.+?)\\s*\\.\\.\\s*(.+)");
@@ -28,12 +28,11 @@ record ValueSize(@Nullable Integer leastBytes, int mostBytes) {
         range.matches()
             ? new ValueSize(Values.bytes(name, range.group(1)), Values.bytes(name, range.group(2)))
             : new ValueSize(null, Values.bytes(name, text));
-    // which says if it is out of bounds
+    // The Data constructor checks the bounds.
     var unused = size.data(1, 1, KeyOrder.SEQUENTIAL, 1);
     return size;
   }
 
-  /** Keys with values of these sizes. */
   Data data(int keySizeBytes, long keySpace, KeyOrder order, long seed) {
     return new Data(keySizeBytes, mostBytes, keySpace, order, seed, leastBytes);
   }

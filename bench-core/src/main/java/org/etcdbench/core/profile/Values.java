@@ -14,7 +14,7 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Quantities;
 import org.etcdbench.core.scenario.Target;
 
-/** The forms of single values. Every method fits {@link ValueParser}. */
+/** {@link ValueParser} implementations for common value types. */
 final class Values {
   private static final Pattern WHOLE = Pattern.compile("-?\\d+(_\\d+)*");
   private static final Pattern DECIMAL = Pattern.compile("-?\\d+(_\\d+)*(\\.\\d+)?");
@@ -46,7 +46,7 @@ final class Values {
     return Double.parseDouble(text.replace("_", ""));
   }
 
-  /** Bytes, with or without a unit. */
+  /** Parses a byte count with an optional unit. */
   static int bytes(String name, String text) {
     if (WHOLE.matcher(text).matches()) {
       return count(name, text);
@@ -75,7 +75,7 @@ final class Values {
   }
 
   static boolean onOff(String name, String text) {
-    // YAML may have taken the words for what they mean
+    // YAML treats on and off as synonyms of true and false.
     return switch (text) {
       case "on", "true" -> true;
       case "off", "false" -> false;
@@ -84,7 +84,7 @@ final class Values {
     };
   }
 
-  /** The pair conns/clients. */
+  /** Parses a {@code conns/clients} pair. */
   static Load load(String name, String text) {
     Matcher matcher = LOAD.matcher(text);
     if (!matcher.matches()) {
@@ -94,18 +94,18 @@ final class Values {
     return new ClosedLoad(count("conns", matcher.group(1)), count("clients", matcher.group(2)));
   }
 
-  /** A role, however it is written, or a member's name. */
+  /** Parses a case-insensitive role or a member name. */
   static Target target(String text) {
     String role = text.toLowerCase(Locale.ROOT);
     return List.of("leader", "followers", "all").contains(role) ? Target.of(role) : Target.of(text);
   }
 
-  /** One of an enum's constants by its label. */
+  /** Returns a parser that matches enum constants by label, ignoring case. */
   static <E extends Enum<E>> ValueParser<E> oneOf(Class<E> type, Function<E, String> label) {
     return oneOf(List.of(type.getEnumConstants()), label);
   }
 
-  /** One of these by its label. */
+  /** Returns a parser that matches the allowed values by label, ignoring case. */
   static <E> ValueParser<E> oneOf(List<E> allowed, Function<E, String> label) {
     return (name, text) ->
         allowed.stream()
@@ -117,11 +117,11 @@ final class Values {
   private static <E> String notOneOf(
       String name, String text, List<E> allowed, Function<E, String> label) {
     String all = allowed.stream().map(label).collect(Collectors.joining(", "));
-    // a comma before the last one is an "or"
+    // Replace the last comma with "or".
     return name + " must be " + all.replaceFirst(", (?!.*, )", " or ") + ", got: '" + text + "'";
   }
 
-  /** Text of a form. */
+  /** Returns a parser that accepts only text matching the pattern. */
   static ValueParser<String> text(Pattern form, String meaning) {
     return (name, text) -> {
       if (!form.matcher(text).matches()) {

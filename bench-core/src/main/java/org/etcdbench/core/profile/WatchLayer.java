@@ -10,7 +10,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watching;
 import org.jspecify.annotations.Nullable;
 
-/** What one map says of watchers. */
+/** Profile settings for watchers and simulated API servers. */
 record WatchLayer(
     Axis<Integer> watchers,
     Axis<Boolean> prevKv,
@@ -40,7 +40,7 @@ record WatchLayer(
         housekeeping.over(below.housekeeping));
   }
 
-  /** One for each scenario of a load that writes values; none if it says nothing of watchers. */
+  /** Returns one configuration per watcher count; empty if no watchers are configured. */
   List<Watching> each(Operation asked, @Nullable Integer nodes) {
     ApiServers servers =
         apiServers.given() && asked == Operation.MIX
@@ -63,7 +63,7 @@ record WatchLayer(
         .toList();
   }
 
-  /** Why a scenario cannot have its API servers, or needs them; empty if all is well. */
+  /** Returns an error message if the API server settings are missing or invalid. */
   private static Optional<String> apiServerObjection(Scenario scenario) {
     if (scenario.apiServers().isEmpty()) {
       return scenario.operations().stream()
@@ -83,7 +83,7 @@ record WatchLayer(
         : Optional.empty();
   }
 
-  /** Why a scenario cannot have its watchers; empty if it can, or has none. */
+  /** Returns an error message if the scenario's watch settings are invalid. */
   static Optional<String> objection(Scenario scenario) {
     Optional<String> ofApiServers = apiServerObjection(scenario);
     if (ofApiServers.isPresent() || scenario.operations().stream().noneMatch(Operation::watches)) {

@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the YAML parser's message of many lines into a problem of one. */
+/** Converts the YAML parser's multi-line error into a one-line problem. */
 final class YamlFault {
-  /** The parser's own mark: the location of its exception is that of the token before. */
+  /** The position in the message; the exception's location points at the previous token. */
   private static final Pattern MARK = Pattern.compile("in 'reader', line (\\d+), column (\\d+)");
 
   private YamlFault() {}
@@ -36,7 +36,7 @@ final class YamlFault {
     return Integer.parseInt(mark.group(number));
   }
 
-  /** Without marks and quoted lines, all of which are indented, and without the parser's events. */
+  /** Strips positions and source excerpts, which are indented, and parser event details. */
   private static String sentence(String message) {
     return message
         .lines()

@@ -13,10 +13,10 @@ import java.util.Map;
 
 /** Builds the tree of a YAML document whose top level is a map. */
 final class YamlTree {
-  /** Far more than a profile has, and far less than a thread's stack bears. */
+  /** Generous for real profiles, but low enough to prevent a stack overflow. */
   private static final int MOST_LEVELS = 50;
 
-  /** Far more than a profile repeats; a few lines of nested aliases can stand for billions. */
+  /** Limits alias expansion: a few lines of nested aliases can produce billions of values. */
   private static final int MAX_ALIASED_VALUES = 50_000;
 
   /** A long text counts as several values. */
@@ -29,7 +29,7 @@ final class YamlTree {
   private final AnchorParser parser;
   private final Map<String, Anchored> anchors = new HashMap<>();
 
-  /** The values so far, with aliases expanded, and those of them that aliases stand for. */
+  /** Number of values read so far, with aliases expanded. */
   private long values;
 
   private long aliasedValues;
@@ -43,8 +43,9 @@ final class YamlTree {
   }
 
   /**
-   * Reads the text.
+   * Parses a profile into a tree.
    *
+   * @param problems collects recoverable errors, such as duplicate keys
    * @param problems gets what can be read in spite of being wrong: duplicate keys
    * @throws ProfileException if the text is not one YAML document with a map at its top, or its
    *     aliases expand too far
@@ -73,7 +74,7 @@ final class YamlTree {
               "a profile must be a single YAML document, but a second document starts here"));
     }
     if (root instanceof MapNode map) {
-      // keys that only hold anchors, as in Compose files
+      // Drop x- keys, which only hold anchors, as in Compose files.
       return new MapNode(
           map.place(),
           map.entries().stream().filter(entry -> !entry.key().startsWith("x-")).toList());
@@ -126,7 +127,7 @@ final class YamlTree {
     return anchored.node();
   }
 
-  /** As in YAML 1.1: the map's own keys come first, then those of earlier merged maps. */
+  /** Resolves {@code <<} as in YAML 1.1: own keys win, then earlier merged maps. */
   private MapNode merged(MapNode own) {
     Map<String, MapNode.Entry> entries = new LinkedHashMap<>();
     own.entries().forEach(entry -> entries.put(entry.key(), entry));

@@ -11,20 +11,14 @@ import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that one invocation measured.
+ * The complete result of one benchmark invocation.
  *
- * @param schemaVersion of the file; this code writes {@link #SCHEMA_VERSION}
- * @param id names the result and its directory: {@code 20260131T120000Z-quick}
- * @param status whether all was measured that was asked for
- * @param startedAt when it began
- * @param endedAt when the last thing in it was measured
- * @param profile what was asked for
- * @param environment where and with what it was measured
- * @param scenarios one per row, in the profile's order
- * @param capacities what searches for the capacity have found; null where there were none, see
- *     {@link #searches()}
- * @param disturbance what was done to the cluster under load; null where nothing was, see {@link
- *     #disturbed()}
+ * @param schemaVersion the file format version; {@link #SCHEMA_VERSION} for new results
+ * @param id the result's ID and directory name, such as {@code 20260131T120000Z-quick}
+ * @param endedAt time of the last measurement
+ * @param scenarios one result per scenario, in profile order
+ * @param capacities capacity search results, or null; see {@link #searches()}
+ * @param disturbance events applied under load, or null; see {@link #disturbed()}
  */
 public record BenchResult(
     int schemaVersion,
@@ -52,7 +46,7 @@ public record BenchResult(
     capacities = capacities == null || capacities.isEmpty() ? null : List.copyOf(capacities);
   }
 
-  /** Of a run that disturbed no cluster. */
+  /** Creates a result without a disturbance. */
   public BenchResult(
       int schemaVersion,
       String id,
@@ -76,7 +70,7 @@ public record BenchResult(
         null);
   }
 
-  /** Of a run that searched no capacity either. */
+  /** Creates a result without a disturbance or capacity search. */
   public BenchResult(
       int schemaVersion,
       String id,
@@ -89,30 +83,28 @@ public record BenchResult(
     this(schemaVersion, id, status, startedAt, endedAt, profile, environment, scenarios, null);
   }
 
-  /** How far the measuring came. */
+  /** Whether the benchmark finished. An unfinished result keeps its measurements. */
   public enum Status {
-    /** Still running, or killed: what is there was measured, more was asked for. */
+    /** The benchmark is still running or was killed. */
     PARTIAL,
-    /** Stopped by the user: likewise. */
+    /** The user stopped the benchmark. */
     INTERRUPTED,
-    /** Ended by a failure: likewise. */
+    /** An error stopped the benchmark. */
     FAILED,
-    /** All that was asked for was carried out. */
+    /** All requested measurements were made. */
     COMPLETE
   }
 
   /**
-   * The profile as it was run.
+   * The profile and options that produced a result.
    *
-   * @param name its name
-   * @param text the file's text
-   * @param overrides what the command line changed, as it was given
-   * @param slo the user's own targets; null where there are none, see {@link #objectives()}
-   * @param events what is to be done to the cluster meanwhile; null if nothing, see {@link
-   *     #script()}
+   * @param text the profile file's content
+   * @param overrides the command-line overrides, as typed
+   * @param slo the service level objectives, or null; see {@link #objectives()}
+   * @param events the events to apply under load, or null; see {@link #script()}
    * @param goal when to stop adding runs; null if their number was fixed
-   * @param resumes ids of the results that this one continues, oldest first; null if there are none
-   * @param invocation the command line; null if the library or an earlier release ran it
+   * @param resumes IDs of the results that this one continues, oldest first; null if none
+   * @param invocation the command line; null for library runs and older results
    */
   public record ProfileSource(
       String name,
@@ -132,7 +124,7 @@ public record BenchResult(
       resumes = resumes == null || resumes.isEmpty() ? null : List.copyOf(resumes);
     }
 
-    /** Without a command line. */
+    /** Creates a source without a command line. */
     public ProfileSource(
         String name,
         String text,
@@ -144,7 +136,7 @@ public record BenchResult(
       this(name, text, overrides, slo, events, goal, resumes, null);
     }
 
-    /** With a fixed number of runs, all from one invocation. */
+    /** Creates a source for a fixed number of runs from one invocation. */
     public ProfileSource(
         String name,
         String text,
@@ -154,18 +146,18 @@ public record BenchResult(
       this(name, text, overrides, slo, events, null, null);
     }
 
-    /** Without events. */
+    /** Creates a source without events. */
     public ProfileSource(
         String name, String text, List<String> overrides, @Nullable List<Slo> slo) {
       this(name, text, overrides, slo, null);
     }
 
-    /** Without targets. */
+    /** Creates a source without objectives or events. */
     public ProfileSource(String name, String text, List<String> overrides) {
       this(name, text, overrides, null);
     }
 
-    /** What is to be done to the cluster under load, in its order; may be empty. */
+    /** Returns the events to apply under load, in order; may be empty. */
     public List<String> script() {
       return events == null ? List.of() : events;
     }
@@ -180,13 +172,13 @@ public record BenchResult(
       return resumes == null ? List.of() : resumes;
     }
 
-    /** The user's own targets; may be empty. */
+    /** Returns the user's service level objectives; may be empty. */
     public List<Slo> objectives() {
       return slo == null ? List.of() : slo;
     }
   }
 
-  /** The same result with other targets, which override those of its profile. */
+  /** Returns a copy whose objectives replace those of the profile. */
   public BenchResult withObjectives(List<Slo> objectives) {
     List<String> overrides = new ArrayList<>(profile.overrides());
     overrides.removeIf(override -> override.startsWith("slo="));
@@ -196,14 +188,14 @@ public record BenchResult(
     return with(overrides, objectives, profile.invocation());
   }
 
-  /** The same result with the command line that produced it. */
+  /** Returns a copy that records the command line. */
   public BenchResult withInvocation(Invocation invocation) {
     return with(profile.overrides(), profile.objectives(), invocation);
   }
 
-  /** Its name among results that alternated, such as {@code 3.5.16}; empty if it ran alone. */
+  /** Returns this result's name among interleaved results, such as {@code 3.5.16}, if any. */
   public Optional<String> variant() {
-    // a plain number at the end only makes an id unique
+    // A numeric suffix only makes the ID unique and is not a variant name.
     Matcher matcher =
         Pattern.compile("\\w+-" + Pattern.quote(profile.name()) + "-(?!\\d+$)(.+)").matcher(id);
     return kind() == ResultKind.RUN && !imported() && matcher.matches()
@@ -238,17 +230,15 @@ public record BenchResult(
         disturbance);
   }
 
-  /** The id of the result that first held its runs. Results with the same origin share runs. */
+  /** Returns the first ID in the chain of resumed results. Equal origins imply shared runs. */
   public String originId() {
     return profile.resumedIds().stream().findFirst().orElse(id);
   }
 
-  /** The same result with what searches for the capacity have found. */
   public BenchResult withSearches(List<CapacityResult> found) {
     return with(profile, found, disturbance);
   }
 
-  /** The same result with what was done to the cluster under load. */
   public BenchResult withDisturbance(DisturbResult disturbed) {
     return with(profile, capacities, disturbed);
   }
@@ -286,31 +276,27 @@ public record BenchResult(
         disturbed);
   }
 
-  /** What was done to the cluster under load; empty where nothing was. */
+  /** Returns the events applied under load and their impact, if any. */
   public Optional<DisturbResult> disturbed() {
     return Optional.ofNullable(disturbance);
   }
 
-  /** What searches for the capacity have found; empty where there were none. */
+  /** Returns the capacity search results; may be empty. */
   public List<CapacityResult> searches() {
     return capacities == null ? List.of() : capacities;
   }
 
-  /** What it measured. */
   public ResultKind kind() {
     return ResultKind.of(searches(), disturbance);
   }
 
-  /** Whether it holds rows that other tools measured, and none that we did. */
+  /** Returns whether there are rows and all were imported from other tools. */
   public boolean imported() {
     return !scenarios.isEmpty()
         && scenarios.stream().allMatch(row -> row.importedRow().isPresent());
   }
 
-  /**
-   * The version of the members that a row was measured with; empty if it is not known. Rows that
-   * other tools measured can have versions of their own.
-   */
+  /** Returns a row's etcd version, or an empty string. Imported rows may have their own. */
   public String etcdVersion(ScenarioResult row) {
     boolean own =
         scenarios.stream()
@@ -321,7 +307,7 @@ public record BenchResult(
         : environment.etcdVersion();
   }
 
-  /** Whether all was measured and all of it may be used. */
+  /** Returns whether the benchmark finished and every scenario is valid. */
   public boolean valid() {
     return status == Status.COMPLETE && scenarios.stream().allMatch(s -> s.verdict().valid());
   }

@@ -36,7 +36,7 @@ public record CapacityEstimate(double perSec, double lowPerSec, double highPerSe
     return spread() <= 2;
   }
 
-  /** Rounds a rate to what trials can distinguish: three digits, and a whole number from 1. */
+  /** Rounds a rate to trial precision: three significant digits, as a positive integer. */
   public static double round(double perSec) {
     double unit = Math.max(1, Math.pow(10, Math.floor(Math.log10(perSec)) - 2));
     return Math.max(1, Math.rint(perSec / unit) * unit);

@@ -12,19 +12,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a capacity search for one test and cluster size.
  *
- * @param scenario the test, at the rate that holds, or else the last that was tried
- * @param search number of the search, from 1: each began anew, on fresh members if they are managed
- * @param targets what was to be held
- * @param atLeastPerSec the one rate that was asked for; null if the highest was searched, see
- *     {@link #asked}
- * @param holdsPerSec the highest rate that holds; null if none does, see {@link #holds}
- * @param failsPerSec the lowest that fails; null if none does, see {@link #fails}
- * @param narrow whether the capacity is known as precisely as was asked
- * @param end why it ended
- * @param why the same as a sentence; empty where it came to its end
- * @param trials in their order
- * @param estimate the capacity with its interval; null if no limit was found, and in older results,
- *     see {@link #estimated}
+ * @param scenario the test at the passing rate, or at the last rate tried if none passed
+ * @param search the 1-based number of this independent search; managed members start fresh for each
+ * @param targets the objectives that a rate must meet
+ * @param atLeastPerSec the single rate to check; null when searching for the maximum
+ * @param holdsPerSec the highest passing rate, or null
+ * @param failsPerSec the lowest failing rate, or null
+ * @param narrow whether the requested precision was reached
+ * @param end why the search ended
+ * @param why a sentence explaining an early end; otherwise empty
+ * @param trials the trials in execution order
+ * @param estimate the capacity with its interval; null if no limit was found, and in older results
  */
 public record CapacityResult(
     Scenario scenario,
@@ -77,33 +75,33 @@ public record CapacityResult(
 
   /** Why a search ended. */
   public enum End {
-    /** It knew the answer, or its time was over. */
+    /** The search found the answer or reached its time limit. */
     COMPLETE,
-    /** It may not try more, and that holds. */
+    /** The highest allowed rate passed. */
     HIGHEST_ALLOWED,
     /** The load generator cannot send more. */
     GENERATOR,
     /** After an overload the cluster stayed slower than before. */
     NOT_RECOVERED,
-    /** Other clients of an existing cluster had to wait. */
+    /** The load delayed other clients of an existing cluster. */
     OTHERS_WAITED,
-    /** The user stopped it. */
+    /** The user stopped the search. */
     INTERRUPTED,
-    /** The cluster, or something else, failed. */
+    /** An error, such as a cluster failure, stopped the search. */
     FAILED
   }
 
-  /** The one rate that was asked for, in requests per second; empty if the highest was searched. */
+  /** Returns the rate to check, in requests per second; empty for a full search. */
   public Optional<Double> asked() {
     return Optional.ofNullable(atLeastPerSec);
   }
 
-  /** The highest rate that holds, in requests per second; empty if none does. */
+  /** Returns the highest passing rate in requests per second, if any. */
   public Optional<Double> holds() {
     return Optional.ofNullable(holdsPerSec);
   }
 
-  /** The lowest rate that fails, in requests per second; empty if none does. */
+  /** Returns the lowest failing rate in requests per second, if any. */
   public Optional<Double> fails() {
     return Optional.ofNullable(failsPerSec);
   }
@@ -143,7 +141,7 @@ public record CapacityResult(
     return Optional.of(Math.max(1, Math.floor(perSec / unit) * unit));
   }
 
-  /** Whether the rate that was asked for holds; undecided too if none was. */
+  /** Returns the verdict for the requested rate; undecided if no rate was requested. */
   public TrialVerdict askedVerdict() {
     if (atLeastPerSec == null) {
       return TrialVerdict.UNDECIDED;
@@ -181,7 +179,7 @@ public record CapacityResult(
                 .thenComparing(Comparator.naturalOrder()));
   }
 
-  /** For how long a rate was held, over all its trials that did not overload, in seconds. */
+  /** Returns the total duration of a rate's trials, except overloaded and excluded ones. */
   public double heldSeconds(double perSec) {
     return trialsAt(perSec).stream()
         .filter(trial -> !trial.overloaded() && trial.exclusion().isEmpty())

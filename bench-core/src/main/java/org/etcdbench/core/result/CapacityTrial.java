@@ -5,25 +5,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A trial of a search for the capacity: an open load at one rate. Its requests are in the row of
- * that rate.
+ * One trial of a capacity search: an open load at a fixed rate. The request data is stored in the
+ * scenario result for that rate.
  *
- * @param perSec requests per second that were due
- * @param run number of the run in the row of that rate
+ * @param perSec the scheduled request rate
+ * @param run the run number within that scenario result
  * @param reason why this rate was tried
- * @param verdict what this trial alone shows
- * @param overloaded whether the cluster fell behind for good
- * @param seconds how long it was loaded
- * @param latePct share of the requests that missed the target, in percent
- * @param episodes in how many groups they came
- * @param p50Ms median response time of the successes; null if there were none, see {@link #p50}
- * @param p99Ms their 99th percentile; null if too few succeeded, see {@link #p99}
- * @param recoverySeconds how long the cluster took to be as fast as before; null if it was not
- *     overloaded, or did not recover, see {@link #recovery}
- * @param excluded why the search ignored this trial; null if it counts, see {@link #exclusion}
- * @param stealPct CPU steal time on the members' machine; null if unknown, see {@link #steal}
- * @param referencePerSec mean throughput of the reference load before and after it; null if it was
- *     not measured, see {@link #reference}
+ * @param verdict the outcome of this trial alone
+ * @param overloaded whether the cluster fell behind and did not catch up
+ * @param seconds duration of the load
+ * @param latePct percentage of requests that missed the target
+ * @param episodes number of bursts of late requests
+ * @param p50Ms median response time of successful requests; null if there were none
+ * @param p99Ms 99th percentile response time; null if too few requests succeeded
+ * @param recoverySeconds time to return to normal latency; null without an overload or a recovery
+ * @param excluded why the search ignored this trial; null if it was used
+ * @param stealPct CPU steal time on the members' machine; null if unknown
+ * @param referencePerSec mean throughput of the reference load before and after the trial; null if
+ *     not measured
  */
 public record CapacityTrial(
     double perSec,
@@ -45,7 +44,7 @@ public record CapacityTrial(
     Objects.requireNonNull(verdict, "verdict is null");
   }
 
-  /** A trial that counts. */
+  /** Creates a trial that is not excluded from the search. */
   public CapacityTrial(
       double perSec,
       int run,
@@ -134,7 +133,7 @@ public record CapacityTrial(
     return Optional.ofNullable(p99Ms);
   }
 
-  /** Seconds that the cluster took to be as fast as before; empty if there was no overload. */
+  /** Returns the seconds needed to recover; empty without an overload or a recovery. */
   public Optional<Double> recovery() {
     return Optional.ofNullable(recoverySeconds);
   }

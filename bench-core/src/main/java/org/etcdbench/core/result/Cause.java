@@ -10,16 +10,15 @@ import org.etcdbench.core.result.member.SlowMembers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a scenario's figures are what they are: which resource was at its limit, and the evidence.
+ * The bottleneck of a scenario, with the supporting evidence.
  *
- * @param kind what held the load back first, of all that did
- * @param also what else was at its limit, in the order in which it was looked for
- * @param text the cause with its evidence, as one sentence
- * @param timeSplit where the mean response time went, as far as metrics tell, as one sentence;
- *     empty where they tell nothing
- * @param indicators what it was concluded from: medians over runs
- * @param slowDisks the members or hosts of {@link Kind#SLOW_DISKS}; null if that is not among the
- *     causes
+ * @param kind the primary bottleneck
+ * @param also other bottlenecks, in the order checked
+ * @param text one sentence stating the cause and evidence
+ * @param timeSplit one sentence breaking down the mean response time; empty if metrics are
+ *     insufficient
+ * @param indicators the underlying figures, as medians over runs
+ * @param slowDisks the members or hosts of {@link Kind#SLOW_DISKS}; null if that is not a cause
  */
 public record Cause(
     Kind kind,
@@ -38,7 +37,7 @@ public record Cause(
     this(kind, also, text, timeSplit, indicators, null);
   }
 
-  /** In more of its periods, and a member's own times are no longer those of disk and network. */
+  /** Above this share of throttled periods, disk and network timings are unreliable. */
   public static final double HELD_BACK_LIMIT_PCT = 5;
 
   public Cause {
@@ -52,36 +51,33 @@ public record Cause(
     indicators = Collections.unmodifiableMap(ordered);
   }
 
-  /** The name of one of its kinds in tables, such as {@code disk of h5}. */
+  /** Returns the table label for a bottleneck, such as {@code disk of h5}. */
   public String label(Kind of) {
     return of == Kind.SLOW_DISKS && slowDisks != null
         ? (slowDisks.size() == 1 ? "disk of " : "disks of ") + SlowMembers.list(slowDisks)
         : of.label();
   }
 
-  /** A figure that it was concluded from; empty if that is unknown. */
+  /** Returns the value of an indicator, if known. */
   public OptionalDouble indicator(Indicator indicator) {
     Double value = indicators.get(indicator);
     return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
   }
 
-  /**
-   * Whether its share of the CPUs made the leader stand still, so that its own times are not those
-   * of disk and network.
-   */
+  /** Returns whether CPU throttling distorted the leader's disk and network timings. */
   public boolean leaderHeldBack() {
     return indicator(Indicator.LEADER_THROTTLED_PCT).orElse(0) > HELD_BACK_LIMIT_PCT;
   }
 
-  /** What can hold a load back. */
+  /** The kinds of bottleneck. */
   public enum Kind {
-    /** The generator itself: the figures are partly its own. */
+    /** The load generator limited the result. */
     GENERATOR("generator"),
-    /** The database reached its quota, so that members refused writes, or was about to. */
+    /** The database reached or nearly reached its quota. */
     NO_SPACE("no space"),
-    /** An alarm other than that of a full database was raised. */
+    /** An alarm other than NOSPACE was raised. */
     ALARM("alarm"),
-    /** A member was lost, stood still or was started again. */
+    /** A member was lost, paused or restarted. */
     MEMBER("member lost"),
     /** Leadership changed. */
     LEADER_CHANGE("leader change"),
@@ -89,23 +85,23 @@ public record Cause(
     TOO_MANY_REQUESTS("too many requests"),
     /** Requests failed for other reasons. */
     ERRORS("errors"),
-    /** Ranges whose answers are megabytes each. */
+    /** Range requests returned megabytes each. */
     LARGE_RANGES("large ranges"),
-    /** The leader used up the share of the CPUs that it may have. */
+    /** The leader reached its CPU limit. */
     LEADER_CPU("leader CPU"),
-    /** A member was applying nearly all of the time. */
+    /** A member spent nearly all its time applying entries. */
     APPLY("apply"),
     /** The leader's disk: syncs of its write-ahead log. */
     WAL_FSYNC("WAL fsync"),
-    /** CPUs. */
+    /** The CPUs were saturated. */
     CPU("CPU"),
     /** The network between members. */
     NETWORK("network"),
     /** A member's disk: commits of its database. */
     BACKEND_COMMIT("backend commit"),
-    /** Nothing that was watched was at its limit. */
+    /** No observed resource was saturated. */
     NONE("none found"),
-    /** Members' metrics were not there to be read, and nothing else explains the figures. */
+    /** Member metrics were unavailable, and no other cause was found. */
     UNKNOWN("unknown"),
     /** The outgoing link of the leader's host, over which it sends each entry to every follower. */
     LEADER_LINK("leader's network link"),
@@ -122,7 +118,7 @@ public record Cause(
       this.label = label;
     }
 
-    /** Its name in tables. */
+    /** Returns the name shown in tables. */
     public String label() {
       return label;
     }

@@ -6,14 +6,13 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run did to its cluster: the difference of two snapshots.
+ * The difference between the cluster snapshots before and after a run.
  *
- * @param revisions how many revisions were made meanwhile, by whomever; null if it is not known
- * @param members each member that answered before and after
- * @param sizesDiverge whether the members' database files differ in size by more than {@value
- *     #TOLERANCE_PCT} %
- * @param inUseDiverges whether the parts in use do; if only the files do, it is fragmentation,
- *     which a defragmentation ends
+ * @param revisions revisions created by all clients; null if unknown
+ * @param members the members that responded in both snapshots
+ * @param sizesDiverge whether database file sizes differ by more than {@value #TOLERANCE_PCT}%
+ * @param inUseDiverges whether in-use sizes differ that much; if only file sizes do, the cause is
+ *     fragmentation
  */
 public record ClusterChange(
     @Nullable Long revisions,
@@ -21,10 +20,10 @@ public record ClusterChange(
     boolean sizesDiverge,
     boolean inUseDiverges) {
 
-  /** Sizes that differ by less are alike: members write pages at moments of their own. */
+  /** Smaller size differences are normal, because members write pages at different times. */
   public static final int TOLERANCE_PCT = 10;
 
-  /** Sizes that differ by less are alike, however small they are. */
+  /** Smaller size differences are ignored, whatever their percentage. */
   private static final long TOLERANCE_BYTES = 4L << 20;
 
   private static final double PERCENT = 100;
@@ -34,16 +33,15 @@ public record ClusterChange(
   }
 
   /**
-   * What a run did to one member.
+   * The change in one member during a run.
    *
-   * @param name the member's name
-   * @param dbSizeBytes by how much its database file grew
-   * @param dbSizeInUseBytes by how much the part in use grew
-   * @param revisions how many revisions it made; null if it is not known
-   * @param raftIndex how many entries were committed
-   * @param raftAppliedIndex how many entries it applied
-   * @param lag how many entries that some member has committed it has not applied in the end
-   * @param freeBytes what a defragmentation would give back in the end
+   * @param dbSizeBytes growth of the database file
+   * @param dbSizeInUseBytes growth of the in-use size
+   * @param revisions revisions created; null if unknown
+   * @param raftIndex number of entries committed
+   * @param raftAppliedIndex number of entries applied
+   * @param lag entries committed by any member but not applied by this one after the run
+   * @param freeBytes space that defragmentation would reclaim after the run
    */
   public record MemberChange(
       String name,

@@ -30,7 +30,7 @@ public record ClusterKind(Site site, boolean tls, boolean auth) {
     return site == Site.LOCAL || site == Site.DOCKER || site == Site.SSH;
   }
 
-  /** Its value in fingerprints: {@code local with TLS}. */
+  /** Returns the value used in fingerprints, such as {@code local with TLS}. */
   String label() {
     return site.name().toLowerCase(Locale.ROOT)
         + (tls ? " with TLS" : "")

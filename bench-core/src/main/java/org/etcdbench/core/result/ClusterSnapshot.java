@@ -14,16 +14,16 @@ import org.etcdbench.core.result.member.MemberEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster at one moment, before or after a load. What could not be had is absent, never 0.
+ * The state of a cluster before or after a load. Unknown values are absent, never 0.
  *
- * @param takenAt when it was taken; null in results of before schema 3
- * @param members what the members say that we have endpoints of
- * @param others what those say that we have none of, asked through the client URLs that they
- *     advertise; that they do not answer there may be no fault of theirs
- * @param memberList the members that the cluster says it has; null if it is not known
- * @param alarms the alarms that are raised; null if that is not known
- * @param hashes the members' hashes over their data; null if they were not asked
- * @param notHashed why they were not asked; empty if they were, or nobody wanted to know
+ * @param takenAt null in results older than schema 3
+ * @param members status of the members with a configured endpoint
+ * @param others status of the remaining members, queried at their advertised client URLs, which may
+ *     be unreachable even if the members are healthy
+ * @param memberList the membership reported by the cluster; null if unknown
+ * @param alarms the active alarms; null if unknown
+ * @param hashes the members' data hashes; null if not queried
+ * @param notHashed why hashing was skipped; empty if it was done or not requested
  */
 public record ClusterSnapshot(
     @Nullable Instant takenAt,
@@ -34,7 +34,7 @@ public record ClusterSnapshot(
     @Nullable DataHashes hashes,
     String notHashed) {
 
-  /** Nothing is known of any member. */
+  /** An empty snapshot. */
   public static final ClusterSnapshot NONE = of(List.of());
 
   public ClusterSnapshot {
@@ -45,32 +45,32 @@ public record ClusterSnapshot(
     Objects.requireNonNull(notHashed, "notHashed is null");
   }
 
-  /** Of members of which nothing is known but what they say of themselves. */
+  /** Creates a snapshot from member statuses only. */
   public static ClusterSnapshot of(List<MemberStatus> members) {
     return new ClusterSnapshot(null, members, List.of(), null, null, null, "");
   }
 
-  /** The members that the cluster says it has; empty if it is not known. */
+  /** Returns the membership reported by the cluster, if known. */
   public Optional<List<MemberEntry>> listed() {
     return Optional.ofNullable(memberList);
   }
 
-  /** The alarms that are raised; none if that is not known. */
+  /** Returns the active alarms, or an empty list if unknown. */
   public List<ActiveAlarm> raised() {
     return alarms == null ? List.of() : alarms;
   }
 
-  /** What the members' hashes say of their data; empty if they were not asked. */
+  /** Returns the members' data hashes, if they were queried. */
   public Optional<DataHashes> data() {
     return Optional.ofNullable(hashes);
   }
 
-  /** All members that answered, whether we have an endpoint of them or not. */
+  /** Returns all members that responded, including those without a configured endpoint. */
   public List<MemberStatus> answered() {
     return Stream.concat(members.stream(), others.stream()).filter(MemberStatus::answered).toList();
   }
 
-  /** The ids of members that are learners, by what they say of themselves or the list of them. */
+  /** Returns the IDs of learners, according to their status or the member list. */
   public Set<String> learnerIds() {
     return Stream.concat(
             answered().stream().filter(MemberStatus::learner).map(MemberStatus::id),
@@ -81,7 +81,7 @@ public record ClusterSnapshot(
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** The latest revision that a member knows; empty if none said. */
+  /** Returns the highest revision reported by any member. */
   public OptionalLong revision() {
     return answered().stream()
         .flatMap(member -> Optional.ofNullable(member.revision()).stream())

@@ -5,13 +5,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was done to a cluster under load, and what its clients noticed.
+ * The events applied to a cluster under load, and their impact on clients.
  *
- * @param steps of all runs, in the order of time
- * @param audit what became of the writes that members had acknowledged; null if nobody could ask,
- *     see {@link #audited}
- * @param storage the figures of each database and run; null unless the run sized a cluster by its
- *     data
+ * @param steps the steps of all runs, in chronological order
+ * @param audit the check for lost writes; null if it could not run
+ * @param storage the figures for each database and run; null except in storage tests
  */
 public record DisturbResult(
     List<DisturbStep> steps, @Nullable WriteAudit audit, @Nullable List<StorageRun> storage) {
@@ -20,12 +18,12 @@ public record DisturbResult(
     storage = storage == null ? null : List.copyOf(storage);
   }
 
-  /** Of events alone. */
+  /** Creates a result without storage figures. */
   public DisturbResult(List<DisturbStep> steps, @Nullable WriteAudit audit) {
     this(steps, audit, null);
   }
 
-  /** What became of the writes that members had acknowledged; empty if nobody could ask. */
+  /** Returns the check for lost acknowledged writes; empty if it could not run. */
   public Optional<WriteAudit> audited() {
     return Optional.ofNullable(audit);
   }

@@ -7,19 +7,17 @@ import org.etcdbench.core.scenario.Database;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event that was applied to a cluster under load. Its impact on clients is measured until the
- * next step begins.
+ * One event applied to a cluster under load. Its impact is measured until the next step.
  *
- * @param event as it was requested: {@code kill-leader@2m}
- * @param what what was done, for people: {@code m1, the leader, was killed}
- * @param failure why it failed; null if it succeeded, see {@link #failed}
- * @param atSeconds its start, in seconds after the load started
- * @param tookSeconds its duration
+ * @param event the requested event, such as {@code kill-leader@2m}
+ * @param what a description, such as {@code m1, the leader, was killed}
+ * @param failure the error message; null on success
+ * @param atSeconds start time, relative to the start of the load
  * @param impacts the impact on each operation of the load
- * @param seen changes that were observed in members during the step
- * @param joined the member that it added; null if none, and in results that predate this field
- * @param run the repetition that it belongs to, from 1; null in results that predate this field
- * @param database that the members started with; null for an empty one
+ * @param seen member changes observed during the step
+ * @param joined the member that was added; null if none, and in older results
+ * @param run the 1-based run number; null in older results
+ * @param database the members' initial database; null if empty
  */
 public record DisturbStep(
     String event,
@@ -54,7 +52,7 @@ public record DisturbStep(
     this(event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, null);
   }
 
-  /** A step of the only run. */
+  /** Creates a step without a run number. */
   public DisturbStep(
       String event,
       String what,
@@ -79,35 +77,35 @@ public record DisturbStep(
     this(event, what, failure, atSeconds, tookSeconds, impacts, seen, null);
   }
 
-  /** The repetition that it belongs to, from 1. */
+  /** Returns the 1-based run number. */
   public int runNumber() {
     return run == null ? 1 : run;
   }
 
-  /** The same step in the given repetition. */
+  /** Returns a copy with the given run number. */
   public DisturbStep inRun(int number) {
     return new DisturbStep(
         event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, number, database);
   }
 
-  /** The same step on members that started with this database; null for an empty one. */
+  /** Returns a copy with the given initial database; null means an empty database. */
   public DisturbStep on(@Nullable Database other) {
     return new DisturbStep(
         event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, other);
   }
 
-  /** Why it failed; empty if it succeeded. */
+  /** Returns the error message, if the step failed. */
   public Optional<String> failed() {
     return Optional.ofNullable(failure);
   }
 
   /**
-   * A change that was observed in a member.
+   * A change observed in a member.
    *
-   * @param atSeconds in seconds after the load started
-   * @param what for people: {@code m1 stopped responding}
-   * @param kind null in results that predate this field
-   * @param member null in results that predate this field
+   * @param atSeconds time since the start of the load
+   * @param what a description, such as {@code m1 stopped responding}
+   * @param kind null in older results
+   * @param member null in older results
    */
   public record SeenChange(
       double atSeconds, String what, @Nullable Kind kind, @Nullable String member) {
@@ -125,27 +123,27 @@ public record DisturbStep(
     public enum Kind {
       /** A new member responded for the first time. */
       FIRST_RESPONSE,
-      /** It did not respond for more than two seconds. */
+      /** The member did not respond for more than two seconds. */
       STOPPED_RESPONDING,
-      /** It responded after an outage. */
+      /** The member responded after an outage. */
       RESPONDING_AGAIN,
-      /** It runs another etcd version. */
+      /** The member now runs a different etcd version. */
       VERSION_CHANGED,
-      /** It became the leader. */
+      /** The member became the leader. */
       BECAME_LEADER,
-      /** It appeared in the member list. */
+      /** The member appeared in the member list. */
       ADDED,
-      /** It changed from learner to voter. */
+      /** The member changed from learner to voter. */
       PROMOTED,
-      /** It left the member list. */
+      /** The member left the member list. */
       REMOVED,
-      /** It received a snapshot from the leader. */
+      /** The member received a snapshot from the leader. */
       SNAPSHOT_RECEIVED,
-      /** It has enough of the log for etcd to allow its promotion. */
+      /** The learner has enough of the log for etcd to allow its promotion. */
       PROMOTABLE,
-      /** It has applied everything but the last second's writes. */
+      /** The member has applied everything but the last second's writes. */
       CAUGHT_UP,
-      /** It does not report its status, so its outages and leadership are not recorded. */
+      /** The member reports no status, so its outages and leadership are not recorded. */
       UNOBSERVED
     }
   }

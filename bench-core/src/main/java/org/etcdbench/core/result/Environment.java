@@ -7,34 +7,28 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where and with what a result was measured.
+ * The hardware and software on which a result was measured.
  *
- * @param toolVersion version of this harness
+ * @param toolVersion the etcd-bench version
  * @param driver name of the driver that sent the requests
- * @param driverDetail its library and settings, as one line
- * @param cluster where the members came from, as one line
- * @param etcdVersion version of the members; several are joined by {@code ,}
- * @param etcdOrigin how the binary was found; empty for members that were there before
- * @param osName operating system
- * @param osVersion its kernel's version
- * @param arch machine architecture
- * @param cpuModel processor; empty if unknown
+ * @param driverDetail the driver's library and settings, as one line
+ * @param cluster a one-line description of the cluster
+ * @param etcdVersion the members' versions, separated by commas
+ * @param etcdOrigin how the binary was found; empty for an existing cluster
+ * @param osVersion the kernel version
+ * @param cpuModel empty if unknown
  * @param cpus processors available to the generator
  * @param memoryBytes physical memory; 0 if unknown
  * @param jvm name and version of the Java runtime
- * @param jvmArgs its arguments, without our own system properties and without values of secrets
- * @param dataFileSystem type of the file system that members of ours wrote to; empty for others
- * @param cpuLimit how many of its processors the generator could keep busy, where its control
- *     groups let it have less time than that of {@code cpus}; null where they did not, or where
- *     that is not known
- * @param memberCpus how much of the machine's CPUs each managed member could use; null for others,
- *     and where nobody wrote it down
- * @param peerDelay how far members of ours were kept from each other; null where nobody did that
- * @param clusterKind null in results that predate this field, see {@link #kindOfCluster()}
- * @param cpuTopology null where the system does not report it, and in results that predate this
- *     field
+ * @param jvmArgs JVM arguments, without etcd-bench's system properties or secret values
+ * @param dataFileSystem file system type of managed members' data; otherwise empty
+ * @param cpuLimit the generator's cgroup limit in CPUs; null if unknown or not below {@code cpus}
+ * @param memberCpus the CPU share of managed members; null for other members, or if not recorded
+ * @param peerDelay the simulated delay between managed members; null if none
+ * @param clusterKind null in older results; see {@link #kindOfCluster()}
+ * @param cpuTopology null if the system does not report it, and in older results
  * @param hosts null unless the members were started over SSH
- * @param whatIf the profile keys that made members unequal, as one line; null if there were none
+ * @param whatIf the profile keys that made members unequal, as one line; null if none
  */
 public record Environment(
     String toolVersion,
@@ -59,7 +53,7 @@ public record Environment(
     @Nullable CpuTopology cpuTopology,
     @Nullable HostSetup hosts,
     @Nullable String whatIf) {
-  /** With members that were not started over SSH. */
+  /** Creates an environment without SSH hosts. */
   public Environment(
       String toolVersion,
       String driver,
@@ -106,7 +100,7 @@ public record Environment(
         null);
   }
 
-  /** Without a known CPU topology. */
+  /** Creates an environment without a CPU topology. */
   public Environment(
       String toolVersion,
       String driver,
@@ -150,7 +144,7 @@ public record Environment(
         null);
   }
 
-  /** With a cluster that is known only by its description. */
+  /** Creates an environment whose cluster is known only by its description. */
   public Environment(
       String toolVersion,
       String driver,
@@ -192,7 +186,7 @@ public record Environment(
         null);
   }
 
-  /** Of members whose share of the CPUs is not known, and that nobody kept apart. */
+  /** Creates an environment without member CPU shares or peer delay. */
   public Environment(
       String toolVersion,
       String driver,
@@ -231,7 +225,7 @@ public record Environment(
         null);
   }
 
-  /** Where no limit of CPU time is known. */
+  /** Creates an environment without a CPU limit. */
   public Environment(
       String toolVersion,
       String driver,
@@ -273,10 +267,7 @@ public record Environment(
     jvmArgs = List.copyOf(jvmArgs);
   }
 
-  /**
-   * How many processors the generator could keep busy, such as {@code 2}, or {@code 1.5} where its
-   * control groups let it have no more; empty if that is not known.
-   */
+  /** Returns the generator's CPU count or cgroup limit, such as {@code 1.5}; empty if unknown. */
   public String usableCpus() {
     if (cpuLimit != null) {
       return BigDecimal.valueOf(cpuLimit).stripTrailingZeros().toPlainString();
@@ -284,7 +275,7 @@ public record Environment(
     return cpus == 0 ? "" : Integer.toString(cpus);
   }
 
-  /** How much of the CPUs each managed member could use; empty where that is not known. */
+  /** Returns the CPU share of managed members, if known. */
   public Optional<MemberCpus> sharesOfMembers() {
     return Optional.ofNullable(memberCpus);
   }

@@ -9,48 +9,45 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * What the environments of two results can differ in: the names that {@code compare --by} and
- * fingerprints share.
- */
+/** The environment properties used by {@code compare --by} and in fingerprints. */
 public enum EnvironmentKey {
   /** Version of the members. */
   ETCD_VERSION(true),
-  /** Kind of cluster, what secures it and what is simulated in it; not which machine or address. */
+  /** The cluster's kind, security and simulated conditions, excluding hosts and addresses. */
   CLUSTER(true),
-  /** Processor. */
+  /** Processor model. */
   CPU_MODEL(true),
-  /** Processors that the generator could keep busy. */
+  /** Number of CPUs available to the generator. */
   CPUS(true),
-  /** CPUs that each managed member could keep busy, or that members shared them. */
+  /** CPU share of each managed member, or {@code shared}. */
   MEMBER_CPUS(true),
-  /** Physical memory, in whole GiB: kernels keep differing bits of it for themselves. */
+  /** Physical memory, rounded to GiB because kernels reserve different amounts. */
   MEMORY(true),
   /** Operating system. */
   OS(true),
   /** Machine architecture. */
   ARCH(true),
-  /** Type of the file system that members of ours wrote to. */
+  /** File system type of managed members' data directories. */
   FILE_SYSTEM(true),
-  /** How far members of ours were kept from each other. */
+  /** Simulated network delay between managed members. */
   PEER_DELAY(true),
   /** Major version of the Java runtime. */
   JAVA(true),
   /** Version of the kernel. */
   KERNEL(false),
-  /** The Java runtime in full. */
+  /** Full name and version of the Java runtime. */
   JVM(false),
-  /** Its arguments. */
+  /** JVM arguments. */
   JVM_ARGS(false),
-  /** Where the members came from, in full. */
+  /** Full description of the cluster. */
   MEMBERS_FROM(false),
-  /** Version of this harness. */
+  /** The etcd-bench version. */
   TOOL_VERSION(false);
 
-  /** Stands for what nobody said. */
+  /** The value of a property that was not recorded. */
   public static final String UNKNOWN = "unknown";
 
-  /** Stands for what was not done to members. */
+  /** The value of a setting that was not applied. */
   public static final String NONE = "none";
 
   private static final Pattern JAVA_VERSION = Pattern.compile("(?:^|\\s)(?:1\\.)?(\\d+)[.+\\s_]?");
@@ -66,12 +63,12 @@ public enum EnvironmentKey {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether two results that differ in it cannot be compared by anything else. */
+  /** Returns whether results must agree on this key, unless they are compared by it. */
   public boolean mustMatch() {
     return mustMatch;
   }
 
-  /** Its value; {@code unknown} where there is none. */
+  /** Returns this key's value in the environment, or {@code unknown}. */
   public String of(Environment environment) {
     String known = value(environment);
     return known.isBlank() ? UNKNOWN : known;
@@ -98,7 +95,7 @@ public enum EnvironmentKey {
     };
   }
 
-  /** The key with this label, or with {@code -} for {@code _} as in profiles; empty if none. */
+  /** Looks up a key by label, accepting {@code -} in place of {@code _}. */
   public static Optional<EnvironmentKey> labelled(String label) {
     return Arrays.stream(values())
         .filter(key -> key.label().equals(label.replace('-', '_')))
@@ -110,7 +107,7 @@ public enum EnvironmentKey {
     return Arrays.stream(values()).map(EnvironmentKey::label).collect(Collectors.joining(", "));
   }
 
-  /** Before shares were written down, managed members shared all CPUs. */
+  /** In results that predate CPU shares, managed members shared all CPUs. */
   private static String memberCpus(Environment environment) {
     if (environment.hosts() != null) {
       return "hosts with " + environment.hosts().hardware();

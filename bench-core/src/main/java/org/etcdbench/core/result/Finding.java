@@ -3,10 +3,9 @@ package org.etcdbench.core.result;
 import java.util.Objects;
 
 /**
- * Something about a run that a reader of its numbers must know.
+ * A problem or caveat that affects how a run's figures should be read.
  *
- * @param code what kind of thing
- * @param message what happened, with its evidence, as one sentence
+ * @param message one sentence stating what happened, with the evidence
  */
 public record Finding(Code code, String message) {
 
@@ -15,16 +14,16 @@ public record Finding(Code code, String message) {
     Objects.requireNonNull(message, "message is null");
   }
 
-  /** Whether the numbers may be used. */
+  /** Returns whether this finding makes the figures invalid. */
   public boolean invalidates() {
     return code.severity == Severity.INVALID;
   }
 
-  /** What a finding does to the result. */
+  /** The effect of a finding on the result's validity. */
   public enum Severity {
     /** The numbers must not be used. */
     INVALID,
-    /** The numbers hold, within the limits that the message names. */
+    /** The figures are valid, within the limits stated in the message. */
     NOTE
   }
 
@@ -34,102 +33,91 @@ public record Finding(Code code, String message) {
     LEADER_CHANGED(Severity.INVALID),
     /** A member died or stopped answering during the run. */
     MEMBER_LOST(Severity.INVALID),
-    /** A member's process was started anew while it was measured. */
+    /** A member restarted during the measurement. */
     MEMBER_RESTARTED(Severity.INVALID),
-    /** A member did not answer for a while during a measured iteration, and then did again. */
+    /** A member was temporarily unresponsive during a measured iteration. */
     MEMBER_SILENT(Severity.INVALID),
-    /** A member did not answer for a while, outside of what was measured. */
+    /** A member was temporarily unresponsive outside the measured iterations. */
     SILENT_ASIDE(Severity.NOTE),
-    /** Members hold different data, by their own hashes at one revision. */
+    /** Members reported different data hashes for the same revision. */
     DATA_DIFFERS(Severity.INVALID),
-    /** It could not be told whether all members hold the same data. */
+    /** The members' data could not be compared. */
     DATA_NOT_COMPARED(Severity.NOTE),
-    /** A member stays behind what others have committed, long after the load. */
+    /** A member still lagged behind the commit index long after the load ended. */
     MEMBER_LAGS(Severity.INVALID),
-    /** A member came, went, or changed during the run. */
+    /** The cluster membership changed during the run. */
     MEMBERS_CHANGED(Severity.INVALID),
     /** A database reached its quota: the cluster refuses writes. */
     NO_SPACE(Severity.INVALID),
     /** The run was stopped before a database would have reached its quota. */
     QUOTA_NEAR(Severity.INVALID),
-    /** The run was stopped, as an existing cluster kept its other clients waiting for too long. */
+    /** The run was stopped because other clients of an existing cluster were delayed. */
     PROBE_LATENCY(Severity.INVALID),
-    /** An alarm other than that of a full database was raised. */
+    /** An alarm other than NOSPACE was raised. */
     ALARM(Severity.INVALID),
     /** A member's quota is unknown, so a conservative limit on database growth applied. */
     QUOTA_UNKNOWN(Severity.NOTE),
-    /** Members did not tell their list, or the alarms, so nobody watched what became of these. */
+    /** The member list or alarms could not be read, so they were not monitored. */
     NOT_TOLD(Severity.NOTE),
     /** More requests failed than the profile allows. */
     ERRORS(Severity.INVALID),
     /** Some requests failed, fewer than the profile allows. */
     SOME_ERRORS(Severity.NOTE),
     /**
-     * Members did not keep what they promise: two clients held a lock at a time, a lease ended
-     * before its time, or watchers missed events, or got them twice or out of order.
+     * An etcd guarantee was violated: two clients held one lock, a lease expired early, or watch
+     * events were lost, duplicated or reordered.
      */
     PROMISE_BROKEN(Severity.INVALID),
-    /** Throughput times mean latency is not the number of clients, or of requests under way. */
+    /** Throughput times mean latency does not match the clients or requests in flight. */
     LITTLES_LAW(Severity.INVALID),
-    /**
-     * The generator was too slow, or too busy, for what it was to do: the figures are partly its
-     * own.
-     */
+    /** The load generator could not keep up, so it affected the figures. */
     GENERATOR_LIMITED(Severity.INVALID),
-    /** The open load asked for more than the cluster took. */
+    /** The open load's rate exceeded the cluster's capacity. */
     OVERLOADED(Severity.INVALID),
-    /** Throughput or latency drifted while it was measured, or never settled before. */
+    /** Throughput or latency drifted during the measurement, or never settled in warm-up. */
     NOT_STEADY(Severity.INVALID),
-    /**
-     * The generator, which shares its CPUs with members, sent requests late; that is in the
-     * response time.
-     */
+    /** The generator shares CPUs with members and sent late, which adds to response time. */
     SENT_LATE(Severity.NOTE),
-    /**
-     * The generator, which shares its CPUs with members, stood still at times; that is in the
-     * latencies.
-     */
+    /** The generator shares CPUs with members and paused, which adds to the latencies. */
     GENERATOR_PAUSED(Severity.NOTE),
-    /** Members logged that requests took too long, or too long to apply: large ranges, mostly. */
+    /** Members logged slow requests or applies, usually caused by large ranges. */
     SLOW_APPLY(Severity.NOTE),
-    /** Members logged that they were held up: a slow disk, late heartbeats, a full buffer. */
+    /** Members logged stalls, such as a slow disk, late heartbeats or a full buffer. */
     MEMBER_STALLED(Severity.NOTE),
-    /** Requests of an open load found all slots taken; their wait is in the response time. */
+    /** Requests waited because of the in-flight limit, which adds to the response time. */
     WAITED_FOR_SLOTS(Severity.NOTE),
-    /** Requests were sent and never answered, not even by their deadline. */
+    /** Requests did not complete, even after their deadline. */
     NO_ANSWER(Severity.INVALID),
     /** The iteration did not end within its time limit. */
     TIMED_OUT(Severity.INVALID),
     /** The user stopped the run. */
     INTERRUPTED(Severity.INVALID),
-    /** The run could not be carried out. */
+    /** The run failed with an error. */
     RUN_FAILED(Severity.INVALID),
-    /** Our keys, or members' data, could not be removed when the run was over. */
+    /** Benchmark keys or member data could not be removed after the run. */
     LEFT_BEHIND(Severity.NOTE),
-    /** What was done to a cluster besides the load, or is left to do for whoever runs it. */
+    /** Maintenance that was performed on the cluster, or is left to its operator. */
     AFTERMATH(Severity.NOTE),
-    /**
-     * No request left the generator: the figures say what it can do, and nothing of any cluster.
-     */
+    /** No cluster was used, so the figures measure only the generator. */
     NO_MEMBERS(Severity.NOTE),
-    /** Members share a host, so its CPU and disk: configurations can be compared, no capacities. */
+    /** Members share a host's CPU and disk, so figures are only valid for comparisons. */
     SHARED_HOST(Severity.NOTE),
-    /** Members keep their data in memory: syncing it costs nothing here, and does elsewhere. */
+    /** Member data is in memory, so syncs are unrealistically fast. */
     DATA_IN_MEMORY(Severity.NOTE),
     /** Learners got no load, as etcd would refuse it. */
     LEARNER_LEFT_OUT(Severity.NOTE),
-    /** Requests waited as a member lets only so many be under way on a connection. */
+    /** Requests waited because of a member's limit on concurrent streams per connection. */
     STREAM_LIMIT(Severity.NOTE),
-    /** The limit of a control group kept the generator, or a member of ours, from its CPUs. */
+    /** A cgroup CPU limit throttled the generator or a managed member. */
     CPU_THROTTLED(Severity.NOTE),
     /**
-     * Members that were to have equal shares of the CPUs waited for each other, as followers do
-     * that get a write at the same moment and have fewer CPUs than members.
+     * Members with equal CPU shares competed for CPUs. This happens when followers receive a write
+     * together and there are fewer CPUs than members.
      */
     MEMBERS_SHARED_CPU(Severity.NOTE),
-    /** One of several workers is gone, and with it what it had measured of the last iteration. */
+    /** A worker was lost, along with its measurements of the last iteration. */
     WORKER_LOST(Severity.INVALID),
-    /** Which workers sent the load, how close together they began, and the latency of each. */
+    /** Lists the workers, their start time skew and their latencies. */
     WORKERS(Severity.NOTE),
     /** A worker's latency is far above that of the others. */
     WORKER_APART(Severity.NOTE),
@@ -174,7 +162,6 @@ public record Finding(Code code, String message) {
       this.severity = severity;
     }
 
-    /** What this kind does to the result. */
     public Severity severity() {
       return severity;
     }

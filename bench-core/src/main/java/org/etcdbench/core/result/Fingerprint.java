@@ -26,14 +26,13 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Watching;
 
 /**
- * What must be equal for two results, or two rows, to be comparable, besides what they are compared
- * by.
+ * The properties that must match for two results or rows to be comparable.
  *
- * @param items values by their names, in a fixed order
+ * @param items property values by name, in a fixed order
  */
 public record Fingerprint(Map<String, String> items) {
 
-  /** How many characters of a hash are kept: enough that two workloads never share one. */
+  /** Hash prefix length, long enough to make collisions negligible. */
   private static final int HASH_CHARS = 16;
 
   private static final String ABSENT = "none";
@@ -43,13 +42,7 @@ public record Fingerprint(Map<String, String> items) {
     items = Collections.unmodifiableMap(new LinkedHashMap<>(items));
   }
 
-  /**
-   * Something that two of them differ in.
-   *
-   * @param name of the item
-   * @param value in the one
-   * @param other in the other
-   */
+  /** A property whose value differs between two fingerprints. */
   public record Mismatch(String name, String value, String other) {
     public Mismatch {
       Objects.requireNonNull(name, "name is null");
@@ -57,13 +50,13 @@ public record Fingerprint(Map<String, String> items) {
       Objects.requireNonNull(other, "other is null");
     }
 
-    /** Such as {@code cpus: 2 against 4}. */
+    /** Returns a description such as {@code cpus: 2 against 4}. */
     public String text() {
       return name + ": " + value + " against " + other;
     }
   }
 
-  /** That of a whole result: its environment, and a hash of its workload. */
+  /** Returns a result's fingerprint: its environment and a hash of its workload. */
   public static Fingerprint of(BenchResult result) {
     Map<String, String> items = environment(result.environment());
     items.put("workload", workload(result));
@@ -71,8 +64,9 @@ public record Fingerprint(Map<String, String> items) {
   }
 
   /**
-   * That of one row: its environment, the library that sent its requests, and all of its scenario
-   * that is no {@link org.etcdbench.core.scenario.ScenarioKey}, of which other tools say nothing.
+   * Returns a row's fingerprint: its environment, client library, and the scenario settings that
+   * are not a {@link org.etcdbench.core.scenario.ScenarioKey}. These settings are unknown for
+   * imported rows.
    */
   public static Fingerprint of(BenchResult result, ScenarioResult row) {
     Map<String, String> items = environment(result.environment());
@@ -81,14 +75,14 @@ public record Fingerprint(Map<String, String> items) {
     return new Fingerprint(items);
   }
 
-  /** The same without some items. */
+  /** Returns a copy without the named items. */
   public Fingerprint without(Collection<String> names) {
     Map<String, String> fewer = new LinkedHashMap<>(items);
     fewer.keySet().removeAll(names);
     return new Fingerprint(fewer);
   }
 
-  /** What the two differ in, in the items' order, apart from their {@link #libraryPatches}. */
+  /** Returns the differing items in order, ignoring {@link #libraryPatches}. */
   public List<Mismatch> mismatches(Fingerprint other) {
     Set<String> names = new LinkedHashSet<>(items.keySet());
     names.addAll(other.items.keySet());
@@ -117,7 +111,7 @@ public record Fingerprint(Map<String, String> items) {
     return items;
   }
 
-  /** The detail of several drivers names each of them. */
+  /** Extracts one driver's detail from a text that may list several drivers. */
   private static String driverDetail(Environment environment, DriverKind driver) {
     String all = environment.driverDetail();
     if (all.isBlank()) {
@@ -178,7 +172,7 @@ public record Fingerprint(Map<String, String> items) {
     return phase.label() + " at " + phase.at().toMillis() + "ms";
   }
 
-  /** A hash over what was asked for: the rows in any order, however often they were repeated. */
+  /** Hashes the scenarios, ignoring their order and the number of runs. */
   private static String workload(BenchResult result) {
     List<String> rows = new ArrayList<>();
     for (ScenarioResult row : result.scenarios()) {
@@ -190,8 +184,8 @@ public record Fingerprint(Map<String, String> items) {
   }
 
   /**
-   * An id has a value for every key, so that of an imported row would say what nobody knows. Keys
-   * that came later count where a row has them: stored hashes do not know them.
+   * Identifies a row for hashing. Imported rows use only their known keys, because their ID
+   * contains placeholders. Newer keys are included only if set, so stored hashes remain valid.
    */
   private static String name(ScenarioResult row) {
     return row.importedRow().isPresent()

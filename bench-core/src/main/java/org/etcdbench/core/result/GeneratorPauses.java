@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * When the generator's process stood still in the measured part of a run.
+ * Pauses of the load generator's process during the measured part of a run.
  *
- * @param elapsedNs how long was looked, above 0
- * @param collectors stop-the-world pauses of its garbage collectors; one for each that paused it
- * @param hiccups how late a thread woke that meant to look at the clock every few milliseconds:
- *     what garbage collection, the scheduler or the machine took from it
+ * @param elapsedNs the observation time, greater than 0
+ * @param collectors stop-the-world pauses, for each garbage collector that caused any
+ * @param hiccups wake-up delays of a sampling thread, whether caused by garbage collection, the
+ *     scheduler or the machine
  */
 public record GeneratorPauses(long elapsedNs, List<Collector> collectors, Hiccups hiccups) {
 
@@ -31,27 +31,23 @@ public record GeneratorPauses(long elapsedNs, List<Collector> collectors, Hiccup
     return collectors.stream().mapToLong(Collector::maxNs).max().orElse(0);
   }
 
-  /** The longest time that the process stood still, for garbage collection or anything else. */
+  /** Returns the longest pause from any cause. */
   public long longestNs() {
     return Math.max(hiccups.maxNs(), longestGcNs());
   }
 
   /**
-   * Share of the moments, in percent, at which the process stood still for another millisecond or
-   * more: about the share of the time that pauses took; garbage collection is part of it. NaN
-   * without looks.
+   * Returns the percentage of samples delayed by at least 1 ms, or NaN without samples. This
+   * approximates the share of time spent paused, including garbage collection.
    */
   public double hiccupPct() {
     return hiccups.looks() == 0 ? Double.NaN : 100.0 * hiccups.over1Ms() / hiccups.looks();
   }
 
   /**
-   * Pauses of one garbage collector, which the runtime tells in whole milliseconds.
+   * The pauses of one garbage collector, which the JVM reports in whole milliseconds.
    *
-   * @param name as the runtime calls it
-   * @param count pauses, at least 1
-   * @param totalNs their length together
-   * @param maxNs the longest
+   * @param count number of pauses, at least 1
    */
   public record Collector(String name, long count, long totalNs, long maxNs) {
     public Collector {
@@ -64,17 +60,14 @@ public record GeneratorPauses(long elapsedNs, List<Collector> collectors, Hiccup
   }
 
   /**
-   * How late the looks were. They are due at evenly spread moments, and one that a pause holds up
-   * counts like the others, with its own delay: so quantiles say how late something would be that
-   * is due at any moment (as in jHiccup).
+   * The distribution of wake-up delays, as in jHiccup. Samples are scheduled at even intervals, and
+   * each one missed during a pause counts with its own delay. Quantiles therefore apply to a task
+   * scheduled at a random time.
    *
-   * @param looks how many were due, at least 0
-   * @param maxNs the greatest delay
-   * @param p99Ns quantile 0.99 of the delays
-   * @param p999Ns quantile 0.999 of the delays
-   * @param over1Ms looks that were at least 1 ms late
-   * @param over10Ms looks that were at least 10 ms late
-   * @param over100Ms looks that were at least 100 ms late
+   * @param looks number of scheduled samples
+   * @param over1Ms samples at least 1 ms late
+   * @param over10Ms samples at least 10 ms late
+   * @param over100Ms samples at least 100 ms late
    */
   public record Hiccups(
       long looks,

@@ -6,16 +6,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the load generator itself did during an iteration, from the moment its load began to the
- * moment it ended: its cost, and whether it was on time.
+ * The load generator's CPU usage and punctuality, from the start to the end of an iteration's load.
  *
- * @param elapsedNs how long that was
- * @param cpuNs CPU time of its process meanwhile, all threads together
- * @param busiestThreadPct share of the time, in percent, that its busiest thread ran on a CPU
- * @param requests that ended meanwhile, whether they are counted or not; of an open load, those
- *     that were due meanwhile and ended
- * @param inFlight requests under way in the window; null where nobody could look
- * @param schedule what became of an open load's schedule; null under a closed load
+ * @param cpuNs process CPU time, summed over all threads
+ * @param busiestThreadPct CPU utilization of the busiest thread
+ * @param requests completed requests, including those outside the measurement window; for an open
+ *     load, only those scheduled during the load
+ * @param inFlight requests in flight during the window; null if not sampled
+ * @param schedule open-load schedule statistics; null for a closed load
  */
 public record GeneratorResult(
     long elapsedNs,
@@ -41,10 +39,10 @@ public record GeneratorResult(
   }
 
   /**
-   * What falls to one kind of its requests: CPU time by their number, as nobody can tell more.
+   * Returns the share of one request type, apportioning CPU time by request count.
    *
-   * @param count requests of this kind
-   * @param ofPart what became of them; null under a closed load
+   * @param count number of requests of this type
+   * @param ofPart their schedule statistics; null for a closed load
    */
   public GeneratorResult part(long count, @Nullable ScheduleResult ofPart) {
     long ns = requests == 0 ? 0 : Math.round((double) cpuNs * count / requests);
@@ -56,17 +54,17 @@ public record GeneratorResult(
     return requests == 0 ? Double.NaN : cpuNs / NS_PER_US / requests;
   }
 
-  /** CPU time ÷ time, in percent: 100 is one CPU kept busy. */
+  /** Returns CPU utilization in percent of one CPU. */
   public double cpuPct() {
     return elapsedNs == 0 ? Double.NaN : 100.0 * cpuNs / elapsedNs;
   }
 
-  /** Requests under way, sampled; empty where nobody could look. */
+  /** Returns the number of requests in flight, if it was sampled. */
   public Optional<InFlight> sampledInFlight() {
     return Optional.ofNullable(inFlight);
   }
 
-  /** What became of an open load's schedule; empty under a closed load. */
+  /** Returns the schedule statistics; empty for a closed load. */
   public Optional<ScheduleResult> openSchedule() {
     return Optional.ofNullable(schedule);
   }

@@ -10,7 +10,7 @@ import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the preflight found out about a host that runs members.
+ * The properties of a member host, as measured by the preflight check.
  *
  * @param name as in the list of hosts
  * @param address the IP address for etcd traffic

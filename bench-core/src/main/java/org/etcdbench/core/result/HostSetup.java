@@ -36,12 +36,11 @@ public record HostSetup(Order order, List<HostInfo> hosts) {
     hosts = List.copyOf(hosts);
   }
 
-  /** The host of this name. */
   public Optional<HostInfo> host(String name) {
     return hosts.stream().filter(host -> host.name().equals(name)).findFirst();
   }
 
-  /** The kinds of hardware, without their number: equal for hosts that can be compared. */
+  /** Describes the distinct hardware types, without counts. Equal for comparable setups. */
   public String hardware() {
     return hosts.stream()
         .map(host -> host.cpusLabel() + " (" + host.modelLabel() + "), " + host.memoryLabel())
@@ -71,7 +70,7 @@ public record HostSetup(Order order, List<HostInfo> hosts) {
             .collect(Collectors.joining(" to ", label, " ms"));
   }
 
-  /** In what the hosts are unequal, one clause each; empty if they are alike. */
+  /** Describes each difference between the hosts; empty if they are alike. */
   public List<String> differences() {
     return Stream.of(
             unequal("CPU count", HostInfo::cpusLabel),

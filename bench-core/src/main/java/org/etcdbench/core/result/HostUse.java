@@ -6,14 +6,14 @@ import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a member's host was used, by all of its processes, during the measured part of a run.
+ * Resource usage of a member's whole host during the measured part of a run.
  *
- * @param cpuBusyPct in percent of all its CPUs, without steal time
- * @param cpuStolenPct what the hypervisor took, likewise
+ * @param cpuBusyPct utilization in percent of all CPUs, without steal time
+ * @param cpuStolenPct steal time in percent of all CPUs
  * @param disk the block device with the member's data; null if there is none, as with NFS
  * @param network the busiest network interface; null if there is only loopback
- * @param queues of the member's TCP connections; null if the run was too short to sample them
- * @param idleRoundTripMs the longest round trip to another host or the generator in the preflight
+ * @param queues the member's TCP queues; null if the run was too short to sample them
+ * @param idleRoundTripMs the longest preflight round trip to another host or the generator
  */
 public record HostUse(
     double cpuBusyPct,
@@ -39,7 +39,7 @@ public record HostUse(
       double sentBytesPerSec, double receivedBytesPerSec, @Nullable Double speedBytesPerSec) {}
 
   /**
-   * Means over samples that were taken once a second.
+   * Mean TCP queue sizes, sampled once a second.
    *
    * @param toPeersBytes written to other members and not yet acknowledged by their kernels
    * @param toClientsBytes the same for clients

@@ -7,19 +7,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What another tool says it measured in a scenario. Of a figure that it does not give nothing is
- * known: it is null, never 0.
+ * The figures that another tool reported for a scenario. Missing figures are null, never 0.
  *
- * @param runs repetitions that the figures are taken over, at least 1
- * @param okPerSec successful requests per second, at least 0
- * @param requests that ended, in whichever way, over all runs, at least 0
- * @param errors those of them that did not succeed
- * @param meanNs mean response time of the successful requests, in nanoseconds, at least 0
- * @param minNs their least
- * @param maxNs their greatest
- * @param quantilesNs their quantiles, by permille (1..999), which must not decrease
- * @param roundingPct how far throughput × mean latency may be off by the rounding of the two alone,
- *     in percent; 0 where they are exact or not both known
+ * @param runs number of repetitions, at least 1
+ * @param okPerSec successful requests per second
+ * @param requests completed requests over all runs, including errors
+ * @param meanNs mean response time of successful requests
+ * @param quantilesNs non-decreasing response time quantiles, keyed by permille (1..999)
+ * @param roundingPct maximum rounding error of throughput × mean latency; 0 if both are exact or
+ *     either is unknown
  */
 public record ImportedFigures(
     @Nullable Integer runs,
@@ -35,7 +31,6 @@ public record ImportedFigures(
   /** Quantiles are in thousandths. */
   private static final int PERMILLE = 1000;
 
-  /** Checks the bounds, and what the figures say of each other. */
   public ImportedFigures {
     if (runs != null && runs < 1) {
       throw new IllegalArgumentException("runs must be >= 1, got: " + runs);
@@ -51,7 +46,7 @@ public record ImportedFigures(
     quantilesNs = Collections.unmodifiableSortedMap(sorted);
   }
 
-  /** Written so that NaN is refused too. */
+  /** Rejects negative, infinite and NaN values. */
   private static void check(String name, @Nullable Double value) {
     if (value != null && !(value >= 0 && Double.isFinite(value))) {
       throw new IllegalArgumentException(name + " must be >= 0, got: " + value);
@@ -109,7 +104,7 @@ public record ImportedFigures(
     return errors == null ? requests : requests - errors;
   }
 
-  /** Throughput × mean latency: requests under way on average (Little 1961); NaN if not known. */
+  /** Returns mean requests in flight, as throughput × latency (Little 1961); NaN if unknown. */
   public double underWay() {
     return okPerSec == null || meanNs == null ? Double.NaN : okPerSec * meanNs / 1e9;
   }

@@ -8,13 +8,12 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row that another tool measured, or that somebody kept by hand.
+ * A result row imported from another tool or a manually maintained table.
  *
- * @param source where it was read: file and place in it
- * @param unknown keys of which the source says nothing; the scenario holds some legal value in
- *     their place, which means nothing. The operation is always known
- * @param figures what the source says was measured
- * @param etcdVersion version of the members; null if it is not known
+ * @param source the file and position of the row
+ * @param unknown keys missing from the source, for which the scenario holds placeholders; never the
+ *     operation
+ * @param etcdVersion null if unknown
  */
 public record ImportedRow(
     String source,
@@ -33,7 +32,7 @@ public record ImportedRow(
     unknown = Collections.unmodifiableSet(copy);
   }
 
-  /** Of members whose version is not known. */
+  /** Creates a row with an unknown etcd version. */
   public ImportedRow(String source, Set<ScenarioKey> unknown, ImportedFigures figures) {
     this(source, unknown, figures, null);
   }

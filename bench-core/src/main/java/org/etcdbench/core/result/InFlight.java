@@ -1,15 +1,14 @@
 package org.etcdbench.core.result;
 
 /**
- * How many requests were under way (sent and not done), sampled at random moments from the state of
- * clients and slots, apart from what is recorded. By Little's law it is throughput × mean service
- * time, if nothing was lost, counted twice or timed wrongly.
+ * The number of requests in flight, sampled at random times independently of the recorder. By
+ * Little's law it equals throughput × mean service time, unless requests were lost, counted twice
+ * or timed incorrectly.
  *
- * @param samples how often it was looked at, at least 1
- * @param mean requests under way, at least 0
- * @param standardError of the mean, at least 0
- * @param meanLateNs how much later than meant it was looked at, on average: a machine without a
- *     free CPU lets the looking thread wait, and requests end meanwhile; at least 0
+ * @param samples number of samples, at least 1
+ * @param standardError the standard error of the mean
+ * @param meanLateNs mean sampling delay; on a busy machine, requests complete while the sampler
+ *     waits for a CPU
  */
 public record InFlight(long samples, double mean, double standardError, double meanLateNs) {
   public InFlight {

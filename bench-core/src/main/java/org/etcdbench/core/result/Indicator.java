@@ -1,28 +1,25 @@
 package org.etcdbench.core.result;
 
 /**
- * A figure about a scenario's runs that tells which resource was near its limit. Those of members
- * come from their metrics; a figure that could not be had is absent, never zero.
+ * A figure used to identify a scenario's bottleneck. Member figures come from etcd's metrics.
+ * Unavailable figures are absent, never zero.
  */
 public enum Indicator {
-  /** How busy the CPUs of the generator's machine were, in percent of all of them. */
+  /** CPU utilization of the generator's machine, in percent of all CPUs. */
   MACHINE_BUSY_PCT,
-  /** What its host took from that machine, in percent of all its CPUs. */
+  /** CPU steal time of the generator's machine, in percent of all CPUs. */
   MACHINE_STOLEN_PCT,
-  /**
-   * How busy that machine's CPUs were with other processes than the generator and members that run
-   * on it, in percent of all of them; only where all members do.
-   */
+  /** CPU usage of unrelated processes, in percent of all CPUs. Only if all members are local. */
   OTHERS_BUSY_PCT,
   /** CPU of the generator's process, in percent of one CPU. */
   GENERATOR_CPU_PCT,
   /** CPU of the leader's process, in percent of one CPU. */
   LEADER_CPU_PCT,
-  /** CPU that the leader's process could use at most, in percent of one CPU. */
+  /** The leader's CPU limit, in percent of one CPU. */
   LEADER_CPU_LIMIT_PCT,
-  /** How often the leader had used up its share of the CPUs, in percent of periods. */
+  /** Percentage of scheduler periods in which the leader was throttled. */
   LEADER_THROTTLED_PCT,
-  /** How long the member that waited longest had to wait for a CPU that others used, in percent. */
+  /** Highest percentage of time that any member waited for a CPU used by other processes. */
   MEMBER_CPU_WAIT_PCT,
   /** CPU of the busiest other member's process, in percent of one CPU. */
   FOLLOWER_CPU_PCT,
@@ -33,8 +30,8 @@ public enum Indicator {
   /** Share of the time in which the leader was syncing its WAL, in percent. */
   FSYNC_BUSY_PCT,
   /**
-   * Mean time of the WAL syncs of the member that its share of the CPUs held back least, in
-   * milliseconds: what the disk takes. Others' syncs seem to last until they may run again.
+   * Mean WAL sync time of the least throttled member, in milliseconds. This best reflects the disk,
+   * because throttling inflates sync times.
    */
   DISK_SYNC_MEAN_MS,
   /** Mean time of the WAL syncs of the follower that completes the quorum, in milliseconds. */
@@ -47,16 +44,16 @@ public enum Indicator {
   APPLY_MEAN_MS,
   /** Share of the time in which the busiest member was applying, in percent; 3.5 and later. */
   APPLY_BUSY_PCT,
-  /** Most proposals that a member was seen to have committed and not applied. */
+  /** Peak number of committed but unapplied proposals on any member. */
   PROPOSALS_UNAPPLIED,
   /** Proposals committed for each WAL sync of the leader. */
   PROPOSALS_PER_FSYNC,
-  /** What the leader sent to its peers, in bytes per second. */
+  /** Traffic from the leader to its peers, in bytes per second. */
   PEER_BYTES_PER_SEC,
-  /** Applies that the members called slow, all together. */
+  /** Total number of slow applies reported by all members. */
   SLOW_APPLIES,
   /** CPU usage of the busiest member's host, with steal time, in percent of all its CPUs. */
   HOST_BUSY_PCT,
-  /** What the leader's host sent on its network interface, in bytes per second. */
+  /** Outgoing network traffic of the leader's host, in bytes per second. */
   LEADER_LINK_BYTES_PER_SEC
 }

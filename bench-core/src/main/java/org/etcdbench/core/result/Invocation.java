@@ -27,7 +27,6 @@ public record Invocation(String command, List<Argument> arguments, List<String> 
    */
   public record Argument(@Nullable String option, @Nullable String value) {
 
-    /** Checks that it is not empty. */
     public Argument {
       if (option == null && value == null) {
         throw new IllegalArgumentException("an argument must have an option or a value");

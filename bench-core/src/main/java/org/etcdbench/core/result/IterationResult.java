@@ -13,16 +13,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One iteration of a run.
  *
- * @param kind warm-up or measurement
- * @param index within its kind, from 1
- * @param startedAt when its window opened
- * @param windowNs length of its window in nanoseconds, at least 0; requests count that ended in it,
- *     or under an open load were due in it
- * @param outcomes one per outcome that occurred
- * @param errorTexts the failures' own words and how often each occurred
- * @param trimmedNs what was cut off the window's beginning because the cluster was not steady yet,
- *     at least 0
- * @param generator what the load generator did meanwhile; null where that was not recorded
+ * @param index the 1-based index among iterations of the same kind
+ * @param startedAt start of the measurement window
+ * @param windowNs length of the window; a request counts if it completed in the window or, for an
+ *     open load, was scheduled in it
+ * @param outcomes one entry per outcome that occurred
+ * @param errorTexts the count of each error message
+ * @param trimmedNs time removed from the start of the window because the cluster was not yet steady
+ * @param generator load generator statistics; null if not recorded
  * @param sliceOkPerSec the throughput in consecutive slices of the window, which JMH formats report
  *     as iterations; null if the window was not divided
  */
@@ -54,7 +52,7 @@ public record IterationResult(
         sliceOkPerSec == null || sliceOkPerSec.isEmpty() ? null : List.copyOf(sliceOkPerSec);
   }
 
-  /** Without slices. */
+  /** Creates an iteration whose window is not divided into slices. */
   public IterationResult(
       Kind kind,
       int index,
@@ -67,33 +65,30 @@ public record IterationResult(
     this(kind, index, startedAt, windowNs, outcomes, errorTexts, trimmedNs, generator, null);
   }
 
-  /** What an iteration is for. */
+  /** The purpose of an iteration. */
   public enum Kind {
-    /** Does not count. */
+    /** Excluded from the results. */
     WARMUP,
-    /** Counts. */
+    /** Included in the results. */
     MEASUREMENT
   }
 
-  /** Successes within the window, per second of it; NaN if the window is empty. */
+  /** Returns successful requests per second within the window; NaN if the window is empty. */
   public double okPerSec() {
     return windowNs == 0 ? Double.NaN : okInWindow() / (windowNs / NS_PER_S);
   }
 
-  /**
-   * Requests that succeeded while the window was open. Under an open load requests count that were
-   * due in the window, and some of them may end after it.
-   */
+  /** Counts successes within the window, excluding open-load requests that finished later. */
   public long okInWindow() {
     return ok().count() - schedule().map(ScheduleResult::okLate).orElse(0L);
   }
 
-  /** What the load generator did meanwhile; empty where that was not recorded. */
+  /** Returns the load generator's statistics, if recorded. */
   public Optional<GeneratorResult> recordedGenerator() {
     return Optional.ofNullable(generator);
   }
 
-  /** What became of an open load's schedule; empty under a closed load. */
+  /** Returns the schedule statistics; empty for a closed load. */
   public Optional<ScheduleResult> schedule() {
     return recordedGenerator().flatMap(GeneratorResult::openSchedule);
   }
@@ -107,7 +102,7 @@ public record IterationResult(
         .orElse(NOTHING);
   }
 
-  /** Requests that count, in whichever way they ended. */
+  /** Returns the number of measured requests, including errors. */
   public long requests() {
     return outcomes.stream().mapToLong(OutcomeResult::count).sum();
   }

@@ -7,24 +7,22 @@ import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
 /**
- * A distribution of latencies. Quantiles come from a histogram of 3 significant digits, so they are
- * exact to 0.1 %; count, mean, least and greatest are exact.
+ * A latency distribution. Count, mean, minimum and maximum are exact. Quantiles come from a
+ * histogram with 3 significant digits, and are accurate to 0.1%.
  *
- * @param count recorded values, at least 0
- * @param sumNs their sum in nanoseconds
- * @param minNs the least; 0 if there are none
- * @param maxNs the greatest; 0 if there are none
- * @param histogram HdrHistogram V2, compressed, Base64
+ * @param minNs 0 if there are no values
+ * @param maxNs 0 if there are no values
+ * @param histogram the compressed HdrHistogram V2, in Base64
  */
 public record Latency(long count, long sumNs, long minNs, long maxNs, String histogram) {
 
   /** Significant decimal digits of every histogram. */
   public static final int DIGITS = 3;
 
-  /** Values below this many nanoseconds are not told apart. */
+  /** The smallest latency difference that histograms resolve. */
   public static final long RESOLUTION_NS = 100;
 
-  /** An empty histogram that every recording and merge starts from; it grows by itself. */
+  /** Creates an empty, auto-resizing histogram for recording or merging. */
   public static Histogram newHistogram() {
     Histogram histogram = new Histogram(RESOLUTION_NS, 10_000_000_000L, DIGITS);
     histogram.setAutoResize(true);
@@ -38,7 +36,7 @@ public record Latency(long count, long sumNs, long minNs, long maxNs, String his
         count, sumNs, count == 0 ? 0 : minNs, count == 0 ? 0 : maxNs, encode(histogram));
   }
 
-  /** The distribution of all values of all parts. */
+  /** Combines several distributions into one. */
   public static Latency merge(List<Latency> parts) {
     if (parts.size() == 1 && parts.get(0).count() > 0) {
       return parts.get(0);
@@ -74,14 +72,14 @@ public record Latency(long count, long sumNs, long minNs, long maxNs, String his
    * @param percent 0..100
    */
   public double percentileNs(double percent) {
-    // a histogram answers with the upper end of a bucket, which may lie above the greatest value
+    // The histogram returns a bucket's upper bound, which may exceed the maximum.
     return count == 0 ? Double.NaN : Math.min(decode().getValueAtPercentile(percent), maxNs);
   }
 
   /**
-   * The histogram that was recorded.
+   * Decodes the histogram.
    *
-   * @throws IllegalArgumentException if the text is no histogram
+   * @throws IllegalArgumentException if the encoding is invalid
    */
   public Histogram decode() {
     try {

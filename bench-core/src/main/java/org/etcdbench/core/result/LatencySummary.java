@@ -4,15 +4,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code run.json} says of a distribution of latencies without its histogram.
- *
- * @param count recorded values, at least 0
- * @param sumNs their sum in nanoseconds
- * @param maxNs the greatest; 0 if there are none
- * @param p50Ns the median, exact to 0.1 % like the other quantiles; null if there are no values
- * @param p90Ns the 90th percentile, likewise
- * @param p99Ns the 99th percentile, likewise
- * @param p999Ns the 99.9th percentile, likewise
+ * The summary statistics of a latency distribution, as stored in {@code run.json}. Percentiles are
+ * accurate to 0.1%. Without values, they are null and the maximum is 0.
  */
 public record LatencySummary(
     long count,
@@ -23,7 +16,6 @@ public record LatencySummary(
     @Nullable Long p99Ns,
     @Nullable Long p999Ns) {
 
-  /** Checks that the quantiles are there if there are values. */
   public LatencySummary {
     if (count < 0) {
       throw new IllegalArgumentException("count must be >= 0, got: " + count);
@@ -34,7 +26,7 @@ public record LatencySummary(
     }
   }
 
-  /** That of a whole distribution. */
+  /** Summarizes a distribution. */
   public static LatencySummary of(Latency latency) {
     boolean empty = latency.count() == 0;
     Histogram histogram = latency.decode();

@@ -13,19 +13,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Events of one kind in a member's log.
  *
- * @param kind what happened
- * @param count how often, at least 1
- * @param samples some of them: the one that took longest, and the first few others; in the order of
- *     the log
+ * @param count number of events, at least 1
+ * @param samples the slowest event and the first few others, in log order
  */
 public record LogEvents(Kind kind, long count, List<Sample> samples) {
-  /** Samples that are kept of most kinds at most. */
+  /** Default maximum number of samples per kind. */
   private static final int FEW_SAMPLES = 5;
 
-  /** Samples that are kept of events that charts mark. */
+  /** Maximum number of samples for events that are marked in charts. */
   private static final int MANY_SAMPLES = 100;
 
-  /** Copies the list and checks the bounds. */
   public LogEvents {
     Objects.requireNonNull(kind, "kind is null");
     samples = List.copyOf(samples);
@@ -40,7 +37,7 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
     }
   }
 
-  /** The one that took longest; the first if none says how long it took. */
+  /** Returns the slowest sample, or the first if none has a duration. */
   public Sample longest() {
     Sample longest = samples.get(0);
     for (Sample sample : samples) {
@@ -51,16 +48,16 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
     return longest;
   }
 
-  /** What happened, how often, and what the longest took, as part of a sentence. */
+  /** Returns a phrase with the event kind, count and maximum duration. */
   public String describe() {
     return kind.label
         + (count == 1 ? " (once)" : " (" + count + " times)")
         + longest().describe(count);
   }
 
-  /** What happened, by etcd's own words. */
+  /** The kinds of event, identified by etcd's log messages. */
   public enum Kind {
-    /** "apply request took too long": it took more than 100 ms, unless the member was told else. */
+    /** "apply request took too long": an apply exceeded the threshold, by default 100 ms. */
     SLOW_APPLY("a request took too long to apply"),
     /** "request stats": a unary request took more than 300 ms; etcd 3.5 on. */
     SLOW_REQUEST("a request took too long"),
@@ -72,9 +69,9 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
     LEADER_LOST("the leader was lost or changed"),
     /** "dropped … since … sending buffer is full (overloaded network)". */
     OVERLOADED_NETWORK("messages to a peer were dropped"),
-    /** "waiting for ReadIndex response took too long" or timed out: of a linearizable read. */
+    /** "waiting for ReadIndex response took too long", or a ReadIndex timeout. */
     SLOW_READ_INDEX("a read waited too long for the leader"),
-    /** "finished scheduled compaction": the member had removed old history; each is kept. */
+    /** "finished scheduled compaction": the member removed old history. */
     COMPACTION("history was compacted", MANY_SAMPLES);
 
     private final String label;
@@ -89,27 +86,24 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
       this.mostSamples = mostSamples;
     }
 
-    /** How many samples are kept at most. */
+    /** Returns the maximum number of samples to keep. */
     public int mostSamples() {
       return mostSamples;
     }
 
-    /** What happened, as a sentence without its end. */
+    /** Returns a description without a final period. */
     public String label() {
       return label;
     }
   }
 
   /**
-   * One event. What its line does not say is null.
+   * One logged event. Fields missing from the log line are null.
    *
-   * @param at when it was logged
-   * @param text the message
-   * @param tookNs how long it took
-   * @param expectedNs what it should have taken at most
-   * @param request what was asked for, shortened
-   * @param responseCount keys in the response
-   * @param responseBytes size of the response
+   * @param text the log message
+   * @param expectedNs etcd's warning threshold
+   * @param request the request, abbreviated
+   * @param responseCount number of keys in the response
    */
   public record Sample(
       Instant at,
@@ -129,7 +123,7 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
       return tookNs == null ? 0 : tookNs;
     }
 
-    /** How long it took, and what for; begins with a comma or is empty. */
+    /** Returns the duration and request as a suffix for a description; may be empty. */
     private String describe(long count) {
       StringBuilder words = new StringBuilder();
       if (tookNs != null) {

@@ -3,13 +3,13 @@ package org.etcdbench.core.result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the CPUs of the generator's machine were used in the measured part of a run, by whomever.
+ * CPU usage of the generator's whole machine during the measured part of a run.
  *
- * @param cpus that the machine has, at least 1
- * @param busyPct share of their time in which they worked, in percent, 0..100
- * @param stolenPct share in which they should have, and the machine's host gave them to others
- * @param otherRunsPct the part of {@code busyPct} that simultaneous runs of the same benchmark
- *     used; null if there were none
+ * @param cpus number of CPUs, at least 1
+ * @param busyPct utilization, 0..100
+ * @param stolenPct steal time, 0..100
+ * @param otherRunsPct the part of {@code busyPct} used by simultaneous runs of the same benchmark;
+ *     null if there were none
  */
 public record MachineUse(
     int cpus, double busyPct, double stolenPct, @Nullable Double otherRunsPct) {
@@ -27,7 +27,7 @@ public record MachineUse(
     }
   }
 
-  /** For a run that had the machine to itself. */
+  /** Creates a reading without simultaneous runs. */
   public MachineUse(int cpus, double busyPct, double stolenPct) {
     this(cpus, busyPct, stolenPct, null);
   }

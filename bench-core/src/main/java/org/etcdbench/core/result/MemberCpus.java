@@ -7,17 +7,16 @@ import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much of the machine's CPUs each managed member could use.
+ * The CPU allocation of managed members.
  *
- * @param share CPUs that each member could keep busy at most, the same at every cluster size; null
- *     where members shared them all
- * @param how by what means, or why there was no limit, as part of a sentence
- * @param method which tests the share applied to; null without a share, and in results that predate
- *     this field, where it applied to every test
+ * @param share the CPU limit per member, equal for all cluster sizes; null if unlimited
+ * @param how a phrase explaining how the limit was enforced, or why there was none
+ * @param method the tests that the share applied to; null without a share, and in older results,
+ *     where it applied to every test
  */
 public record MemberCpus(@Nullable Double share, String how, @Nullable Method method) {
 
-  /** Stands for a share where there is none. */
+  /** The label for members without a CPU limit. */
   public static final String SHARED = "shared";
 
   /** Members share all CPUs because {@code member-cpus} is {@code shared}. */
@@ -30,7 +29,7 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
     }
   }
 
-  /** Without a recorded method. */
+  /** Creates an allocation without a recorded method. */
   public MemberCpus(@Nullable Double share, String how) {
     this(share, how, null);
   }
@@ -68,12 +67,12 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
     return label() + (throughputTestsOnly() ? " (" + pairing + " quota)" : "");
   }
 
-  /** CPUs that each member could keep busy; empty where members shared them all. */
+  /** Returns the CPU limit per member; empty if members shared all CPUs. */
   public Optional<Double> equalShare() {
     return Optional.ofNullable(share);
   }
 
-  /** What members had, as a sentence without a full stop. */
+  /** Describes the allocation in a sentence without a final period. */
   public String sentence() {
     return share == null
         ? "Members share all CPUs: " + how

@@ -6,12 +6,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member of ours wrote to its log in the measured part of a run.
+ * The log events of a managed member during the measured part of a run.
  *
- * @param member the member's name
- * @param lines lines that it wrote meanwhile, of whatever kind; at least 0
- * @param failure why its log could not be read; null if it could
- * @param events those that say why a member was slow, one per kind that occurred
+ * @param lines total number of lines logged
+ * @param failure why the log could not be read; null on success
+ * @param events events that explain slowness, grouped by kind
  */
 public record MemberEvents(
     String member, long lines, @Nullable String failure, List<LogEvents> events) {

@@ -12,28 +12,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member's metrics said over the measured part of a run. Counters and histograms are
- * differences between the first and the last good scrape, gauges are looked at in all of them.
+ * One member's metrics over the measured part of a run. Counters and histograms are differences
+ * between the first and last successful scrapes. Gauges summarize all scrapes.
  *
- * <p>The key of a metric is its name, followed, where one name has several series that matter, by
- * the labels that tell them apart, in the form {@code name{label=value,other=value}}: labels in the
- * order of their names, values as etcd spells them, without quotes. Labels that are the same in all
- * series are left out. A metric that the member does not have, because its version is too old or it
- * never counted anything, has no key. A counter that the member began to have after the first
- * scrape counts from zero, since nothing had been counted until then. Of gRPC's counters only those
- * that grew are here: a member lists each method with each code.
+ * <p>A key is the metric name, followed by any labels needed to distinguish its series: {@code
+ * name{label=value,other=value}}. Labels are sorted by name and values are unquoted.
  *
- * @param member the member's name
- * @param url where its metrics were read
- * @param from when the first good scrape was answered; null if there was none
- * @param to when the last good scrape was answered, by the monotonic clock since {@code from}; null
- *     if there was none
- * @param scrapes good scrapes, at least 0
- * @param failedScrapes scrapes that failed, at least 0
- * @param failure what the last failed scrape said; null if none failed
- * @param restarted whether the member's process was another one at the end than at the beginning:
- *     counters then say too little
- * @param metrics by key, in the order of keys
+ * <p>Metrics that the member does not export are absent. A counter that appears after the first
+ * scrape starts from zero. gRPC counters are included only if they increased, because members
+ * export every combination of method and code.
+ *
+ * @param from time of the first successful scrape; null if none
+ * @param to time of the last successful scrape, measured from {@code from} with the monotonic
+ *     clock; null if none
+ * @param scrapes number of successful scrapes
+ * @param failure the last scrape error; null if none
+ * @param restarted whether the member restarted, in which case counters are too low
+ * @param metrics the readings, sorted by key
  */
 public record MemberMetrics(
     String member,
@@ -46,22 +41,15 @@ public record MemberMetrics(
     boolean restarted,
     Map<String, MetricReading> metrics) {
 
-  /**
-   * The gauge of how many CPUs the control groups of a member of ours let it keep busy; absent
-   * where there is no limit. No metric of etcd's: the kernel says it.
-   */
+  /** Gauge of a managed member's cgroup CPU limit, read from the kernel; absent if unlimited. */
   public static final String CPU_LIMIT = "cgroup_cpu_limit";
 
-  /**
-   * The gauge of how often, in percent of the scheduler's periods, a member of ours had used up
-   * that limit and stood still; absent where it did not.
-   */
+  /** Gauge of the percentage of periods in which a managed member was throttled, if any. */
   public static final String CPU_THROTTLED = "cgroup_cpu_throttled_pct";
 
   /**
-   * The gauge of how long, in percent of the time, threads of a member of ours were ready to run
-   * and had no CPU, added up over them, less the time in which its limit made it stand still. For
-   * what others took from it, see {@link #waitedForOthersPct()}.
+   * Gauge of the percentage of time that a managed member's threads were runnable but not running,
+   * summed over threads and excluding throttled time. See also {@link #waitedForOthersPct()}.
    */
   public static final String CPU_WAITED = "scheduler_cpu_waited_pct";
 
@@ -70,7 +58,6 @@ public record MemberMetrics(
   private static final String IS_LEADER = "etcd_server_is_leader";
   private static final double PERCENT = 100;
 
-  /** Copies the map and checks that what belongs together is there together. */
   public MemberMetrics {
     if (scrapes < 0 || failedScrapes < 0) {
       throw new IllegalArgumentException(
@@ -91,7 +78,7 @@ public record MemberMetrics(
     metrics = Collections.unmodifiableMap(new TreeMap<>(metrics));
   }
 
-  /** The same with a further metric. */
+  /** Returns a copy with an additional metric. */
   public MemberMetrics with(String key, MetricReading reading) {
     Map<String, MetricReading> more = new TreeMap<>(metrics);
     more.put(key, reading);
@@ -99,7 +86,7 @@ public record MemberMetrics(
         member, url, from, to, scrapes, failedScrapes, failure, restarted, more);
   }
 
-  /** Time between the first and the last good scrape; zero if there are not two. */
+  /** Returns the time between the first and last successful scrapes, or zero. */
   public Duration elapsed() {
     return from == null || to == null ? Duration.ZERO : Duration.between(from, to);
   }
@@ -130,7 +117,7 @@ public record MemberMetrics(
         .map(MetricReading.Histogram.class::cast);
   }
 
-  /** Increase of a counter per second; empty without the counter, two scrapes, or a restart. */
+  /** Returns a counter's rate; empty if it is missing, was scraped once, or was reset. */
   public OptionalDouble perSec(String key) {
     double seconds = elapsed().toNanos() / NS_PER_S;
     Optional<MetricReading.Counter> counter = counter(key);
@@ -139,7 +126,7 @@ public record MemberMetrics(
         : OptionalDouble.of(counter.get().increase() / seconds);
   }
 
-  /** CPU time ÷ time of the member's process, in percent: 100 is one CPU kept busy. */
+  /** Returns the member's CPU utilization in percent of one CPU. */
   public OptionalDouble cpuPct() {
     OptionalDouble perSec = perSec(CPU_SECONDS);
     return perSec.isEmpty()
@@ -148,10 +135,9 @@ public record MemberMetrics(
   }
 
   /**
-   * How long it waited for CPUs that others had, in percent of the time. An estimate: the part of
-   * its threads' waiting that falls on periods whose share it did not use up, if they waited alike
-   * in all. One that used it up had its share, and its threads then wait for the next period, each
-   * of them, however idle the machine is. Empty where the kernel did not say.
+   * Estimates the percentage of time spent waiting for CPUs used by other processes. Assumes that
+   * waiting is spread evenly over periods, and excludes throttled periods, in which threads wait
+   * even on an idle machine. Empty if the kernel does not report waiting time.
    */
   public OptionalDouble waitedForOthersPct() {
     double unusedPct = PERCENT - gauge(CPU_THROTTLED).map(MetricReading.Gauge::max).orElse(0.0);
@@ -160,14 +146,14 @@ public record MemberMetrics(
         .orElse(OptionalDouble.empty());
   }
 
-  /** The most memory that its process was seen to have resident, in bytes. */
+  /** Returns the peak observed resident memory. */
   public OptionalDouble mostResidentBytes() {
     return gauge(RESIDENT_BYTES)
         .map(gauge -> OptionalDouble.of(gauge.max()))
         .orElse(OptionalDouble.empty());
   }
 
-  /** Whether it led at every good scrape, and there was one. */
+  /** Returns whether the member was the leader at every scrape; false without scrapes. */
   public boolean leader() {
     return gauge(IS_LEADER).filter(gauge -> gauge.min() > 0).isPresent();
   }

@@ -6,22 +6,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member said of itself, or that it did not answer.
+ * The status reported by a member, or its failure to respond.
  *
- * @param name the member's name
- * @param endpoint its client URL
- * @param id its id as etcdctl prints it, hexadecimal; empty if it did not answer
- * @param version its etcd version; empty if it did not answer
- * @param leader whether it is the leader
- * @param learner whether it is a learner
- * @param raftTerm the current term
+ * @param endpoint the client URL
+ * @param id the hexadecimal ID, as etcdctl prints it; empty without a response
+ * @param version the etcd version; empty without a response
  * @param raftIndex the last committed index
- * @param raftAppliedIndex the last applied index
  * @param dbSizeBytes size of the database file
- * @param dbSizeInUseBytes the part of it that is in use
- * @param errors what it complained of, or why it did not answer
- * @param revision the latest revision of its data; null if it is not known
- * @param quotaBytes size of the database beyond which it refuses writes; null if it is not known
+ * @param errors the errors that the member reported, or why it did not respond
+ * @param revision the latest revision; null if unknown
+ * @param quotaBytes the database size above which writes are refused; null if unknown
  */
 public record MemberStatus(
     String name,
@@ -43,7 +37,7 @@ public record MemberStatus(
     errors = List.copyOf(errors);
   }
 
-  /** Of a member whose revision and quota are not known. */
+  /** Creates a status with an unknown revision and quota. */
   public MemberStatus(
       String name,
       String endpoint,
@@ -74,23 +68,22 @@ public record MemberStatus(
         null);
   }
 
-  /** The member of this name at this URL, which did not answer. */
+  /** Creates the status of a member that did not respond. */
   public static MemberStatus silent(String name, String endpoint, String reason) {
     return new MemberStatus(
         name, endpoint, "", "", false, false, 0, 0, 0, 0, 0, List.of(reason), null, null);
   }
 
-  /** The same, under another name. */
+  /** Returns a copy with a different name. */
   public MemberStatus named(String other) {
     return copy(other, errors, quotaBytes);
   }
 
-  /** The same, with this quota. */
   public MemberStatus withQuota(long bytes) {
     return copy(name, errors, bytes);
   }
 
-  /** The same, with this error behind its others. */
+  /** Returns a copy with the error appended. */
   public MemberStatus withError(String error) {
     return copy(name, Stream.concat(errors.stream(), Stream.of(error)).toList(), quotaBytes);
   }
@@ -113,17 +106,16 @@ public record MemberStatus(
         newQuotaBytes);
   }
 
-  /** Whether the member answered. */
   public boolean answered() {
     return !id.isEmpty();
   }
 
-  /** Size of the database beyond which it refuses writes; empty if it is not known. */
+  /** Returns the database quota in bytes, if known. */
   public Optional<Long> quota() {
     return Optional.ofNullable(quotaBytes);
   }
 
-  /** Bytes of the database file that no data is in: what a defragmentation would give back. */
+  /** Returns the unused database space that defragmentation would reclaim. */
   public long freeBytes() {
     return Math.max(0, dbSizeBytes - dbSizeInUseBytes);
   }

@@ -4,14 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** What became of one metric over a stretch of time. Values have the unit that the name ends in. */
+/** A summary of one metric over a period, in the unit that the metric's name ends with. */
 public sealed interface MetricReading {
 
   /**
-   * Something that only grows. By its meaning: some of etcd's counters call themselves gauges.
+   * A monotonically increasing metric, even if etcd declares it as a gauge.
    *
-   * @param increase by how much it grew, at least 0; after a restart of the member, at least by how
-   *     much
+   * @param increase the non-negative increase; a lower bound if the member restarted
    */
   record Counter(double increase) implements MetricReading {
     public Counter {
@@ -19,18 +18,9 @@ public sealed interface MetricReading {
     }
   }
 
-  /**
-   * Something that goes up and down, as seen in scrapes: what it did between them is unknown.
-   *
-   * @param first value in the first good scrape that had it
-   * @param last value in the last one
-   * @param min the least
-   * @param max the greatest
-   * @param mean the mean of all scrapes that had it
-   */
+  /** A gauge, summarized over the scrapes that included it. Changes between scrapes are missed. */
   record Gauge(double first, double last, double min, double max, double mean)
       implements MetricReading {
-    /** Checks that the values are numbers and in order. */
     public Gauge {
       if (!(min <= first && first <= max && min <= last && last <= max)
           || !(min <= mean && mean <= max)
@@ -44,16 +34,13 @@ public sealed interface MetricReading {
   }
 
   /**
-   * How many observations fell into which buckets, as differences.
+   * The observations added to a histogram during the period.
    *
-   * @param count all observations, at least 0
-   * @param sum of the observed values
-   * @param buckets with finite bounds, upwards; counts are cumulative as Prometheus has them.
-   *     Leading buckets with nothing in them are left out but for the last, and so are those behind
-   *     the first that holds all. What lies above the last one is {@code count} less its count.
+   * @param buckets cumulative buckets with ascending, finite bounds, as in Prometheus. Only the
+   *     last of the leading empty buckets and the first of the trailing full buckets are kept.
+   *     Observations above the last bound appear only in {@code count} and {@code sum}.
    */
   record Histogram(long count, double sum, List<Bucket> buckets) implements MetricReading {
-    /** Copies the list and checks that bounds and counts grow. */
     public Histogram {
       buckets = List.copyOf(buckets);
       if (count < 0 || !Double.isFinite(sum)) {
@@ -81,9 +68,9 @@ public sealed interface MetricReading {
     }
 
     /**
-     * A quantile, estimated as Prometheus' {@code histogram_quantile} does: observations are taken
-     * to lie evenly within their bucket, the first one of which begins at 0 if its bound is above.
-     * Empty if nothing was observed, or there is no bucket.
+     * Estimates a quantile by linear interpolation within its bucket, like Prometheus' {@code
+     * histogram_quantile}. A first bucket with a positive bound starts at 0. Empty without
+     * observations or buckets.
      *
      * @param q above 0, at most 1
      */
@@ -113,8 +100,8 @@ public sealed interface MetricReading {
   /**
    * One bucket of a histogram.
    *
-   * @param le its upper bound, which belongs to it; finite
-   * @param count observations up to the bound, at least 0
+   * @param le the finite, inclusive upper bound
+   * @param count number of observations up to the bound
    */
   record Bucket(double le, long count) {
     public Bucket {
@@ -128,14 +115,14 @@ public sealed interface MetricReading {
   }
 
   /**
-   * An estimated quantile, and the bucket that it is in: that much is certain.
+   * An estimated quantile with the bounds of its bucket.
    *
    * @param value the estimate; the same as {@code atLeast} where that is all that is known
    * @param atLeast the lower bound of its bucket
    * @param atMost the upper bound of its bucket; infinite above the last bound
    */
   record Quantile(double value, double atLeast, double atMost) {
-    /** Whether nothing but a lower limit is known, since it lies above the last bound. */
+    /** Returns whether the quantile exceeds the last bucket, so only a lower bound is known. */
     public boolean lowerLimitOnly() {
       return atMost == Double.POSITIVE_INFINITY;
     }

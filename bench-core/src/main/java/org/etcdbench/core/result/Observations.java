@@ -5,17 +5,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members and generator did during the measured part of a run: from the moment its first
- * measured iteration began to the moment the last one ended, with the short idle times between
- * iterations. What could not be observed is absent, never zero.
+ * Monitoring data from the start of a run's first measured iteration to the end of its last,
+ * including the gaps between them. Unavailable data is absent, never zero.
  *
- * @param members what each member's metrics said, in the cluster's order; empty if none were read
- * @param logs what each member wrote to its log, for members of ours; empty if none were read
- * @param pauses when the generator itself stood still; null where nobody looked
- * @param machine how the CPUs of the generator's machine were used; null where that cannot be told
- * @param serverCount requests as the members counted them; null where they cannot be told
- * @param membersHere names of the members that are known to run on the generator's machine; null
- *     where nobody asked
+ * @param members member metrics in cluster order; empty if not read
+ * @param logs log events of managed members; empty if not read
+ * @param pauses load generator pauses; null if not monitored
+ * @param machine CPU usage of the generator's machine; null if unknown
+ * @param serverCount the members' request counts; null if unknown
+ * @param membersHere names of members known to run on the generator's machine; null if not checked
  * @param roundTrips null for tests without writes, under a CPU quota, and in older results
  */
 public record Observations(
@@ -26,7 +24,7 @@ public record Observations(
     @Nullable ServerCount serverCount,
     @Nullable List<String> membersHere,
     @Nullable RoundTrips roundTrips) {
-  /** Without measured round trips. */
+  /** Creates observations without round trip times. */
   public Observations(
       List<MemberMetrics> members,
       List<MemberEvents> logs,
@@ -43,7 +41,7 @@ public record Observations(
     membersHere = membersHere == null ? null : List.copyOf(membersHere);
   }
 
-  /** Of members of which nobody asked where they run. */
+  /** Creates observations without member locations or round trip times. */
   public Observations(
       List<MemberMetrics> members,
       List<MemberEvents> logs,
@@ -58,22 +56,22 @@ public record Observations(
     return membersHere == null ? List.of() : membersHere;
   }
 
-  /** When the generator itself stood still; empty where nobody looked. */
+  /** Returns the load generator's pauses, if they were monitored. */
   public Optional<GeneratorPauses> generatorPauses() {
     return Optional.ofNullable(pauses);
   }
 
-  /** How the CPUs of the generator's machine were used; empty where that cannot be told. */
+  /** Returns the CPU usage of the generator's machine, if known. */
   public Optional<MachineUse> machineUse() {
     return Optional.ofNullable(machine);
   }
 
-  /** Requests as the members counted them; empty where they cannot be told. */
+  /** Returns the members' request counts, if known. */
   public Optional<ServerCount> countedByServer() {
     return Optional.ofNullable(serverCount);
   }
 
-  /** What the metrics of the member with this name said; empty if they were not read. */
+  /** Returns the named member's metrics, if they were read. */
   public Optional<MemberMetrics> member(String name) {
     return members.stream().filter(member -> member.member().equals(name)).findFirst();
   }

@@ -6,12 +6,11 @@ import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of an iteration that ended in one way.
+ * The latencies of an iteration's requests that had the same outcome.
  *
- * @param outcome how they ended
- * @param response done − intended: what a user of the cluster waits
- * @param service done − sent: what the cluster and the client library take
- * @param startDelay sent − intended: how late the generator sent it; null where it was not recorded
+ * @param response done − intended: the latency that a user experiences
+ * @param service done − sent: the time spent in the cluster and client library
+ * @param startDelay sent − intended: the generator's delay; null if not recorded
  */
 public record OutcomeResult(
     Outcome outcome, Latency response, Latency service, @Nullable Latency startDelay) {
@@ -22,12 +21,11 @@ public record OutcomeResult(
     Objects.requireNonNull(service, "service is null");
   }
 
-  /** How late the generator sent them; empty where it was not recorded. */
+  /** Returns the delay between intended and actual send times, if recorded. */
   public Optional<Latency> recordedStartDelay() {
     return Optional.ofNullable(startDelay);
   }
 
-  /** How many requests ended so. */
   public long count() {
     return response.count();
   }

@@ -7,12 +7,12 @@ import org.etcdbench.core.scenario.PeerDelay;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far members of ours were kept from each other, as members in several zones are.
+ * The network delay added between managed members to simulate multiple zones.
  *
- * @param askedMs by how much the way from one member to another and back was to be longer
- * @param jitterMs by how much more, at the most; 0 for none
- * @param reachedMs by how much it was longer at the median; null if nothing passed between members
- * @param relayCpuPct how much of one CPU it took to delay what passed, in percent
+ * @param askedMs the requested additional round trip time
+ * @param jitterMs the maximum random delay on top of that; 0 for none
+ * @param reachedMs the measured median addition; null if there was no peer traffic
+ * @param relayCpuPct the relay's CPU usage, in percent of one CPU
  */
 public record PeerDelayResult(
     double askedMs, double jitterMs, @Nullable Double reachedMs, double relayCpuPct) {
@@ -29,7 +29,7 @@ public record PeerDelayResult(
     }
   }
 
-  /** What was asked for, such as {@code 1ms} or {@code 1ms + up to 0.2ms}. */
+  /** Returns the requested delay, such as {@code 1ms} or {@code 1ms + up to 0.2ms}. */
   public String asked() {
     return new PeerDelay(time(askedMs), time(jitterMs)).label();
   }

@@ -106,7 +106,7 @@ public record QuorumRun(
         .orElse(member);
   }
 
-  /** Over all series of the metric; 0 without observations. */
+  /** Returns the mean over all series of a histogram; 0 without observations. */
   private static double meanMs(MemberMetrics member, String metric) {
     List<MetricReading.Histogram> series =
         member.metrics().keySet().stream()
@@ -161,7 +161,7 @@ public record QuorumRun(
         .findFirst();
   }
 
-  /** The names of the members that had connections of the load. */
+  /** Returns the names of the members that the load's clients connected to. */
   public Set<String> serving() {
     return run.pinned().stream()
         .map(entry -> nameOf(run, entry.substring(0, entry.lastIndexOf('='))))

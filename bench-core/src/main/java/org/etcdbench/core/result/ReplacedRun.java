@@ -3,7 +3,7 @@ package org.etcdbench.core.result;
 import java.util.Objects;
 
 /**
- * A run that was measured again because the environment spoiled it. It is part of no figure.
+ * A run that was spoiled by the environment and repeated. Excluded from all figures.
  *
  * @param reason the evidence about the load generator or a host
  */

@@ -24,12 +24,12 @@ public record RequestError(String text) {
         .map(most -> new RequestError(most.getKey()));
   }
 
-  /** Sizes and status codes would split the count of one error. */
+  /** Strips sizes and status codes, so that occurrences of one error are counted together. */
   private static String withoutDetails(String description) {
     return KnownError.in(description).map(KnownError::text).orElse(description);
   }
 
-  /** What to do about it; empty for an error that is not well known. */
+  /** Returns advice for fixing the error, if it is a known one. */
   public Optional<String> remedy() {
     return KnownError.in(text).map(KnownError::remedy);
   }

@@ -9,28 +9,27 @@ import org.etcdbench.core.scenario.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the requests of one operation showed of a disturbance. All times are response times, in
- * milliseconds: from when a request was due.
+ * The impact of a disturbance on one operation. Latencies are measured from the scheduled send
+ * time. Percentiles are null if there were too few requests.
  *
- * @param operation of these requests
- * @param gapMs the longest time in which no member answered any of them with a success
- * @param memberGapsMs the same for each member that had clients, by its name
- * @param dueInGap requests that were due in that time
- * @param failed requests that were due until the next step and did not succeed
- * @param failedWhereDown those of them that failed at members which answered hardly any, by the
- *     members' names: clients that know no other member fail until it is back
- * @param requests all that were due until then
- * @param longestMs the longest of them, successful or not
- * @param p50BeforeMs median before; null if too few requests tell, as all that follow
- * @param p99BeforeMs 99th percentile before
- * @param p99MeanwhileMs the same from the beginning until clients were served as fast as before
- * @param p99AfterMs and from then until the next step
- * @param recoverySeconds until they were; null if they were not before the next step, see {@link
- *     #recovery}
- * @param effect what is attributed to the step; null if the run had too little undisturbed load,
- *     and in results that predate this field
+ * @param gapMs the longest time without a successful response from any member
+ * @param memberGapsMs the longest gap of each member that had clients, by name
+ * @param dueInGap requests scheduled during the gap
+ * @param failed failures among {@code requests}
+ * @param failedWhereDown failures at members that were down, by name; clients pinned to such a
+ *     member fail until it returns
+ * @param requests requests scheduled from this step until the next
+ * @param longestMs the maximum latency, including failed requests
+ * @param p50BeforeMs median before the step
+ * @param p99BeforeMs 99th percentile before the step
+ * @param p99MeanwhileMs 99th percentile from the step until recovery
+ * @param p99AfterMs 99th percentile from recovery until the next step
+ * @param recoverySeconds time until latency returned to normal; null if it did not before the next
+ *     step
+ * @param effect the effect attributed to the step; null if the run had too little undisturbed load,
+ *     and in older results
  * @param loadPausedSeconds how long the load was paused before the next step, which makes the gaps,
- *     errors and longest time lower bounds; null without a pause
+ *     errors and maximum latency lower bounds; null without a pause
  * @param recoveryUnknown true if there is neither a recovery time nor evidence that latency stayed
  *     high; otherwise null
  */
@@ -126,7 +125,7 @@ public record RequestImpact(
         null);
   }
 
-  /** The same impact, compared with the undisturbed variation. */
+  /** Returns a copy with the effect attributed to the step. */
   public RequestImpact with(StepEffect checked) {
     return new RequestImpact(
         operation,
@@ -147,32 +146,32 @@ public record RequestImpact(
         recoveryUnknown);
   }
 
-  /** What is attributed to the step; empty if that was not checked. */
+  /** Returns the effect attributed to the step, if it was analyzed. */
   public Optional<StepEffect> checked() {
     return Optional.ofNullable(effect);
   }
 
-  /** Requests that failed at members which were there. */
+  /** Returns the number of failures at members that stayed up. */
   public long failedElsewhere() {
     return failed - failedWhereDown.values().stream().mapToLong(count -> count).sum();
   }
 
-  /** 99th percentile before; empty if too few requests tell. */
+  /** Returns the p99 before the step; empty if there were too few requests. */
   public Optional<Double> p99Before() {
     return Optional.ofNullable(p99BeforeMs);
   }
 
-  /** 99th percentile until clients were served as fast as before; empty if too few tell. */
+  /** Returns the p99 from the step until recovery; empty if there were too few requests. */
   public Optional<Double> p99Meanwhile() {
     return Optional.ofNullable(p99MeanwhileMs);
   }
 
-  /** 99th percentile from then until the next step; empty if too few tell. */
+  /** Returns the p99 after recovery; empty if there were too few requests. */
   public Optional<Double> p99After() {
     return Optional.ofNullable(p99AfterMs);
   }
 
-  /** Seconds until clients were served as fast as before; empty if they were not. */
+  /** Returns the seconds until latency returned to normal, if it did. */
   public Optional<Double> recovery() {
     return Optional.ofNullable(recoverySeconds);
   }

@@ -3,7 +3,7 @@ package org.etcdbench.core.result;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a result measured. Results of different kinds are never compared with each other. */
+/** The type of experiment behind a result. Different kinds are never compared. */
 public enum ResultKind {
   /** Tests under a fixed load, measured or imported. */
   RUN("a run"),
@@ -18,7 +18,7 @@ public enum ResultKind {
     this.noun = noun;
   }
 
-  /** Its name in a sentence: {@code a capacity search}. */
+  /** Returns a noun phrase for messages, such as {@code a capacity search}. */
   public String noun() {
     return noun;
   }

@@ -8,18 +8,12 @@ import org.etcdbench.core.result.BenchResult.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A result without its runs: what it takes to look at thousands of them.
+ * A result without detailed run data, small enough to load by the thousand.
  *
- * @param id names the result and its directory
- * @param status whether all was measured that was asked for
- * @param startedAt when it began
- * @param profile what was asked for
- * @param environment where and with what it was measured
- * @param scenarios one per row of ours, in the profile's order; what another tool measured is not
- *     here
- * @param capacities what searches for the capacity have found; null where there were none, see
- *     {@link #searches()}
- * @param disturbance what was done to the cluster under load; null if nothing was
+ * @param id the result's ID and directory name
+ * @param scenarios the scenarios in profile order, excluding imported rows
+ * @param capacities capacity search results, or null; see {@link #searches()}
+ * @param disturbance events applied under load, or null
  */
 public record ResultSummary(
     String id,
@@ -41,7 +35,7 @@ public record ResultSummary(
     capacities = capacities == null || capacities.isEmpty() ? null : List.copyOf(capacities);
   }
 
-  /** Of a run that disturbed no cluster. */
+  /** Creates a summary without a disturbance. */
   public ResultSummary(
       String id,
       Status status,
@@ -53,7 +47,7 @@ public record ResultSummary(
     this(id, status, startedAt, profile, environment, scenarios, capacities, null);
   }
 
-  /** Of a run that searched no capacity. */
+  /** Creates a summary without a disturbance or capacity search. */
   public ResultSummary(
       String id,
       Status status,
@@ -64,7 +58,7 @@ public record ResultSummary(
     this(id, status, startedAt, profile, environment, scenarios, null);
   }
 
-  /** That of a whole result; what another tool measured is left out. */
+  /** Summarizes a result, omitting imported rows. */
   public static ResultSummary of(BenchResult result) {
     return new ResultSummary(
         result.id(),
@@ -80,17 +74,16 @@ public record ResultSummary(
         result.disturbance());
   }
 
-  /** The id of the result that first held its runs. Results with the same origin share runs. */
+  /** Returns the first ID in the chain of resumed results. Equal origins imply shared runs. */
   public String originId() {
     return profile.resumedIds().stream().findFirst().orElse(id);
   }
 
-  /** What it measured. */
   public ResultKind kind() {
     return ResultKind.of(searches(), disturbance);
   }
 
-  /** What searches for the capacity have found; empty where there were none. */
+  /** Returns the capacity search results; may be empty. */
   public List<CapacityResult> searches() {
     return capacities == null ? List.of() : capacities;
   }

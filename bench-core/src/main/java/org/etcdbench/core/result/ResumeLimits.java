@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 
-/** Which results cannot receive more runs. */
+/** Decides whether a result can be resumed with more runs. */
 public final class ResumeLimits {
 
   private static final Pattern FORKS = Pattern.compile("(?m)^forks\\s*[:=]");

@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Round trips that were measured with reads just before a run. They include the time that members
- * take to handle a message, which is a few tenths of a millisecond.
+ * Round trip times measured with reads just before a run. They include the members' processing time
+ * of a few tenths of a millisecond.
  *
- * @param leader the member that led
- * @param toLeaderMs between each other member and the leader, by name
- * @param clientMs between the load generator and the leader
+ * @param leader the leader's name
+ * @param toLeaderMs round trip between each other member and the leader, by name
+ * @param clientMs round trip between the load generator and the leader
  */
 public record RoundTrips(String leader, Map<String, Double> toLeaderMs, double clientMs) {
   /** Below this, a round trip is mostly the members' own work and not the network. */

@@ -8,23 +8,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One independent repetition of a scenario: the unit of inference.
+ * One independent repetition of a scenario, and the unit of statistical inference.
  *
- * @param run number of the repetition, from 1
- * @param position place in the order in which all runs were carried out, from 1
- * @param startedAt when it began
- * @param keyPrefix what stands before every key; empty on clusters of our own
- * @param pinned how many connections each member got, as {@code m1=50}
- * @param before the cluster before the load
- * @param after the cluster after it, before keys of ours are deleted
- * @param iterations warm-up and measurement
- * @param observed what members and generator did while it was measured; null where nobody looked
- * @param findings what must be known of this run
- * @param sharedCluster its place on a cluster that several runs share; null if it had members of
- *     its own, or those that were there before
- * @param workers what each of them measured; null if one process sent all
+ * @param run the 1-based repetition number
+ * @param position the 1-based position in the execution order of all runs
+ * @param keyPrefix the prefix of every key; empty on managed clusters
+ * @param pinned the connection count of each member, such as {@code m1=50}
+ * @param before the cluster state before the load
+ * @param after the cluster state after the load, before benchmark keys are deleted
+ * @param iterations the warm-up and measurement iterations
+ * @param observed monitoring data; null if not collected
+ * @param sharedCluster the run's position on a reused managed cluster; otherwise null
+ * @param workers per-worker results; null if a single process sent the load
  * @param hosts where each member ran; null unless the members were started over SSH
- * @param replaced spoiled runs that this one replaces, oldest first; null if there are none
+ * @param replaced spoiled runs that this one replaces, oldest first; null if none
  */
 public record RunResult(
     int run,
@@ -42,7 +39,7 @@ public record RunResult(
     @Nullable List<MemberHost> hosts,
     @Nullable List<ReplacedRun> replaced) {
 
-  /** Of a run that replaces no other. */
+  /** Creates a run that replaces no spoiled run. */
   public RunResult(
       int run,
       int position,
@@ -74,7 +71,7 @@ public record RunResult(
         null);
   }
 
-  /** Of a run whose members were not started over SSH. */
+  /** Creates a run whose members were not started over SSH. */
   public RunResult(
       int run,
       int position,
@@ -104,7 +101,7 @@ public record RunResult(
         null);
   }
 
-  /** Of a run that one process sent. */
+  /** Creates a run whose load came from a single process. */
   public RunResult(
       int run,
       int position,
@@ -132,7 +129,7 @@ public record RunResult(
         null);
   }
 
-  /** Of a run that shared its cluster with no other. */
+  /** Creates a run that did not share its cluster. */
   public RunResult(
       int run,
       int position,
@@ -175,7 +172,7 @@ public record RunResult(
     replaced = replaced == null || replaced.isEmpty() ? null : List.copyOf(replaced);
   }
 
-  /** The same run with one more finding. */
+  /** Returns a copy with the finding appended. */
   public RunResult with(Finding finding) {
     List<Finding> more = new ArrayList<>(findings);
     more.add(finding);
@@ -196,7 +193,7 @@ public record RunResult(
         replaced);
   }
 
-  /** The same run, on a cluster that several runs share. */
+  /** Returns a copy that records the run's position on a shared cluster. */
   public RunResult on(SharedCluster shared) {
     return new RunResult(
         run,
@@ -215,7 +212,7 @@ public record RunResult(
         replaced);
   }
 
-  /** The same run, as these sent it; empty for one process. */
+  /** Returns a copy with the per-worker results; pass empty for a single process. */
   public RunResult by(Optional<WorkerResults> senders) {
     return new RunResult(
         run,
@@ -234,7 +231,7 @@ public record RunResult(
         replaced);
   }
 
-  /** The same run, with its members on these hosts; an empty list records none. */
+  /** Returns a copy with the members' hosts; an empty list clears them. */
   public RunResult at(List<MemberHost> placement) {
     return new RunResult(
         run,
@@ -253,7 +250,7 @@ public record RunResult(
         replaced);
   }
 
-  /** The same run as the replacement of these. */
+  /** Returns a copy that records the spoiled runs it replaces. */
   public RunResult replacing(List<ReplacedRun> spoiled) {
     return new RunResult(
         run,
@@ -290,32 +287,32 @@ public record RunResult(
     return hosts == null ? List.of() : hosts;
   }
 
-  /** What each worker measured; empty if one process sent all. */
+  /** Returns the per-worker results; empty if a single process sent the load. */
   public Optional<WorkerResults> byWorker() {
     return Optional.ofNullable(workers);
   }
 
-  /** Its place on a cluster that several runs share; empty if it shared none. */
+  /** Returns the run's position on a shared cluster, if it used one. */
   public Optional<SharedCluster> sharing() {
     return Optional.ofNullable(sharedCluster);
   }
 
-  /** What it did to its cluster; empty if no member answered before and after. */
+  /** Returns how the cluster changed; empty if no member responded both before and after. */
   public Optional<ClusterChange> clusterChange() {
     return ClusterChange.between(before, after);
   }
 
-  /** What members and generator did while it was measured; empty where nobody looked. */
+  /** Returns the monitoring data, if it was collected. */
   public Optional<Observations> observations() {
     return Optional.ofNullable(observed);
   }
 
-  /** Whether members, as far as is known, ran on the generator's machine and so took its CPUs. */
+  /** Returns whether any member is known to have run on the generator's machine. */
   public boolean sharedGeneratorsHost() {
     return observations().stream().anyMatch(seen -> !seen.here().isEmpty());
   }
 
-  /** The iterations that count. */
+  /** Returns the measurement iterations, without the warm-up. */
   public List<IterationResult> measured() {
     return iterations.stream().filter(i -> i.kind() == IterationResult.Kind.MEASUREMENT).toList();
   }

@@ -15,11 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A scenario and its runs.
  *
- * @param scenario what was run
- * @param runs in the order of their number
- * @param verdict on the numbers of the row
- * @param cause why they are what they are; null where nobody asked
- * @param imported what another tool says instead of runs; null where we measured
+ * @param runs the runs, ordered by number
+ * @param verdict whether the figures are valid
+ * @param cause the bottleneck; null if not analyzed
+ * @param imported another tool's figures, in place of runs; null for measured rows
  */
 public record ScenarioResult(
     Scenario scenario,
@@ -46,23 +45,23 @@ public record ScenarioResult(
     }
   }
 
-  /** A scenario that we measured. */
+  /** Creates a measured result. */
   public ScenarioResult(
       Scenario scenario, List<RunResult> runs, Verdict verdict, @Nullable Cause cause) {
     this(scenario, runs, verdict, cause, null);
   }
 
-  /** A scenario of which nobody asked for the cause. */
+  /** Creates a measured result without a bottleneck analysis. */
   public ScenarioResult(Scenario scenario, List<RunResult> runs, Verdict verdict) {
     this(scenario, runs, verdict, null);
   }
 
-  /** A scenario that another tool measured. */
+  /** Creates a result imported from another tool. */
   public static ScenarioResult of(Scenario scenario, ImportedRow imported, Verdict verdict) {
     return new ScenarioResult(scenario, List.of(), verdict, null, imported);
   }
 
-  /** What another tool says of it; empty where we measured. */
+  /** Returns the imported data; empty for rows that etcd-bench measured. */
   public Optional<ImportedRow> importedRow() {
     return Optional.ofNullable(imported);
   }
@@ -84,12 +83,12 @@ public record ScenarioResult(
     return key(ScenarioKey.CLIENTS).isEmpty() ? OptionalInt.empty() : scenario.clients();
   }
 
-  /** Whether there are any figures: of a run of ours, or of another tool. */
+  /** Returns whether there are any measured or imported figures. */
   public boolean measuredAnything() {
     return imported == null ? !measuredRuns().isEmpty() : imported.figures().any();
   }
 
-  /** Over how many runs its figures are taken; those of another tool over one if it says none. */
+  /** Returns the number of runs behind the figures. Imported figures default to one run. */
   public int runCount() {
     if (imported == null) {
       return measuredRuns().size();
@@ -111,22 +110,22 @@ public record ScenarioResult(
             .anyMatch(member -> member.gauge(MemberMetrics.CPU_THROTTLED).isPresent());
   }
 
-  /** Why the numbers are what they are; empty where nobody asked. */
+  /** Returns the bottleneck, if it was analyzed. */
   public Optional<Cause> foundCause() {
     return Optional.ofNullable(cause);
   }
 
-  /** The runs of ours that measured something. */
+  /** Returns the runs that have at least one measurement iteration. */
   public List<RunResult> measuredRuns() {
     return runs.stream().filter(run -> !run.measured().isEmpty()).toList();
   }
 
-  /** Response time of the successful requests over all runs of ours. */
+  /** Returns the response time of successful requests over all runs. */
   public Latency ok() {
     return Latency.merge(measuredRuns().stream().map(RunResult::ok).toList());
   }
 
-  /** Service time of the successful requests over all runs of ours. */
+  /** Returns the service time of successful requests over all runs. */
   public Latency okService() {
     return Latency.merge(okOutcomes().map(OutcomeResult::service).toList());
   }
@@ -145,12 +144,12 @@ public record ScenarioResult(
         .filter(outcome -> outcome.outcome() == Outcome.OK);
   }
 
-  /** Measured requests over all runs of ours, in whichever way they ended. */
+  /** Returns the number of measured requests over all runs, including errors. */
   public long requests() {
     return sum(IterationResult::requests);
   }
 
-  /** Measured requests over all runs of ours that did not succeed. */
+  /** Returns the number of measured requests that failed, over all runs. */
   public long errors() {
     return sum(IterationResult::errors);
   }
@@ -174,7 +173,7 @@ public record ScenarioResult(
   /** Whether {@link #littlesLawPct} is known and beyond {@link #littlesLawLimitPct}. */
   public boolean breaksLittlesLaw() {
     double pct = Math.abs(littlesLawPct());
-    // the limit is never lower, and takes all histograms to find
+    // Check the minimum limit first, because the exact limit decodes every histogram.
     return pct > LITTLES_LAW_LIMIT_PCT && pct > littlesLawLimitPct();
   }
 
@@ -193,10 +192,11 @@ public record ScenarioResult(
   }
 
   /**
-   * How far throughput × mean latency is from the number of clients, in percent: 100 · (X·W ÷ L −
-   * 1), over all ended requests of all measured windows (Little 1961, L = λW). NaN if nothing was
-   * measured, and under an open load, which has no clients, of one kind of a mix, which has not all
-   * of them, of clients that wait for each other, and where another tool does not say enough.
+   * Returns the percentage by which throughput × mean latency deviates from the client count: 100 ·
+   * (X·W ÷ L − 1), over all measured requests (Little 1961, L = λW).
+   *
+   * <p>NaN if data is missing, or for an open load, a single call of a mix, or clients that wait
+   * for each other.
    */
   public double littlesLawPct() {
     if (scenario.partOfMix() || scenario.operation().takesTurns()) {

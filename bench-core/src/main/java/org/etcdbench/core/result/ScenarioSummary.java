@@ -6,17 +6,13 @@ import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code run.json} says of a scenario over all its runs, without the runs.
+ * A scenario's totals over all runs, as stored in {@code run.json}.
  *
- * @param scenario what was run
- * @param okPerSec successful requests per second of all measured windows, to three decimals; null
- *     if nothing was measured
- * @param requests measured requests, in whichever way they ended
- * @param errors those that did not succeed
- * @param latency response time of the successful ones
- * @param service their service time; null in results of an earlier schema
- * @param startDelay their start delay; null where it was not recorded
- * @param verdict on the numbers
+ * @param okPerSec successful requests per second, to three decimals; null if nothing was measured
+ * @param requests measured requests, including errors
+ * @param latency response time of successful requests
+ * @param service their service time; null in older results
+ * @param startDelay their start delay; null if not recorded
  */
 public record ScenarioSummary(
     Scenario scenario,
@@ -28,7 +24,6 @@ public record ScenarioSummary(
     @Nullable LatencySummary startDelay,
     Verdict verdict) {
 
-  /** Checks that the rate is there if requests succeeded. */
   public ScenarioSummary {
     Objects.requireNonNull(scenario, "scenario is null");
     Objects.requireNonNull(latency, "latency is null");
@@ -39,7 +34,7 @@ public record ScenarioSummary(
     }
   }
 
-  /** That of a scenario of ours with all its runs. */
+  /** Summarizes a measured scenario. */
   public static ScenarioSummary of(ScenarioResult row) {
     double perSec = row.okPerSec();
     return new ScenarioSummary(

@@ -3,14 +3,14 @@ package org.etcdbench.core.result;
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
 /**
- * What became of the requests that an open load's schedule asked for in a window.
+ * Counts of the requests that an open load scheduled within a measurement window.
  *
- * @param due requests whose intended start lies in the window
- * @param sent those of them that had been sent when it closed
- * @param endedLate those of them that ended after it had closed, in whichever way
- * @param okLate those of them that succeeded after it had closed
- * @param waited those of them that found all slots taken ({@code max-in-flight}) when they were due
- * @param mostBacklog the largest number of requests that were due and not yet sent
+ * @param due requests whose intended start is in the window
+ * @param sent requests sent before the window closed
+ * @param endedLate requests that completed after the window closed, including errors
+ * @param okLate requests that succeeded after the window closed
+ * @param waited requests delayed by {@code max-in-flight}
+ * @param mostBacklog peak number of requests that were due but not yet sent
  */
 public record ScheduleResult(
     long due, long sent, long endedLate, long okLate, long waited, long mostBacklog) {
@@ -33,19 +33,19 @@ public record ScheduleResult(
     }
   }
 
-  /** The same without the first requests of the window, which had the time to be sent in it. */
+  /** Returns a copy without the first requests, assuming they were sent within the window. */
   public ScheduleResult without(long first) {
     long left = Math.max(0, due - first);
     return new ScheduleResult(
         left, Math.min(left, Math.max(0, sent - first)), endedLate, okLate, waited, mostBacklog);
   }
 
-  /** Requests per second that the schedule asked for, over a window of this length. */
+  /** Returns the scheduled request rate over a window of the given length. */
   public double offeredPerSec(long windowNs) {
     return windowNs == 0 ? Double.NaN : due / (windowNs / NS_PER_S);
   }
 
-  /** How much of what was due had been sent when the window closed, in percent; NaN of nothing. */
+  /** Returns the percentage of due requests sent within the window; NaN if none were due. */
   public double sentPct() {
     return due == 0 ? Double.NaN : 100.0 * sent / due;
   }

@@ -2,17 +2,17 @@ package org.etcdbench.core.result;
 
 import java.util.Locale;
 
-/** What {@code timeseries.csv} says of one source at one moment, and in which column. */
+/** The value columns of {@code timeseries.csv}. */
 public enum SeriesColumn {
-  /** Successful requests per second, of the load. */
+  /** Successful requests per second. */
   OK_PER_SEC,
-  /** Requests per second that did not succeed, of the load. */
+  /** Failed requests per second. */
   FAILED_PER_SEC,
-  /** Median response time of the successful requests, in milliseconds, of the load. */
+  /** Median response time of successful requests, in milliseconds. */
   P50_MS,
-  /** 99th percentile of their response time, in milliseconds, of the load. */
+  /** 99th percentile response time of successful requests, in milliseconds. */
   P99_MS,
-  /** CPU time ÷ time, in percent: 100 is one CPU kept busy. */
+  /** CPU utilization, in percent of one CPU. */
   CPU_PCT,
   /** Resident memory of a member. */
   RSS_BYTES,
@@ -30,13 +30,13 @@ public enum SeriesColumn {
   PROPOSALS_UNAPPLIED,
   /** Syncs of the write-ahead log per second. */
   WAL_SYNCS_PER_SEC,
-  /** Mean time of such a sync, in milliseconds. */
+  /** Mean WAL sync time, in milliseconds. */
   WAL_SYNC_MEAN_MS,
   /** Share of the time that the log was being synced, in percent. */
   WAL_SYNC_BUSY_PCT,
   /** Commits of the backend per second. */
   BACKEND_COMMITS_PER_SEC,
-  /** Mean time of such a commit, in milliseconds. */
+  /** Mean backend commit time, in milliseconds. */
   BACKEND_COMMIT_MEAN_MS,
   /** Share of the time that entries were being applied, in percent; etcd 3.5 on. */
   APPLY_BUSY_PCT,
@@ -52,7 +52,7 @@ public enum SeriesColumn {
   PEER_SENT_BYTES_PER_SEC,
   /** Size of a member's database file. */
   DB_BYTES,
-  /** The part of it that is in use. */
+  /** In-use size of a member's database. */
   DB_IN_USE_BYTES,
   /** Goroutines of a member. */
   GOROUTINES,

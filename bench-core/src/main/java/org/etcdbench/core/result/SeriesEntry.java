@@ -3,11 +3,10 @@ package org.etcdbench.core.result;
 import java.util.Objects;
 
 /**
- * A line of {@code timeseries.csv}: a point, and where it belongs.
+ * A line of {@code timeseries.csv}: a data point with its scenario and run.
  *
- * @param scenario id of the scenario
- * @param run number of the repetition, from 1
- * @param point what one source did in a second or so
+ * @param scenario the scenario ID
+ * @param run the 1-based run number
  */
 public record SeriesEntry(String scenario, int run, SeriesPoint point) {
   public SeriesEntry {

@@ -8,18 +8,17 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What one source did in the second or so that ended at a moment: one line of {@code
- * timeseries.csv}.
+ * The values of one source over an interval of about a second.
  *
- * @param at when that was over
- * @param source {@code member:} and a member's name, {@link #GENERATOR} or {@link #LOAD}
- * @param values what is known; what is not is absent
+ * @param at the end of the interval
+ * @param source {@code member:<name>}, {@link #GENERATOR} or {@link #LOAD}
+ * @param values the known values
  */
 public record SeriesPoint(Instant at, String source, Map<SeriesColumn, Double> values) {
-  /** The source of what the generator's process did. */
+  /** The source name for the load generator's process statistics. */
   public static final String GENERATOR = "generator";
 
-  /** The source of what became of the requests. */
+  /** The source name for request statistics. */
   public static final String LOAD = "load";
 
   private static final String MEMBER = "member:";
@@ -32,12 +31,11 @@ public record SeriesPoint(Instant at, String source, Map<SeriesColumn, Double> v
     values = Collections.unmodifiableMap(copy);
   }
 
-  /** The source of what the member of this name did. */
+  /** Returns the source name for a member's metrics. */
   public static String member(String name) {
     return MEMBER + name;
   }
 
-  /** A value; empty if it is not known. */
   public Optional<Double> value(SeriesColumn column) {
     return Optional.ofNullable(values.get(column));
   }

@@ -3,13 +3,11 @@ package org.etcdbench.core.result;
 import java.util.Objects;
 
 /**
- * The same requests, counted by us and by the members that answered them: two counts that know
- * nothing of each other.
+ * Independent client-side and server-side counts of the same requests.
  *
- * @param metric what the members counted, as the key of a metric without its code
- * @param client requests that we sent from the first measured iteration on, counted or not, at
- *     least 0
- * @param server what all members together counted meanwhile, at least 0
+ * @param metric the key of the server's metric, without the status code label
+ * @param client all requests sent since the first measured iteration began, even outside its window
+ * @param server the total that the members counted in that time
  */
 public record ServerCount(String metric, long client, long server) {
 
@@ -21,7 +19,7 @@ public record ServerCount(String metric, long client, long server) {
     }
   }
 
-  /** What the members counted ÷ what we did: 1 if nothing is missing; NaN without requests. */
+  /** Returns the server count divided by the client count; NaN without requests. */
   public double ratio() {
     return client == 0 ? Double.NaN : (double) server / client;
   }

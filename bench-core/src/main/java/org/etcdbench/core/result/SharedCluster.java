@@ -1,14 +1,13 @@
 package org.etcdbench.core.result;
 
 /**
- * The place of a run on a cluster of ours that several runs share, one after the other: it found
- * what those before it had left.
+ * A run's position on a managed cluster that consecutive runs reuse, and whose state they inherit.
  *
- * @param cluster number of the cluster, from 1: runs of one result with the same number shared it
- * @param place of the run on it, from 1: the first found fresh members
+ * @param cluster the 1-based cluster number within the result
+ * @param place the 1-based position; only the first run had fresh members
  */
 public record SharedCluster(int cluster, int place) {
-  /** Ends what an environment says of its cluster where runs shared clusters. */
+  /** Suffix of the environment's cluster description when runs shared clusters. */
   public static final String TOLD = ", shared by the tests of a repetition";
 
   public SharedCluster {

@@ -24,12 +24,11 @@ public record StepEffect(
     checks = List.copyOf(checks);
   }
 
-  /** The check of one figure. */
   public Check check(Figure figure) {
     return checks.stream().filter(check -> check.figure() == figure).findFirst().orElseThrow();
   }
 
-  /** What the checks show. If operations disagree, the first of these applies to the step. */
+  /** The overall outcome. If operations disagree, the earliest constant applies to the step. */
   public enum Conclusion {
     /** At least one figure is attributed to the step. */
     EFFECT,
@@ -43,7 +42,7 @@ public record StepEffect(
     NO_EFFECT
   }
 
-  /** What is compared. */
+  /** The figures that are compared. */
   public enum Figure {
     /** The longest time without a success on any member. */
     GAP_MS,
@@ -56,12 +55,12 @@ public record StepEffect(
   }
 
   /**
-   * One figure, in the unit that its name states.
+   * The comparison of one figure, in the unit that its name states.
    *
-   * @param value after the step
-   * @param undisturbed what it reached without a step
-   * @param limit what it must exceed
-   * @param attributed whether it exceeds the limit, and pauses of the generator do not explain that
+   * @param value the value after the step
+   * @param undisturbed the value reached without a step
+   * @param limit the threshold for an effect
+   * @param attributed whether the value exceeds the limit and generator pauses do not explain it
    */
   public record Check(
       Figure figure, double value, double undisturbed, double limit, boolean attributed) {}

@@ -11,7 +11,7 @@ import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run measured on one database.
+ * The storage measurements of one run on one database.
  *
  * @param database as requested
  * @param run the number of the repetition, from 1
@@ -35,7 +35,7 @@ public record StorageRun(
 
   /** What the cluster did during a phase. */
   public enum Kind {
-    /** It served the load and nothing else. */
+    /** The cluster served only the regular load. */
     STEADY,
     /** A member served large lists in one response each. */
     LIST,
@@ -54,13 +54,14 @@ public record StorageRun(
   /**
    * A period of the run.
    *
-   * @param seconds how long it lasted
-   * @param workSeconds how long the cluster took: for the median list, until the restarted member
-   *     responded, until the new member had caught up, and otherwise the whole phase
-   * @param blockedSeconds the longest time in which a member that was defragmented served no
-   *     request; null for other phases
-   * @param bytes of one list, or that a defragmentation recovered; null for other phases
-   * @param requests of the load that were due in it, for each operation
+   * @param seconds the duration of the phase
+   * @param workSeconds the median list time, the time until a restarted member responded or a new
+   *     member caught up, or otherwise the phase duration
+   * @param blockedSeconds the longest unresponsive time of a defragmented member; null for other
+   *     phases
+   * @param bytes the size of one list, or the space reclaimed by defragmentation; null for other
+   *     phases
+   * @param requests the requests scheduled during the phase, per operation
    */
   public record Phase(
       Kind kind,
@@ -78,7 +79,7 @@ public record StorageRun(
   /**
    * The requests of one operation in a phase.
    *
-   * @param responseMs of those that succeeded, by figure; empty if none did
+   * @param responseMs response time figures of successful requests; empty if none succeeded
    */
   public record Requests(
       Operation operation, long ok, long failed, Map<Slo.Figure, Double> responseMs) {

@@ -1,21 +1,21 @@
 package org.etcdbench.core.result;
 
-/** Why a rate was tried in a search for the capacity. */
+/** Why a capacity search tried a rate. */
 public enum TrialReason {
-  /** Low enough to hold on any cluster that works. */
+  /** The starting rate, low enough for any healthy cluster. */
   FIRST,
-  /** All lower rates held, or left it open. */
+  /** All lower rates passed or were undecided. */
   HIGHER,
-  /** It is the rate that was asked for. */
+  /** The user requested this rate. */
   ASKED,
-  /** No rate has held yet. */
+  /** No rate has passed yet. */
   LOWER,
-  /** It lies between one that holds and one that fails. */
+  /** The rate lies between a passing and a failing rate. */
   BETWEEN,
-  /** Too little was seen at this rate to say whether it holds. */
+  /** Earlier trials at this rate were inconclusive. */
   LONGER,
-  /** It failed once, which may have been an accident. */
+  /** The rate failed once, possibly by chance. */
   FAILED_ONCE,
-  /** It is the answer, and is held for longer. */
+  /** A longer trial to confirm the final rate. */
   CONFIRM
 }

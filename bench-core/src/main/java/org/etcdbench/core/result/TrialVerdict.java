@@ -2,16 +2,16 @@ package org.etcdbench.core.result;
 
 import java.util.Collection;
 
-/** Whether a rate is within the target of a search for the capacity. */
+/** Whether a rate meets the targets of a capacity search. */
 public enum TrialVerdict {
-  /** It is. */
+  /** The rate meets the targets. */
   HOLDS,
-  /** It is not. */
+  /** The rate misses a target. */
   FAILS,
-  /** Too little was seen to say. */
+  /** There is not enough data to decide. */
   UNDECIDED;
 
-  /** Of several criteria together: all must hold, and one that fails is enough. */
+  /** Combines verdicts: fails if any fails, and holds only if all hold. */
   public static TrialVerdict all(Collection<TrialVerdict> verdicts) {
     if (verdicts.contains(FAILS)) {
       return FAILS;

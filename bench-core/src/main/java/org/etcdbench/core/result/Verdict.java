@@ -6,7 +6,7 @@ import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether numbers may be used: {@code VALID}, or the reasons why not, and what else to know.
+ * Whether a test's figures are valid, with the reasons and caveats.
  *
  * @param findings in the order in which they were made; those of one code may repeat
  * @param withheld latencies of a valid test that the load generator raised by more than 10%, so
@@ -33,7 +33,7 @@ public record Verdict(List<Finding> findings, @Nullable List<Slo.Figure> withhel
     return findings.stream().noneMatch(Finding::invalidates);
   }
 
-  /** {@code VALID}, or the codes of the reasons why not, joined by {@code +}. */
+  /** Returns {@code VALID}, or the invalidating finding codes joined by {@code +}. */
   public String label() {
     if (valid()) {
       return "VALID";

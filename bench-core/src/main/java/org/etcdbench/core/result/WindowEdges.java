@@ -4,17 +4,15 @@ import java.util.List;
 import org.HdrHistogram.HistogramIterationValue;
 
 /**
- * How far the requests at the edges of windows may take Little's law from the number of clients. A
- * request that is under way when a window opens counts with all of its length, and one that is
- * under way when it closes with none: of each client, the one's age is added and the other's left
- * out. Mostly the two are alike; where one edge lies in a stall they are not, and the shorter the
- * windows, the more that is of them.
+ * Bounds the deviation from Little's law that window boundaries can cause. A request in flight when
+ * a window opens counts in full, and one in flight when it closes does not count. The two errors
+ * usually cancel, but not if a boundary falls in a stall. Short windows amplify the difference.
  *
- * <p>The age of what is under way at any moment has the moments E[S²] / 2E[S] and E[S³] / 3E[S], S
- * being the requests' lengths (renewal theory). Clients wait together, for one sync or one leader,
- * so they are taken as one: their ages differ by as much as one's. As a rare stall makes no bell
- * curve of it, the longest request comes on top of three standard errors; and no edge can do more
- * than the longest request of its window.
+ * <p>By renewal theory, the age of an in-flight request has the moments E[S²] / 2E[S] and E[S³] /
+ * 3E[S], where S is the latency. Clients wait for the same sync or leader, so their ages are
+ * treated as fully correlated. Because rare stalls are not normally distributed, the bound is three
+ * standard errors plus the longest request. It is capped at the sum of each window's longest
+ * request.
  */
 final class WindowEdges {
   private static final double CHANCE = 3;
@@ -30,7 +28,7 @@ final class WindowEdges {
 
   private WindowEdges() {}
 
-  /** In percent of the number of clients; 0 if nothing was measured. */
+  /** Returns the bound as a percentage of the client count; 0 if nothing was measured. */
   static double mostPct(List<IterationResult> measured) {
     WindowEdges edges = new WindowEdges();
     measured.forEach(edges::add);
@@ -61,7 +59,7 @@ final class WindowEdges {
     }
     double meanAge = squares / (2 * sum);
     double variance = Math.max(0, cubes / (3 * sum) - meanAge * meanAge);
-    // two edges to each window
+    // Each window has two boundaries.
     double chanceNs = CHANCE * Math.sqrt(2 * windows * variance) + longestNs;
     return PERCENT * Math.min(chanceNs, mostNs) / windowNs;
   }

@@ -3,11 +3,11 @@ package org.etcdbench.core.result;
 import java.util.List;
 
 /**
- * What each of several workers measured of a run.
+ * The per-worker results of a distributed run.
  *
- * @param started how many there were; a load may be too small for all of them
- * @param startSpreadNs the most that the starts of a measured iteration can have been apart
- * @param each those that sent the load, in their order
+ * @param started number of workers started; a small load may not use all of them
+ * @param startSpreadNs upper bound on the skew between workers' iteration starts
+ * @param each the workers that sent load, in order
  */
 public record WorkerResults(int started, long startSpreadNs, List<Worker> each) {
   public WorkerResults {
@@ -15,15 +15,14 @@ public record WorkerResults(int started, long startSpreadNs, List<Worker> each) 
   }
 
   /**
-   * One of them.
+   * The measurements of one worker.
    *
-   * @param number from 1
-   * @param host name of its machine
-   * @param requests that it measured, in whichever way they ended
-   * @param latency response time of its successes
+   * @param number the 1-based worker number
+   * @param requests measured requests, including errors
+   * @param latency response time of successful requests
    */
   public record Worker(int number, String host, long requests, Latency latency) {
-    /** This and more of the same worker. */
+    /** Merges further measurements from the same worker. */
     public Worker plus(Worker more) {
       return new Worker(
           number, host, requests + more.requests, Latency.merge(List.of(latency, more.latency)));

@@ -6,18 +6,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whether members kept what they had acknowledged. Some of the writes went to keys that are written
- * once, and all members were asked for these afterwards.
+ * The result of checking for lost writes. Some writes go to unique keys, which are read back from
+ * every member afterwards.
  *
- * @param acknowledged writes that a member had said to be done
- * @param unknown writes without an answer: they may be there or not
- * @param refused writes that a member had said not to be done
- * @param lost acknowledged writes that are not there, or have another value, by the name of the
- *     member that was asked; members that have all are not here
+ * @param acknowledged writes that a member confirmed
+ * @param unknown writes without a response, which may or may not have been applied
+ * @param refused writes that a member rejected
+ * @param lost number of acknowledged writes that are missing or wrong, for each affected member
  * @param ghosts refused writes that were applied anyway. That is not a fault: at its quota, for
  *     example, etcd applies a write and then returns an error
  * @param examples some of the lost writes
- * @param asked the members that were asked
+ * @param asked the members that were checked
  */
 public record WriteAudit(
     long acknowledged,

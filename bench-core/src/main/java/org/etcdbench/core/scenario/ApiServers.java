@@ -3,13 +3,11 @@ package org.etcdbench.core.scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Kubernetes API servers that a load imitates. Its transactions then compare each key's real
- * revision, each set of keys has its own watches, and the servers' background requests are sent
- * too.
+ * The Kubernetes API servers that a load simulates. Transactions then compare each key's real
+ * revision, each key set has its own watches, and the servers' background requests are sent too.
  *
- * @param count how many
- * @param nodes of the Kubernetes cluster; null if the profile does not scale with them
- * @param housekeeping the phase that starts with a compaction and full lists; null to have them
+ * @param nodes the Kubernetes node count; null if the profile does not scale with it
+ * @param housekeeping the phase that starts with a compaction and full lists; null to run them
  *     every five minutes
  */
 public record ApiServers(int count, @Nullable Integer nodes, @Nullable String housekeeping) {

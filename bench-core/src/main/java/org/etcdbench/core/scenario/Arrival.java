@@ -2,11 +2,11 @@ package org.etcdbench.core.scenario;
 
 import java.util.Locale;
 
-/** How the requests of an {@link OpenLoad} are spread around its rate. */
+/** The distribution of request arrival times in an {@link OpenLoad}. */
 public enum Arrival {
-  /** Evenly: at 1000/s one each millisecond. */
+  /** Evenly spaced arrivals: one per millisecond at 1000/s. */
   CONSTANT,
-  /** As a Poisson process, which is what many independent users together look like. */
+  /** A Poisson process, which models many independent users. */
   POISSON;
 
   /** The name used in profiles and files. */

@@ -3,9 +3,7 @@ package org.etcdbench.core.scenario;
 import java.util.stream.LongStream;
 import org.etcdbench.core.internal.Units;
 
-/**
- * Numbers of bytes as text: a number and one of {@code B}, {@code KiB}, {@code MiB}, {@code GiB}.
- */
+/** Formats and parses byte counts in B, KiB, MiB and GiB. */
 public final class ByteSizes {
   private static final long STEP = 1024;
   private static final long KIB = STEP;
@@ -14,12 +12,12 @@ public final class ByteSizes {
 
   private ByteSizes() {}
 
-  /** In the largest unit of which there is at least one, with one decimal; rounded. */
+  /** Formats a rounded size in the largest unit that fits. */
   public static String format(long bytes) {
     return Units.bytes(bytes);
   }
 
-  /** In the largest unit that divides it, so that {@link #parse} reads it back: {@code 1536MiB}. */
+  /** Formats a size without rounding, such as {@code 1536MiB}, for {@link #parse} to read. */
   public static String exact(long bytes) {
     long unit =
         bytes == 0
@@ -32,9 +30,9 @@ public final class ByteSizes {
   }
 
   /**
-   * Reads what a user wrote, like {@code 512MiB}; a number alone is bytes.
+   * Parses a size such as {@code 512MiB}. A plain number means bytes.
    *
-   * @throws IllegalArgumentException if it is no number of bytes
+   * @throws IllegalArgumentException if the text is not a size
    */
   public static long parse(String text) {
     long bytes = Quantities.unambiguousBytes(text).orElse(-1);

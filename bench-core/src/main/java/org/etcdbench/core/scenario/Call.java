@@ -6,16 +6,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One kind of request in a {@link Mix}.
+ * One type of request in a {@link Mix}.
  *
- * @param operation what is asked, no mix itself
- * @param consistency of a range; null for other operations
- * @param limit how many keys a list reads; null for other operations
- * @param data keys and values
- * @param keys names the keys that it uses, which all calls that give the same name share; null for
- *     those that are shared by all calls without a name
- * @param weight how many there are of it, against the weights of the other calls; above 0
- * @param phase names the only phase of the load that has it; null for all phases
+ * @param operation any operation except a mix
+ * @param consistency the read consistency; null for other operations
+ * @param limit number of keys that a list reads; null for other operations
+ * @param keys name of the key set, shared by calls with the same name; null for the default set
+ * @param weight frequency relative to the other calls; greater than 0
+ * @param phase the only phase in which the call is sent; null for all phases
  */
 public record Call(
     Operation operation,
@@ -26,10 +24,9 @@ public record Call(
     double weight,
     @Nullable String phase) {
 
-  /** What a set of keys, or a phase, may be called. */
+  /** Valid names for key sets and phases. */
   public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,62}");
 
-  /** Checks what it can check alone. */
   public Call {
     Objects.requireNonNull(operation, "operation is null");
     Objects.requireNonNull(data, "data is null");
@@ -46,12 +43,12 @@ public record Call(
     }
   }
 
-  /** The name of its keys; empty for those that are shared by all calls without a name. */
+  /** Returns the name of the key set; empty for the default set. */
   public Optional<String> namedKeys() {
     return Optional.ofNullable(keys);
   }
 
-  /** The only phase of the load that has it; empty if all have. */
+  /** Returns the phase that the call is restricted to, if any. */
   public Optional<String> onlyPhase() {
     return Optional.ofNullable(phase);
   }

@@ -2,7 +2,7 @@ package org.etcdbench.core.scenario;
 
 import java.util.Locale;
 
-/** What a {@link Operation#RANGE range} may return. */
+/** The consistency level of a {@link Operation#RANGE range} request. */
 public enum Consistency {
   /** The latest committed value: the member confirms with the leader before it answers. */
   LINEARIZABLE,

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What a plan needs of the machine's CPUs.
+ * The CPU requirements of a plan.
  *
  * @param asked the value of {@code member-cpus}
  * @param sizes the distinct cluster sizes, at least one
@@ -17,7 +17,7 @@ public record CpuDemand(CpuShare asked, List<Integer> sizes, boolean saturates, 
     sizes = List.copyOf(sizes);
   }
 
-  /** For throughput tests on one cluster at a time. */
+  /** Returns the demand of throughput tests that run on one cluster at a time. */
   public static CpuDemand of(CpuShare asked, int largest) {
     return new CpuDemand(asked, List.of(largest), true, Pairing.ALTERNATING);
   }
@@ -27,7 +27,7 @@ public record CpuDemand(CpuShare asked, List<Integer> sizes, boolean saturates, 
     return Collections.max(sizes);
   }
 
-  /** The members of all sizes together. */
+  /** Returns the sum of all cluster sizes. */
   public int total() {
     return sizes.stream().mapToInt(Integer::intValue).sum();
   }

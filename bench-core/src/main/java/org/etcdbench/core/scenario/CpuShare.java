@@ -6,14 +6,14 @@ import java.util.OptionalDouble;
 /** How much of this machine's CPUs each managed member may use. */
 public sealed interface CpuShare {
 
-  /** How it is written in profiles and on the command line. */
+  /** Returns the value as written in profiles and on the command line. */
   String label();
 
   /** Shares that follow from the machine and the sizes to compare. */
   enum Rule implements CpuShare {
-    /** The same for every member at every size. */
+    /** An equal share for every member at every cluster size. */
     EQUAL("equal"),
-    /** No limit: members take what the others leave. */
+    /** No limit; members compete for all CPUs. */
     SHARED("shared");
 
     private final String label;
@@ -34,7 +34,7 @@ public sealed interface CpuShare {
    * @param count at least {@link #LEAST}
    */
   record Cpus(double count) implements CpuShare {
-    /** A leader with less has under 5 ms for the work of a heartbeat every 100 ms. */
+    /** The minimum share, which gives a leader 5 ms of CPU per 100 ms heartbeat interval. */
     public static final double LEAST = 0.05;
 
     public Cpus {
@@ -54,9 +54,9 @@ public sealed interface CpuShare {
   }
 
   /**
-   * Reads what {@link #label} writes.
+   * Parses a {@link #label}.
    *
-   * @throws IllegalArgumentException if it is none of these, or a number too small
+   * @throws IllegalArgumentException if the text is malformed or the share is too small
    */
   static CpuShare parse(String text) {
     for (Rule rule : Rule.values()) {

@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The keys and values of a scenario.
  *
- * @param keySizeBytes length of every key, without the prefix that a foreign cluster gets
- * @param valueSizeBytes length of every value, or of the longest
+ * @param keySizeBytes key length, excluding the prefix used on an existing cluster
+ * @param valueSizeBytes the fixed or maximum value length
  * @param keySpace number of distinct keys
- * @param keyOrder in which order requests visit them
- * @param seed of everything random in keys and values
- * @param leastValueBytes length of the shortest value; null if all are equally long. In between
- *     there are as many from 1 to 2 KiB as from 2 to 4
+ * @param keyOrder the order in which requests access keys
+ * @param seed the random seed for keys and values
+ * @param leastValueBytes the minimum of log-uniformly distributed value lengths; null for a fixed
+ *     length
  */
 public record Data(
     int keySizeBytes,
@@ -27,7 +27,7 @@ public record Data(
   /** etcd's own default limit of a request is 1.5 MiB. */
   public static final int MAX_VALUE_BYTES = 1_500_000;
 
-  /** Digits of a key, in the order of their bytes, so that keys sort as their numbers do. */
+  /** Keys encode their index with at most 62 alphanumeric digits. */
   private static final int LARGEST_RADIX = 62;
 
   /** Checks the bounds, and that the key space fits in the key size. */
@@ -52,7 +52,7 @@ public record Data(
     }
   }
 
-  /** Of values that are all equally long. */
+  /** Creates settings with a fixed value size. */
   public Data(int keySizeBytes, int valueSizeBytes, long keySpace, KeyOrder keyOrder, long seed) {
     this(keySizeBytes, valueSizeBytes, keySpace, keyOrder, seed, null);
   }
@@ -74,7 +74,7 @@ public record Data(
     return leastValueBytes == null ? valueSizeBytes : leastValueBytes;
   }
 
-  /** Bytes of a value on average; of sizes that are spread evenly over their logarithms, about. */
+  /** Returns the mean value size, which is approximate for a range of sizes. */
   public double meanValueBytes() {
     double least = shortestValueBytes();
     return least == valueSizeBytes
@@ -82,7 +82,7 @@ public record Data(
         : (valueSizeBytes - least) / Math.log(valueSizeBytes / least);
   }
 
-  /** The same with as many keys as fit this size, but at least {@code leastKeys}. */
+  /** Returns a copy with the key space cut to fit {@code bytes}, but not below the minimum. */
   Data cutTo(long bytes, long leastKeys) {
     long fitting = Math.max(leastKeys, (long) (bytes / (keySizeBytes + meanValueBytes())));
     return new Data(

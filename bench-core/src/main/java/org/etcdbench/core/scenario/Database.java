@@ -61,7 +61,7 @@ public record Database(long sizeBytes, int history, int freePct, int valueSizeBy
     }
   }
 
-  /** The size of its free pages. */
+  /** Returns the total size of the free pages. */
   public long freeBytes() {
     return sizeBytes * freePct / PERCENT;
   }
@@ -71,7 +71,7 @@ public record Database(long sizeBytes, int history, int freePct, int valueSizeBy
     return Math.abs(reachedBytes - sizeBytes) * PERCENT <= sizeBytes * TOLERANCE_PCT;
   }
 
-  /** Its part of a scenario's id: {@code d256MiB-h2-f10-s1024}. */
+  /** Returns the database's part of a scenario ID, such as {@code d256MiB-h2-f10-s1024}. */
   public String id() {
     return "d"
         + ByteSizes.exact(sizeBytes)
@@ -83,7 +83,7 @@ public record Database(long sizeBytes, int history, int freePct, int valueSizeBy
         + valueSizeBytes;
   }
 
-  /** Its size, and whatever else differs among these databases: {@code 1GiB, 25% free}. */
+  /** Returns the size and any settings that vary in {@code all}: {@code 1GiB, 25% free}. */
   public String labelAmong(Collection<Database> all) {
     StringBuilder label = new StringBuilder(ByteSizes.exact(sizeBytes));
     if (all.stream().anyMatch(other -> other.history != history)) {

@@ -5,10 +5,10 @@ import java.util.stream.Stream;
 
 /** The quota of managed members. */
 public final class DatabaseQuota {
-  /** The largest that etcd's documentation suggests. */
+  /** The maximum quota that etcd's documentation recommends. */
   public static final long DEFAULT_BYTES = 8L << 30;
 
-  /** Room for the tolerance of the size, and for what the tests write. */
+  /** Headroom for the database size tolerance and for the tests' own writes. */
   private static final long HEADROOM_BYTES = 4L << 30;
 
   private DatabaseQuota() {}

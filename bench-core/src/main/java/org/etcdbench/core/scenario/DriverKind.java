@@ -5,18 +5,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The drivers there are. */
+/** The client implementations that can send requests. */
 public enum DriverKind {
-  /** Our own: requests and answers as etcd's gRPC has them, on Netty, and little else. */
+  /** The built-in minimal gRPC client on Netty. */
   LEAN,
   /** jetcd-core, tuned for measuring. */
   JETCD,
-  /** No network and no member: what the generator itself can do at most. */
+  /** Completes requests without a network, to measure the generator's own limit. */
   LOOPBACK,
-  /**
-   * None of ours: another tool sent the requests, and its result was imported; or code of the
-   * program that uses the library did.
-   */
+  /** An external client: another tool whose result was imported, or a library user's code. */
   OTHER;
 
   /** The name used on the command line and in files. */
@@ -24,7 +21,7 @@ public enum DriverKind {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Those that we can send requests with. */
+  /** Returns the built-in drivers. */
   public static List<DriverKind> ours() {
     return Arrays.stream(values()).filter(kind -> kind != OTHER).toList();
   }
@@ -35,9 +32,9 @@ public enum DriverKind {
   }
 
   /**
-   * The driver of ours of this name.
+   * Returns the built-in driver with the given name.
    *
-   * @throws IllegalArgumentException naming all, if there is none
+   * @throws IllegalArgumentException if the name is unknown
    */
   public static DriverKind parse(String label) {
     return ours().stream()

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Durations as profiles and the command line write them: {@code 500ms}, {@code 2s}, {@code 1m30s}.
  */
 public final class Durations {
-  /** What nothing here may take longer than: a year. Nanoseconds of it fit in a long many times. */
+  /** The maximum duration of any setting, far below where nanoseconds overflow a long. */
   public static final Duration LONGEST = Duration.ofDays(365);
 
   private static final String PART = "\\d{1,9}\\s?";
@@ -20,10 +20,10 @@ public final class Durations {
   private Durations() {}
 
   /**
-   * Reads a whole number followed by {@code ms}, {@code s}, {@code m} or {@code h}; several begin
-   * with the longest.
+   * Parses whole numbers with the units {@code h}, {@code m}, {@code s} and {@code ms}, largest
+   * unit first.
    *
-   * @throws IllegalArgumentException if the text has another form
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static Duration parse(String text) {
     Matcher matcher = FORM.matcher(text.strip());
@@ -43,7 +43,7 @@ public final class Durations {
     return part == null ? 0 : Long.parseLong(part.replaceAll("\\D", ""));
   }
 
-  /** Writes the largest unit that stays whole; {@link #parse} reads it back. */
+  /** Formats a duration in the largest exact unit, in a form that {@link #parse} accepts. */
   public static String format(Duration duration) {
     long ms = duration.toMillis();
     if (ms % 1000 != 0 || ms == 0) {

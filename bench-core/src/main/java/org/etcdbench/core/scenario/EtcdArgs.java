@@ -5,11 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Arguments of etcd, read as etcd reads them.
- *
- * @param list in their order
- */
+/** A list of etcd command-line arguments, parsed by etcd's rules. */
 public record EtcdArgs(List<String> list) {
   private static final Pattern OPTION = Pattern.compile("--?([^=]+)(?:=(.*))?");
 
@@ -18,16 +14,16 @@ public record EtcdArgs(List<String> list) {
   }
 
   /**
-   * The value of an option, the last if it is given several times; empty if it is not given.
+   * Returns the last value given for an option, if any.
    *
-   * @param name without dashes, of which there may be one or two
+   * @param name the option name without leading dashes
    */
   public Optional<String> last(String name) {
     Optional<String> last = Optional.empty();
     for (int i = 0; i < list.size(); i++) {
       Matcher option = OPTION.matcher(list.get(i));
       if (option.matches() && name.equals(option.group(1))) {
-        // the value stands behind the sign, or is the next argument
+        // The value follows the equals sign or is the next argument.
         boolean next = option.group(2) == null && i + 1 < list.size();
         last = Optional.of(next ? list.get(i + 1) : String.valueOf(option.group(2)));
       }

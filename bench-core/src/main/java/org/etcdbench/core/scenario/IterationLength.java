@@ -3,16 +3,16 @@ package org.etcdbench.core.scenario;
 import java.time.Duration;
 import java.util.Objects;
 
-/** How long one iteration measures. */
+/** The condition that ends an iteration. */
 public sealed interface IterationLength {
 
   /**
-   * Until this many requests are done.
+   * Ends after a fixed number of requests.
    *
    * @param count requests, 1..{@link #MOST}
    */
   record Requests(long count) implements IterationLength {
-    /** More would take years. */
+    /** The maximum request count; more would take years. */
     public static final long MOST = 1_000_000_000_000L;
 
     public Requests {
@@ -28,7 +28,7 @@ public sealed interface IterationLength {
   }
 
   /**
-   * For this long.
+   * Ends after a fixed time.
    *
    * @param duration at least {@link #SHORTEST}
    */
@@ -58,21 +58,21 @@ public sealed interface IterationLength {
   }
 
   /**
-   * Until throughput and response time neither drift nor jump any more; of a warm-up only. See
-   * {@code org.etcdbench.core.steady} for the rule.
+   * Ends a warm-up once throughput and response time are stable. See {@code
+   * org.etcdbench.core.steady} for the rule.
    *
-   * @param window how long they must have been steady, {@link #SHORTEST_WINDOW} to {@link
+   * @param window how long they must be stable, {@link #SHORTEST_WINDOW} to {@link
    *     #LONGEST_WINDOW}, in whole seconds
-   * @param limit when to go on all the same, and say so; at least 5 s more than the window
+   * @param limit when to stop waiting and report it; at least 5 s more than the window
    */
   record Steady(Duration window, Duration limit) implements IterationLength {
-    /** Shorter windows cannot tell a drift from noise. */
+    /** Shorter windows cannot distinguish drift from noise. */
     public static final Duration SHORTEST_WINDOW = Duration.ofSeconds(10);
 
-    /** Who waits longer for a cluster to settle measures something else. */
+    /** The maximum window; changes over longer periods are not warm-up effects. */
     public static final Duration LONGEST_WINDOW = Duration.ofHours(1);
 
-    /** The gate looks twice, this far apart. */
+    /** The interval between the two checks that must both pass. */
     private static final Duration CHECKS = Duration.ofSeconds(5);
 
     public Steady {

@@ -3,10 +3,9 @@ package org.etcdbench.core.scenario;
 import java.util.Objects;
 
 /**
- * A number of iterations of one length: the warm-up, or the measurement, of a run.
+ * The number and length of a run's warm-up or measurement iterations.
  *
- * @param count iterations, at least 0
- * @param length of each
+ * @param count number of iterations, at least 0
  */
 public record Iterations(int count, IterationLength length) {
   /** The largest number of iterations in a run. */

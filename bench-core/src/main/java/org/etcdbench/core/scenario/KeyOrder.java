@@ -2,20 +2,20 @@ package org.etcdbench.core.scenario;
 
 import java.util.Locale;
 
-/** In which order the requests of an iteration visit the key space. */
+/** The pattern in which requests access the key space. */
 public enum KeyOrder {
   /** Request i takes key i modulo the key space. */
   SEQUENTIAL,
   /** Request i takes a uniformly distributed key, a function of the seed and i. */
   UNIFORM,
   /**
-   * Likewise, but few keys get most requests: the k-th most popular one 1 ÷ k^0.99 times as many as
-   * the first, as in YCSB. Popular keys lie all over the key space.
+   * A Zipfian distribution as in YCSB: the k-th most popular key has weight 1 ÷ k^0.99. Popular
+   * keys are scattered over the key space.
    */
   ZIPFIAN,
-  /** Likewise, but the most popular key is the one that a sequential write wrote last. */
+  /** A Zipfian distribution that favors the keys a sequential writer wrote most recently. */
   LATEST,
-  /** At random, 80% of all requests for a fifth of the keys. */
+  /** Random access, with 80% of requests going to 20% of the keys. */
   HOT;
 
   /** The name used in profiles and files. */

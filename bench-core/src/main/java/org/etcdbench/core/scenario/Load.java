@@ -1,6 +1,6 @@
 package org.etcdbench.core.scenario;
 
-/** How much is asked of a cluster at once: by waiting clients, or at a given rate. */
+/** The intensity of a test: a fixed number of clients (closed) or a request rate (open). */
 public sealed interface Load permits ClosedLoad, OpenLoad {
   /** The largest number of connections. */
   int MAX_CONNS = 100_000;

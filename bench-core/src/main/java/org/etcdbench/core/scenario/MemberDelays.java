@@ -16,7 +16,7 @@ public record MemberDelays(List<Entry> entries) {
   /** No delay for any member. */
   public static final MemberDelays NONE = new MemberDelays(List.of());
 
-  /** Copies the list, unless it delays nothing. */
+  /** Normalizes a list of only zero delays to an empty list. */
   public MemberDelays {
     entries =
         entries.stream().allMatch(entry -> entry.delay().isZero())
@@ -69,7 +69,7 @@ public record MemberDelays(List<Entry> entries) {
       return delay;
     }
 
-    /** Whether it applies to every member. */
+    /** Returns whether this entry applies to every member. */
     public boolean forAll() {
       return last == Integer.MAX_VALUE;
     }
@@ -86,7 +86,7 @@ public record MemberDelays(List<Entry> entries) {
    * @param number 1 for m1
    */
   public Duration of(int number) {
-    // a delay for all members is the default, wherever it stands in the list
+    // An all-members delay is the default, regardless of its position in the list.
     return entries.stream()
         .sorted(Comparator.comparing(entry -> !entry.forAll()))
         .filter(entry -> entry.first() <= number && number <= entry.last())

@@ -3,19 +3,18 @@ package org.etcdbench.core.scenario;
 import java.util.Objects;
 
 /**
- * The machine that each managed member has, whatever the size of its cluster.
+ * The resources of each managed member, independent of cluster size.
  *
- * @param cpus its share of this machine's CPUs
- * @param peerDelay its way to other members
- * @param pairing whether clusters of different sizes may use the machine at the same time
- * @param whatIf how members differ from each other
+ * @param cpus each member's share of this machine's CPUs
+ * @param peerDelay the simulated network delay between members
+ * @param pairing whether clusters of different sizes may run at the same time
+ * @param whatIf deliberate differences between members
  */
 public record MemberMachine(CpuShare cpus, PeerDelay peerDelay, Pairing pairing, WhatIf whatIf) {
-  /** This machine, as it is, for all members together. */
+  /** All members share this machine without CPU limits or delays. */
   public static final MemberMachine SHARED =
       new MemberMachine(CpuShare.Rule.SHARED, PeerDelay.NONE, Pairing.SIMULTANEOUS, WhatIf.NONE);
 
-  /** Refuses null. */
   public MemberMachine {
     Objects.requireNonNull(cpus, "cpus is null");
     Objects.requireNonNull(peerDelay, "peerDelay is null");
@@ -23,12 +22,12 @@ public record MemberMachine(CpuShare cpus, PeerDelay peerDelay, Pairing pairing,
     Objects.requireNonNull(whatIf, "whatIf is null");
   }
 
-  /** With equal members. */
+  /** Creates settings for identical members. */
   public MemberMachine(CpuShare cpus, PeerDelay peerDelay, Pairing pairing) {
     this(cpus, peerDelay, pairing, WhatIf.NONE);
   }
 
-  /** With the default pairing. */
+  /** Creates settings for identical members with the default pairing. */
   public MemberMachine(CpuShare cpus, PeerDelay peerDelay) {
     this(cpus, peerDelay, Pairing.SIMULTANEOUS);
   }

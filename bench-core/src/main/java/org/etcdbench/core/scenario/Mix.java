@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several kinds of request in one load.
+ * Several types of request in one load.
  *
- * @param calls at least one, all different
- * @param name what people call it; null if it is called by its calls
+ * @param calls one or more distinct calls
+ * @param name the display name; null to describe the mix by its calls
  */
 public record Mix(List<Call> calls, @Nullable String name) {
   /** The largest number of calls. */
@@ -24,7 +24,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
 
   private static final MathContext DIGITS = new MathContext(3);
 
-  /** Checks that each call can be told from the others, and that calls agree on their keys. */
+  /** Checks that calls are distinct, and that key creations and deletions balance. */
   public Mix {
     calls = List.copyOf(calls);
     if (calls.isEmpty() || calls.size() > MAX_CALLS) {
@@ -67,12 +67,12 @@ public record Mix(List<Call> calls, @Nullable String name) {
         && user.namedKeys().equals(maker.namedKeys());
   }
 
-  /** The call that makes the keys that this one uses up. */
+  /** Returns the call that creates the keys that the given call deletes. */
   public Call maker(Call user) {
     return maker(calls, user).orElseThrow();
   }
 
-  /** There are keys of more numbers than exist at a time; {@link Data} says if they do not fit. */
+  /** Checks that the key size fits twice the key space, which key turnover cycles through. */
   private static void checkRoom(Data data) {
     var unused =
         new Data(
@@ -104,18 +104,18 @@ public record Mix(List<Call> calls, @Nullable String name) {
         call.phase());
   }
 
-  /** The calls that come in all phases; the same if there are none but those of single phases. */
+  /** Drops phase-specific calls, unless that would leave none. */
   Mix ofAllPhases() {
     List<Call> all = calls.stream().filter(call -> call.onlyPhase().isEmpty()).toList();
     return all.isEmpty() ? this : new Mix(all, name);
   }
 
-  /** Share of a call in all requests, 0..1, of a load without phases. */
+  /** Returns a call's fraction of all requests, 0..1, ignoring phases. */
   public double share(Call call) {
     return call.weight() / calls.stream().mapToDouble(Call::weight).sum();
   }
 
-  /** Its name, or else all calls with their shares: {@code 70% range, 20% txn, 10% put}. */
+  /** Returns the name, or else the shares, such as {@code 70% range, 20% txn, 10% put}. */
   public String label() {
     return name == null ? shares() : name;
   }
@@ -135,12 +135,12 @@ public record Mix(List<Call> calls, @Nullable String name) {
     return BigDecimal.valueOf(100 * share).round(DIGITS).stripTrailingZeros().toPlainString() + "%";
   }
 
-  /** The sets of keys that its calls use, each by the first call that does. */
+  /** Returns the first call of each distinct key set. */
   public List<Call> keySets() {
     return keySets(call -> true);
   }
 
-  /** The sets of keys that must be there before, each by the first call that needs it. */
+  /** Returns one call for each key set that must be prefilled. */
   public List<Call> prefilled() {
     return keySets(call -> call.operation().needsKeys());
   }
@@ -155,7 +155,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
     return sets;
   }
 
-  /** The same calls on other keys and values. */
+  /** Returns a copy with each call's key and value settings transformed. */
   Mix withData(UnaryOperator<Data> change) {
     return new Mix(
         calls.stream()

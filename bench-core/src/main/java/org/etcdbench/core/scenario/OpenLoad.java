@@ -6,20 +6,18 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * An open load: requests are due at their rate whether earlier ones are answered or not, spread
- * round robin over {@code conns} connections. One that is due while {@code maxInFlight} are under
- * way waits with its intended time; none is dropped.
+ * An open load: requests are scheduled at a rate regardless of earlier responses, round robin over
+ * the connections. A request that exceeds {@code maxInFlight} waits and keeps its intended send
+ * time; none is dropped.
  *
- * @param conns gRPC connections, at least 1
- * @param rate requests per second, over time
- * @param arrival how requests are spread around the rate
- * @param maxInFlight the largest number of requests under way, at least one for each connection
+ * @param conns number of gRPC connections, at least 1
+ * @param maxInFlight the limit on concurrent requests, at least {@code conns}
  */
 public record OpenLoad(int conns, Rate rate, Arrival arrival, int maxInFlight) implements Load {
 
   private static final MathContext DIGITS = new MathContext(6);
 
-  /** The largest number of requests under way that a load may ask for. */
+  /** The highest allowed in-flight limit. */
   public static final int MAX_IN_FLIGHT = 1_000_000;
 
   public OpenLoad {
@@ -49,7 +47,7 @@ public record OpenLoad(int conns, Rate rate, Arrival arrival, int maxInFlight) i
     return arrival == Arrival.CONSTANT ? even : even + " " + arrival.label();
   }
 
-  /** What falls to some calls of a mix. */
+  /** Returns the portion of this load that the given calls of a mix account for. */
   OpenLoad part(Mix mix, List<Call> calls) {
     Rate some =
         rate instanceof Rate.Phases phased
@@ -75,12 +73,12 @@ public record OpenLoad(int conns, Rate rate, Arrival arrival, int maxInFlight) i
         phase.factors());
   }
 
-  /** Sums and shares of rates, as one would write them. */
+  /** Rounds away floating-point noise in computed rates. */
   private static double rounded(double perSec) {
     return new BigDecimal(perSec).round(DIGITS).doubleValue();
   }
 
-  /** The same, with as many requests per second as the weights of a mix add up to. */
+  /** Returns a copy whose rate is the sum of the mix's weights. */
   public OpenLoad ofRates(Mix mix) {
     Rate all =
         rate instanceof Rate.Phases phased
@@ -94,7 +92,7 @@ public record OpenLoad(int conns, Rate rate, Arrival arrival, int maxInFlight) i
     return new Phase(phase.at(), phase.length(), perSec, perSec, phase.name(), phase.factors());
   }
 
-  /** Requests per second before the measurement: those with which its phases begin. */
+  /** Returns the warm-up rate: the constant rate, or the first phase's starting rate. */
   public double warmupPerSec() {
     return rate instanceof Rate.Constant constant
         ? constant.perSec()

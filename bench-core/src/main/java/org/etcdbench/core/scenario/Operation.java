@@ -24,8 +24,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * What a request asks a member to do, with all that the other parts must know of it: those that
- * encode a request for the wire, and they alone, ask which operation it is.
+ * The operations that can be benchmarked. Only request encoders should switch on the constant;
+ * other code uses the predicates.
  */
 @SuppressWarnings("EnumOrdinal") // ordinals of traits are bit positions, and are never stored
 public enum Operation {
@@ -38,18 +38,13 @@ public enum Operation {
    * Kubernetes API server changes an object.
    */
   TXN("Txn", "transactions", "key", 1, NEEDS_KEYS, WRITES),
-  /**
-   * Reads a page of keys that stand behind each other, as the Kubernetes API server lists objects.
-   */
+  /** Reads a page of consecutive keys, as the Kubernetes API server does to list objects. */
   LIST("Range", "lists", "key", 0, NEEDS_KEYS, PAGED),
   /** Reads a page of keys without their values. */
   KEYS("Range", "listings", "key", 0, NEEDS_KEYS, PAGED, OMITS_VALUES),
   /** Counts all keys, and reads none. */
   COUNT("Range", "counts", "key", 0, NEEDS_KEYS, ALL_KEYS, OMITS_VALUES),
-  /**
-   * Deletes one key that exists. Where there are deletions there are as many puts, which make the
-   * keys that are deleted later.
-   */
+  /** Deletes an existing key. Paired with an equal number of puts that replenish the keys. */
   DELETE("DeleteRange", "deletions", "key", 1, NEEDS_KEYS, WRITES, USES_UP_KEYS),
   /** Creates a key, in a transaction: this is how the Kubernetes API server creates an object. */
   CREATE("Txn", "creations", "key", 1, WRITES, NEEDS_DELETIONS),
@@ -58,31 +53,28 @@ public enum Operation {
    * Kubernetes API server deletes an object.
    */
   REMOVE("Txn", "removals", "key", 1, NEEDS_KEYS, WRITES, USES_UP_KEYS),
-  /**
-   * Would create a key that exists, in a transaction: its comparison fails, as it is meant to, and
-   * it reads the key instead.
-   */
+  /** Tries to create an existing key in a transaction, which fails by design and reads it. */
   CONFLICT("Txn", "conflicts", "key", 1, NEEDS_KEYS, WRITES, MUST_MISS),
   /**
    * Reads all keys, page by page, each at the revision of the first: this is how the Kubernetes API
    * server fills its cache.
    */
   LIST_ALL("Range", "full lists", "key", 0, NEEDS_KEYS, PAGED, ALL_KEYS, SEVERAL_CALLS),
-  /** Reads one key at a revision: as it was when the load began. */
+  /** Reads one key at the revision at which the load began. */
   HISTORY("Range", "reads of history", "key", 0, NEEDS_KEYS, PAST_REVISION),
-  /** Is told of a write: the rows of events that a load with {@link Watching} has. */
+  /** Receives a watch event. Used for the event rows of a load with {@link Watching}. */
   WATCH("Watch", "events", "key", 0, WATCHES),
-  /** Connects, watches from an old revision, and is told of all writes since. */
+  /** Connects, watches from an old revision, and receives all events since then. */
   CATCH_UP("Watch", "catch-ups", "event", 0, NEEDS_KEYS, WATCHES, ALL_KEYS, PAST_REVISION),
-  /** Has a lease granted. */
+  /** Grants a lease. */
   GRANT("LeaseGrant", "lease grants", "key", 2, WRITES, LEASES, NO_KEYS, NO_VALUES),
-  /** Renews a lease that a client holds on to. */
+  /** Renews a client's lease. */
   KEEP_ALIVE("LeaseKeepAlive", "lease renewals", "key", 0, LEASES, NO_KEYS, NO_VALUES),
-  /** Gets a lock that others want too, and lets go of it. */
+  /** Acquires and releases a contended lock. */
   LOCK("Lock", "lock handovers", "lock", 2, WRITES, LEASES, TAKES_TURNS, NO_VALUES),
-  /** Wins an election that others want to win too, and resigns. */
+  /** Wins a contested election, then resigns. */
   ELECTION("Campaign", "elections", "election", 2, WRITES, LEASES, TAKES_TURNS, NO_VALUES),
-  /** Gets a lock whose holder has died. */
+  /** Acquires a lock whose holder has died. */
   TAKEOVER(
       "Lock",
       "takeovers",
@@ -94,14 +86,14 @@ public enum Operation {
       WAITS_FOR_LEASES,
       NO_KEYS,
       NO_VALUES),
-  /** Sees a lease end that nobody renews, one of many at once. */
+  /** Observes one of many leases that expire together. */
   EXPIRY("Put", "expired leases", "lease", 4, WRITES, LEASES, WAITS_FOR_LEASES),
 
-  /** Calls code of the program that uses the library; what that asks of members is not known. */
+  /** Calls a library user's code, which may send any requests. */
   CALL("*", "calls", "key", 0, SEVERAL_CALLS, NO_KEYS, NO_VALUES),
   /**
-   * Several of these in one load, see {@link Mix}: what each of them is, its {@link Call} says, and
-   * of all together {@link Scenario}.
+   * Several operations in one load; see {@link Mix}. Query each {@link Call} or the {@link
+   * Scenario} for the actual traits.
    */
   MIX("*", "requests", "key", 1, NEEDS_KEYS, WRITES),
 
@@ -139,14 +131,14 @@ public enum Operation {
     return raftEntries;
   }
 
-  /** All that a scenario can measure alone. */
+  /** Returns the operations that a scenario can measure on their own. */
   public static List<Operation> alone() {
     return Arrays.stream(values())
         .filter(operation -> operation != MIX && operation != CALL && !operation.sharesLease())
         .toList();
   }
 
-  /** All that a single request can be, and so a part of a mix. */
+  /** Returns the operations that can be part of a mix. */
   public static List<Operation> ofRequests() {
     return Stream.concat(alone().stream(), Stream.of(CREATE_LEASED))
         .filter(operation -> !operation.hasLeases() && !operation.watches())
@@ -158,145 +150,142 @@ public enum Operation {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Several of them, for people: {@code writes}. */
+  /** Returns a plural noun for messages, such as {@code writes}. */
   public String noun() {
     return noun;
   }
 
-  /** The method of etcd's that it calls, as members name it in their metrics. */
+  /** Returns the gRPC method name, as it appears in etcd's metrics. */
   public String method() {
     return method;
   }
 
-  /** Whether its keys must exist before. */
+  /** Returns whether the keys must be prefilled. */
   public boolean needsKeys() {
     return has(NEEDS_KEYS);
   }
 
-  /** Whether it changes data: it goes through consensus, and makes databases grow. */
+  /** Returns whether the operation writes, which requires consensus and grows the database. */
   public boolean writes() {
     return has(WRITES);
   }
 
-  /** Whether it reads several keys, as many as a scenario says. */
+  /** Returns whether the operation reads pages of keys, sized by the scenario's limit. */
   public boolean hasLimit() {
     return has(PAGED);
   }
 
-  /** Whether it begins with the first key, and ends with the last. */
+  /** Returns whether each request covers the whole key space. */
   public boolean coversAllKeys() {
     return has(ALL_KEYS);
   }
 
-  /** Whether answers have the values of the keys that it reads. */
+  /** Returns whether the operation is a read whose responses include values. */
   public boolean readsValues() {
     return hasConsistency() && !has(OMITS_VALUES);
   }
 
-  /** Whether it asks for a revision of the past. */
+  /** Returns whether requests refer to a past revision. */
   public boolean needsRevision() {
     return has(PAST_REVISION);
   }
 
-  /** Whether it is told of writes by a watch. */
+  /** Returns whether the operation receives watch events. */
   public boolean watches() {
     return has(WATCHES);
   }
 
-  /** Whether it watches writes of the past, so that each key must have a revision of its own. */
+  /** Returns whether the operation replays past events, which needs one revision per key. */
   public boolean catchesUp() {
     return watches() && needsRevision();
   }
 
-  /** Whether watchers are told a value when it succeeds. */
+  /** Returns whether a successful request sends watchers an event with a value. */
   public boolean makesEvent() {
     return carriesValue() && !mustMiss() && !sharesLease();
   }
 
-  /** Whether members count it as one call of its {@link #method}. */
+  /** Returns whether members count a request as one call of {@link #method}. */
   public boolean singleCall() {
     return !hasLeases() && !watches() && !has(SEVERAL_CALLS);
   }
 
-  /** Whether it reads a range of keys rather than one. */
+  /** Returns whether the operation reads a range of keys rather than one. */
   public boolean hasRange() {
     return hasLimit() || coversAllKeys();
   }
 
-  /** Whether it carries a value to write. */
+  /** Returns whether requests contain a value to write. */
   public boolean carriesValue() {
     return writes() && !usesUpKeys() && !hasLeases();
   }
 
-  /** Whether it uses up keys, which other requests of the same load must make. */
+  /** Returns whether the operation deletes keys, which the same load must replenish. */
   public boolean usesUpKeys() {
     return has(USES_UP_KEYS);
   }
 
-  /** What makes the keys that it uses up. */
+  /** Returns the operation that creates the keys that this one deletes. */
   public Operation maker() {
     return this == REMOVE ? CREATE : PUT;
   }
 
-  /** Whether it fails unless somebody else deletes keys that it has made. */
+  /** Returns whether the operation needs a paired deletion to free the keys it creates. */
   public boolean needsDeletions() {
     return has(NEEDS_DELETIONS);
   }
 
-  /** Whether an answer may say that it was not done, as a key was missing, or was there. */
+  /** Returns whether a response can indicate that a key was unexpectedly absent or present. */
   public boolean tellsSuccess() {
     return needsKeys() || needsDeletions();
   }
 
-  /** Whether it has done what it should if a member finds nothing, or a comparison fails. */
+  /** Returns whether a missing key or failed comparison is the expected outcome. */
   public boolean mustMiss() {
     return has(MUST_MISS);
   }
 
-  /** Whether the member that is asked may answer alone, if a scenario says so. */
+  /** Returns whether the operation is a read that can be linearizable or serializable. */
   public boolean hasConsistency() {
     return needsKeys() && !writes() && !watches();
   }
 
-  /** Whether it creates keys that a shared lease deletes. */
+  /** Returns whether the operation creates keys that expire with a shared lease. */
   public boolean sharesLease() {
     return has(SHARES_LEASE);
   }
 
-  /** Whether its clients hold leases. */
+  /** Returns whether the operation's clients hold leases. */
   public boolean hasLeases() {
     return has(LEASES);
   }
 
-  /** Whether it matters which keys there are, and how large they are. */
+  /** Returns whether the key size and key space settings apply. */
   public boolean hasKeys() {
     return !has(NO_KEYS);
   }
 
-  /** Whether it matters how large values are. */
+  /** Returns whether the value size setting applies. */
   public boolean hasValues() {
     return !has(NO_VALUES);
   }
 
-  /**
-   * Whether its clients wait for each other: what counts is then a part of the time that a client
-   * spends.
-   */
+  /** Returns whether clients wait for each other, so only part of their time is measured. */
   public boolean takesTurns() {
     return has(TAKES_TURNS);
   }
 
-  /** One of what a scenario has as many of as its key space says: {@code key}, {@code lock}. */
+  /** Returns the noun for what the key space counts, such as {@code key} or {@code lock}. */
   public String keyNoun() {
     return keyNoun;
   }
 
-  /** Whether it is over when the leases of others have ended, which takes their time. */
+  /** Returns whether the operation completes only when a lease expires. */
   public boolean waitsForLeases() {
     return has(WAITS_FOR_LEASES);
   }
 
-  /** Whether it is measured once for all leases together, while others write. */
+  /** Returns whether the operation measures one mass lease expiry during a write load. */
   public boolean endsLeasesAtOnce() {
     return waitsForLeases() && !takesTurns();
   }

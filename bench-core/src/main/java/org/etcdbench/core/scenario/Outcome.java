@@ -2,24 +2,22 @@ package org.etcdbench.core.scenario;
 
 import java.util.Locale;
 
-/** How a request ended. Everything but {@link #OK} counts as bad. */
+/** How a request ended. Every outcome except {@link #OK} counts as an error. */
 public enum Outcome {
-  /** Done as asked. */
+  /** The request succeeded. */
   OK,
-  /** Its deadline passed without an answer; a put may or may not have been applied. */
+  /** The deadline passed without a response; a write may or may not have been applied. */
   TIMEOUT,
-  /** The member could not be reached, or said that the cluster cannot serve now. */
+  /** The member was unreachable or reported that the cluster is unavailable. */
   UNAVAILABLE,
-  /** The member refused it: bad argument, no permission, no space, too many requests. */
+  /** The member refused the request: bad argument, no permission, no space or overload. */
   REJECTED,
   /** A range found no key where the workload had put one. */
   MISSING_KEY,
   /** Any other failure. */
   FAILED;
 
-  /**
-   * Whether a write that ended so may have been applied, or still be: nobody said that it is not.
-   */
+  /** Returns whether a write with this outcome may take effect despite the error. */
   public boolean mayBeApplied() {
     return this == TIMEOUT || this == UNAVAILABLE || this == FAILED;
   }

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rows that a run measures beside that of its scenario. */
+/** Derives a scenario's additional result rows, such as mix calls and watch events. */
 final class Parts {
   private Parts() {}
 
-  /** Kinds of request first, then events. */
+  /** Returns the rows for request types, followed by those for watch events. */
   static List<Scenario> of(Scenario whole) {
     if (whole.partOfAnother()) {
       return List.of();
@@ -32,7 +32,7 @@ final class Parts {
     return part(whole, call(Operation.PUT, whole.data()), whole.load(), null, null);
   }
 
-  /** Their mix tells the events of puts from those of transactions, also where a load has none. */
+  /** Event rows always carry a mix, to distinguish put events from transaction events. */
   private static Stream<Scenario> events(Scenario whole) {
     Watching watching = whole.watching();
     if (watching == null || watching.watchers() == 0) {

@@ -8,25 +8,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How far managed members are from each other.
+ * The simulated network delay between managed members.
  *
- * @param roundTrip added to the way from one member to another and back; zero for none
- * @param jitter by how much a round trip may be longer than that
+ * @param roundTrip the time added to each round trip; zero for none
+ * @param jitter the maximum additional random delay
  */
 public record PeerDelay(Duration roundTrip, Duration jitter) {
-  /** Side by side, as members on one machine are. */
+  /** No added delay. */
   public static final PeerDelay NONE = new PeerDelay(Duration.ZERO, Duration.ZERO);
 
-  /**
-   * How the names of threads begin that keep members apart: what they cost is neither the members'
-   * nor the load generator's.
-   */
+  /** Name prefix of the relay threads, whose CPU time is not charged to the generator. */
   public static final String THREAD = "peer-relay";
 
-  /** What etcd advises at least: the election timeout against the round trip. */
+  /** etcd's recommended minimum ratio of election timeout to round trip time. */
   private static final int ELECTION_PER_ROUND_TRIP = 10;
 
-  /** How much of the jitter a round trip must be expected to have, now and then. */
+  /** Multiple of the jitter to allow for in a worst-case round trip. */
   private static final int JITTERS = 3;
 
   private static final String DEFAULT_ELECTION_MS = "1000";
@@ -48,24 +45,24 @@ public record PeerDelay(Duration roundTrip, Duration jitter) {
     }
   }
 
-  /** Whether there is none. */
+  /** Returns whether the delay is zero. */
   public boolean none() {
     return roundTrip.isZero();
   }
 
-  /** How it is told, such as {@code 1ms} or {@code 1ms + up to 0.2ms}. */
+  /** Returns a description such as {@code 1ms} or {@code 1ms + up to 0.2ms}. */
   public String label() {
     return formatTime(roundTrip) + (jitter.isZero() ? "" : " + up to " + formatTime(jitter));
   }
 
   /**
-   * Why members with these arguments could not keep a leader; empty if they can.
+   * Returns an error message if the delay is too long to keep a stable leader.
    *
-   * @param etcdArgs of which one may set another election timeout than etcd's own
+   * @param etcdArgs the members' arguments, which may override the election timeout
    */
   public Optional<String> tooLongFor(List<String> etcdArgs) {
     String election = new EtcdArgs(etcdArgs).last("election-timeout").orElse(DEFAULT_ELECTION_MS);
-    // what etcd does not understand it refuses itself
+    // Leave malformed values for etcd to reject.
     if (!MILLIS.matcher(election).matches()) {
       return Optional.empty();
     }
@@ -87,10 +84,10 @@ public record PeerDelay(Duration roundTrip, Duration jitter) {
   }
 
   /**
-   * Reads a time such as {@code 1ms}, {@code 0.5ms} or {@code 500us}: zones are less than a
-   * millisecond apart.
+   * Parses a time such as {@code 1ms}, {@code 0.5ms} or {@code 500us}. Delays between zones can be
+   * below a millisecond.
    *
-   * @throws IllegalArgumentException if the text has another form
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static Duration parseTime(String text) {
     Matcher matcher = FORM.matcher(text);
@@ -107,7 +104,7 @@ public record PeerDelay(Duration roundTrip, Duration jitter) {
     return Duration.ofNanos(new BigDecimal(matcher.group(1)).multiply(unit).longValue());
   }
 
-  /** Writes milliseconds; {@link #parseTime} reads them back. */
+  /** Formats a time in milliseconds, in a form that {@link #parseTime} accepts. */
   public static String formatTime(Duration time) {
     return BigDecimal.valueOf(time.toNanos(), 6).stripTrailingZeros().toPlainString() + "ms";
   }

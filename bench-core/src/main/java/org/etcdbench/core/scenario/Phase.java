@@ -6,15 +6,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stretch of an open load: a constant rate, or a ramp where the two rates differ.
+ * A period of an open load with a constant rate or a linear ramp.
  *
- * @param at when it begins, from the beginning of the load, at least 0
- * @param length how long it lasts, at least 10 ms
- * @param fromPerSec requests per second at its beginning; 0 of a call that it leaves out
- * @param toPerSec requests per second at its end; in between the rate changes linearly
- * @param name what people call it; null if it has no name
- * @param factors by how much more often than otherwise the calls of a {@link Mix} come that use the
- *     keys of this name; null if all come as often
+ * @param at the start time relative to the start of the load, at least 0
+ * @param length the duration, at least 10 ms
+ * @param fromPerSec the initial request rate; 0 for a mix call that is inactive in this phase
+ * @param toPerSec the final request rate
+ * @param name the display name, or null
+ * @param factors weight multipliers for the calls of a {@link Mix}, by key set name; null for none
  */
 public record Phase(
     Duration at,
@@ -54,21 +53,21 @@ public record Phase(
     factors = factors == null ? null : Map.copyOf(factors);
   }
 
-  /** Only a call of a mix may be left out of a phase. */
+  /** Allows zero, the rate of a mix call that is inactive in this phase. */
   private static void checkRate(double perSec) {
     if (perSec != 0) {
       Rates.check(perSec);
     }
   }
 
-  /** A phase without a name, in which all calls of a mix come as often as otherwise. */
+  /** Creates an unnamed phase without multipliers. */
   public Phase(Duration at, Duration length, double fromPerSec, double toPerSec) {
     this(at, length, fromPerSec, toPerSec, null, null);
     Rates.check(fromPerSec);
     Rates.check(toPerSec);
   }
 
-  /** How often a call of a mix comes in it, against other calls: 0 if it does not. */
+  /** Returns a call's relative weight in this phase; 0 if the call is inactive. */
   public double weight(Call call) {
     if (call.onlyPhase().filter(only -> !only.equals(name)).isPresent()) {
       return 0;
@@ -78,12 +77,12 @@ public record Phase(
     return call.weight() * factor;
   }
 
-  /** What people call it; empty if it has no name. */
+  /** Returns the phase's name, if it has one. */
   public Optional<String> named() {
     return Optional.ofNullable(name);
   }
 
-  /** When it ends, from the beginning of the load. */
+  /** Returns the end time relative to the start of the load. */
   public Duration end() {
     return at.plus(length);
   }

@@ -43,8 +43,8 @@ public final class Quantities {
   }
 
   /**
-   * The same, but only with units that have one meaning: binary ones, and Kubernetes' {@code k},
-   * {@code M} and {@code G}. Many people mean 4,096 bytes by {@code 4KB} or {@code 4K}.
+   * Parses a size with an unambiguous unit: binary units, or Kubernetes' {@code k}, {@code M} and
+   * {@code G}. Rejects {@code 4KB} and {@code 4K}, which often mean 4,096 bytes.
    */
   public static OptionalLong unambiguousBytes(String text) {
     return UNAMBIGUOUS.matcher(text.strip()).matches() ? bytes(text) : OptionalLong.empty();

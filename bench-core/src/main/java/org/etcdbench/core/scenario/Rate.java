@@ -36,7 +36,6 @@ public sealed interface Rate {
     /** The largest number of phases. */
     public static final int MAX = 1000;
 
-    /** Checks number and order. */
     public Phases {
       phases = List.copyOf(phases);
       if (phases.isEmpty() || phases.size() > MAX) {
@@ -67,12 +66,12 @@ public sealed interface Rate {
           + ")";
     }
 
-    /** From the beginning of the load to the end of the last phase. */
+    /** Returns the time from the start of the load to the end of the last phase. */
     public Duration length() {
       return phases.get(phases.size() - 1).end();
     }
 
-    /** The least and the greatest rate. */
+    /** Returns the range from the lowest to the highest rate. */
     @Override
     public String label() {
       double least = Double.MAX_VALUE;

@@ -2,11 +2,11 @@ package org.etcdbench.core.scenario;
 
 import java.math.BigDecimal;
 
-/** Bounds and spelling that every rate shares. */
+/** Validates and formats request rates. */
 final class Rates {
   private Rates() {}
 
-  /** Refuses what is not a rate; written so that NaN is refused too. */
+  /** Rejects rates that are out of range or NaN. */
   static void check(double perSec) {
     if (!(perSec > 0 && perSec <= Rate.MAX_PER_SEC)) {
       throw new IllegalArgumentException(

@@ -14,28 +14,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * One row of a comparison: workload × load × target × cluster size, and how long it is measured.
  *
- * @param members cluster size, at least 1
- * @param driver what sends the requests
- * @param operation what is asked
- * @param consistency of a range; null for other operations, see {@link #readConsistency()}
- * @param target which members the connections are pinned to
- * @param load how many requests, over how many connections: closed or open
- * @param data keys and values
- * @param warmup iterations that do not count
- * @param measurement iterations that count, at least 1; of a load in phases it is the time of all
- *     phases, each of which is an iteration of the result
- * @param timeout deadline of every request
- * @param limit how many keys a list reads; null for other operations, see {@link #listed()}
- * @param mix what requests of several kinds are made of, also where this is one of the kinds; null
- *     if all are alike
- * @param keys names the keys that one kind of a mix uses; null for all others
- * @param ttl how long leases last unless they are renewed, in whole seconds; of an operation
- *     without leases, of those that end meanwhile; null where there are none, see {@link #leases()}
- * @param watching who is told of its writes; null if nobody is, see {@link #watchers()}
- * @param database the database that the members start with; null for an empty one, see {@link
- *     #stored()}
- * @param variant what distinguishes an imported test beyond the other keys, such as {@code 16 puts
- *     per transaction}; null for all others
+ * @param members the cluster size, at least 1
+ * @param consistency the read consistency; null for other operations
+ * @param target the members that the connections are pinned to
+ * @param data the key and value settings
+ * @param warmup iterations excluded from the results
+ * @param measurement at least one measured iteration; for a phased load, the total time of the
+ *     phases, each of which becomes an iteration in the result
+ * @param timeout the deadline of every request
+ * @param limit number of keys that a list reads; null for other operations
+ * @param mix the mix that this scenario sends or is part of; otherwise null
+ * @param keys the key set name of a mix call; otherwise null
+ * @param ttl the TTL, in whole seconds, of leases that are held or expire during the load; null
+ *     without leases
+ * @param watching the watchers of the scenario's writes; null for none
+ * @param database the members' initial database; null if empty
+ * @param variant an extra property that distinguishes an imported test, such as {@code 16 puts per
+ *     transaction}; otherwise null
  */
 public record Scenario(
     int members,
@@ -59,19 +54,18 @@ public record Scenario(
   /** Fewer clients do not keep a leader busy. */
   private static final int SATURATING_CLIENTS = 32;
 
-  /** How long a lease lasts unless one says so. */
+  /** The default lease TTL. */
   public static final Duration DEFAULT_TTL = Duration.ofSeconds(60);
 
-  /** The same where that is waited for. */
+  /** The default TTL for operations that wait for leases to expire. */
   public static final Duration DEFAULT_SHORT_TTL = Duration.ofSeconds(5);
 
-  /** Keys of a list unless one says how many: a page of the Kubernetes API server. */
+  /** The default number of keys in a list, which is the Kubernetes page size. */
   public static final int DEFAULT_LIMIT = 500;
 
-  /** The largest cluster that makes sense to ask for. */
+  /** The maximum cluster size. */
   public static final int MAX_MEMBERS = 9;
 
-  /** Checks what the parts cannot check alone. */
   public Scenario {
     Objects.requireNonNull(driver, "driver is null");
     Objects.requireNonNull(operation, "operation is null");
@@ -111,7 +105,7 @@ public record Scenario(
     }
   }
 
-  /** Without a variant. */
+  /** Creates a scenario without a variant. */
   public Scenario(
       int members,
       DriverKind driver,
@@ -149,7 +143,7 @@ public record Scenario(
         null);
   }
 
-  /** On an empty database. */
+  /** Creates a scenario on an empty database. */
   public Scenario(
       int members,
       DriverKind driver,
@@ -185,7 +179,7 @@ public record Scenario(
         null);
   }
 
-  /** Of an operation without a limit, or with the default one. */
+  /** Creates a single-operation scenario with the default list limit. */
   public Scenario(
       int members,
       DriverKind driver,
@@ -211,12 +205,12 @@ public record Scenario(
         operation.hasLimit() ? DEFAULT_LIMIT : null);
   }
 
-  /** How long the leases of an operation last unless one says so. */
+  /** Returns the default lease TTL for an operation. */
   public static Duration defaultTtl(Operation operation) {
     return operation.waitsForLeases() ? DEFAULT_SHORT_TTL : DEFAULT_TTL;
   }
 
-  /** Of requests that are all alike. */
+  /** Creates a single-operation scenario. */
   public Scenario(
       int members,
       DriverKind driver,
@@ -247,7 +241,7 @@ public record Scenario(
         null);
   }
 
-  /** The same under another load, for another time; of a mix, what comes in all phases. */
+  /** Returns a copy with another load and length. A new load drops phase-specific calls. */
   public Scenario with(Load other, Iterations otherWarmup, Iterations otherMeasurement) {
     return new Scenario(
         members,
@@ -269,12 +263,12 @@ public record Scenario(
         variant);
   }
 
-  /** The same on another database; null for an empty one. */
+  /** Returns a copy with another initial database; null means an empty one. */
   public Scenario on(@Nullable Database other) {
     return holding(data, mix, other);
   }
 
-  /** The same on an empty database, with each set of keys cut to about this size. */
+  /** Returns a copy on an empty database, with each key set cut to about the given size. */
   public Scenario shrunkTo(long bytesPerSet) {
     int longestList = kinds().stream().mapToInt(kind -> kind.listed().orElse(1)).max().orElse(1);
     UnaryOperator<Data> cut = set -> set.cutTo(bytesPerSet, longestList);
@@ -307,20 +301,17 @@ public record Scenario(
     return Optional.ofNullable(database);
   }
 
-  /**
-   * What a run measures in rows of their own beside that of the scenario: each kind of request, and
-   * the events of watchers; empty if there is nothing.
-   */
+  /** Returns the additional result rows, for mix calls and watch events; may be empty. */
   public List<Scenario> parts() {
     return Parts.of(this);
   }
 
-  /** The kinds of request of a mix, in its order; the one that it sends if all are alike. */
+  /** Returns one scenario per request type, in mix order. */
   public List<Scenario> kinds() {
     return operation == Operation.MIX ? Parts.kinds(this) : List.of(sent());
   }
 
-  /** The operations that it has rows of. */
+  /** Returns the distinct operations of this scenario and its parts. */
   public List<Operation> operations() {
     return Stream.concat(Stream.of(this), parts().stream())
         .map(Scenario::operation)
@@ -328,60 +319,57 @@ public record Scenario(
         .toList();
   }
 
-  /** Who is told of its writes; empty if a profile says nothing of it. */
+  /** Returns the watch settings, if any. */
   public Optional<Watching> watched() {
     return Optional.ofNullable(watching);
   }
 
-  /** The Kubernetes API servers that it imitates; empty for other loads. */
+  /** Returns the simulated Kubernetes API servers, if any. */
   public Optional<ApiServers> apiServers() {
     return watched().map(Watching::apiServers);
   }
 
-  /** How many are told of its writes. */
+  /** Returns the number of watchers. */
   public int watchers() {
     return watching == null ? 0 : watching.watchers();
   }
 
-  /** What its requests are: where leases end by themselves, those that are sent meanwhile. */
+  /** Returns the scenario to send: the background writes for an expiry test, else this one. */
   public Scenario sent() {
     return operation.endsLeasesAtOnce() ? Parts.writesMeanwhile(this) : this;
   }
 
-  /** Whether it is one of the {@link #parts} of another one. */
+  /** Returns whether this is one of another scenario's {@link #parts}. */
   public boolean partOfAnother() {
     return partOfMix() || whileLeasesEnd();
   }
 
-  /** Whether it is one kind of a mix. */
+  /** Returns whether this scenario is a part of a mix. */
   public boolean partOfMix() {
     return mix != null && operation != Operation.MIX;
   }
 
-  /** Whether its requests are sent while many leases end. */
+  /** Returns whether this scenario is the background load of a mass lease expiry. */
   public boolean whileLeasesEnd() {
     return ttl != null && !operation.hasLeases();
   }
 
-  /** What several kinds of request are made of; empty if all are alike. */
+  /** Returns the mix that this scenario sends or is part of, if any. */
   public Optional<Mix> mixed() {
     return Optional.ofNullable(mix);
   }
 
-  /** Whether any of its requests changes data. */
+  /** Returns whether any request changes data. */
   public boolean writes() {
     return kinds().stream().anyMatch(kind -> kind.operation.writes());
   }
 
-  /** The methods of etcd's KV service that it calls, as members name them in their metrics. */
+  /** Returns the gRPC methods called, as they appear in etcd's metrics. */
   public Set<String> methods() {
     return kinds().stream().map(kind -> kind.operation.method()).collect(Collectors.toSet());
   }
 
-  /**
-   * Requests under way at a time, of a closed load; empty for an open one. Kinds of a mix share
-   * them.
-   */
+  /** Returns the client count, which all calls of a mix share; empty for an open load. */
   public OptionalInt clients() {
     return load instanceof ClosedLoad closed
         ? OptionalInt.of(closed.clients())
@@ -400,15 +388,12 @@ public record Scenario(
     return Optional.ofNullable(limit);
   }
 
-  /** How long leases last unless they are renewed; empty where there are none. */
+  /** Returns the lease TTL; empty if the scenario has no leases. */
   public Optional<Duration> leases() {
     return Optional.ofNullable(ttl);
   }
 
-  /**
-   * Whether its clients do hardly anything but wait: for leases to end, or for a member to turn to
-   * watchers that are behind.
-   */
+  /** Returns whether clients mostly wait, for leases to expire or for watches to be synced. */
   public boolean mostlyWaits() {
     return (operation.takesTurns() && operation.waitsForLeases()) || operation.catchesUp();
   }
@@ -421,7 +406,7 @@ public record Scenario(
     return clients().orElse(0) >= SATURATING_CLIENTS && !mostlyWaits();
   }
 
-  /** After which a request has failed: its timeout, and the time of a lease that it waits for. */
+  /** Returns the request timeout, plus the TTL if the request waits for a lease to expire. */
   public Duration deadline() {
     return ttl != null && operation.waitsForLeases() ? timeout.plus(ttl) : timeout;
   }

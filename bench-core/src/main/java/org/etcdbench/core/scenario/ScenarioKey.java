@@ -8,26 +8,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * What scenarios can differ in: the names that {@code compare --by}, the JMH parameters and the
- * columns of {@code results.csv} share.
- */
+/** The scenario properties used by {@code compare --by}, JMH parameters and CSV columns. */
 public enum ScenarioKey {
   /** Cluster size. */
   MEMBERS,
-  /** What is asked. */
+  /** The operation. */
   OPERATION,
   /** Which members the connections are pinned to. */
   TARGET,
   /** Consistency of a range; other operations have none. */
   CONSISTENCY,
-  /** Bytes of a key. */
+  /** Key size in bytes. */
   KEY_SIZE,
-  /** Bytes of a value. */
+  /** Value size in bytes. */
   VALUE_SIZE,
   /** Number of distinct keys. */
   KEY_SPACE,
-  /** Connections. */
+  /** Number of gRPC connections. */
   CONNS,
   /** Concurrent request slots of a closed load. */
   CLIENTS,
@@ -35,19 +32,19 @@ public enum ScenarioKey {
   RATE,
   /** How the requests of an open load are spread over time. */
   ARRIVAL,
-  /** What sends the requests. */
+  /** The client implementation. */
   DRIVER,
   /** How many keys a list reads; other operations have none. */
   LIMIT,
-  /** Which keys one kind of a mix uses, by their name. */
+  /** The key set name of a mix call. */
   KEY_SET,
-  /** What requests of several kinds are made of. */
+  /** The name or composition of a mix. */
   MIX,
-  /** Seconds that leases last unless they are renewed. */
+  /** Lease TTL in seconds. */
   TTL,
-  /** How many are told of each write. */
+  /** Number of watchers. */
   WATCHERS,
-  /** Whose events a row has: those of the first, median or last watcher. */
+  /** The watcher that an event row describes: first, median or last. */
   WATCHER,
   /** The requested size of the database, with its unit. */
   DB_SIZE,
@@ -60,7 +57,7 @@ public enum ScenarioKey {
   /** What distinguishes an imported test beyond the other keys. */
   VARIANT;
 
-  /** Whether it came with a later release, so that what was stored before does not name it. */
+  /** Returns whether this key was added in a later release, so older results lack it. */
   public boolean later() {
     return compareTo(LIMIT) >= 0;
   }
@@ -70,14 +67,11 @@ public enum ScenarioKey {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** These each kind of a mix has for itself. */
+  /** Keys whose values can differ between the calls of a mix. */
   private static final Set<ScenarioKey> OF_PARTS =
       EnumSet.of(CONSISTENCY, KEY_SIZE, VALUE_SIZE, KEY_SPACE, LIMIT);
 
-  /**
-   * This key's value in a scenario; empty where the scenario has none, and of a mix where its parts
-   * differ.
-   */
+  /** Returns this key's value; empty if it does not apply or differs between a mix's calls. */
   public Optional<String> of(Scenario scenario) {
     if (!OF_PARTS.contains(this)) {
       return alone(scenario);
@@ -130,7 +124,7 @@ public enum ScenarioKey {
     return scenario.load() instanceof OpenLoad load ? Optional.of(load) : Optional.empty();
   }
 
-  /** The key with this label, or with {@code -} for {@code _} as in profiles; empty if none. */
+  /** Looks up a key by label, accepting {@code -} in place of {@code _}. */
   public static Optional<ScenarioKey> labelled(String label) {
     return Arrays.stream(values())
         .filter(key -> key.label().equals(label.replace('-', '_')))

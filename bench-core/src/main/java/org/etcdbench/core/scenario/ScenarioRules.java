@@ -4,12 +4,12 @@ import java.time.Duration;
 import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
-/** What the parts of a scenario must agree on; each check says what is wrong. */
+/** Validates combinations of scenario settings. */
 final class ScenarioRules {
-  /** More than this, in bytes, is no answer to one request. */
+  /** The maximum size of one response. */
   private static final long LARGEST_ANSWER_BYTES = 128L << 20;
 
-  /** What etcd adds to a key and its value: revisions, and what tells fields apart. */
+  /** Encoding overhead of a key-value pair, for revisions and field tags. */
   private static final long PAIR_BYTES = 40;
 
   private ScenarioRules() {}

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The shortest lease that members grant: who asks for less gets this. It is one and a half of their
- * election timeouts, so that a lease outlives the loss of the leader that counts its time.
+ * Computes etcd's minimum lease TTL, to which shorter TTLs are raised. It is 1.5 election timeouts,
+ * so that a lease survives the loss of the leader.
  */
 public final class ShortestLease {
   private static final Pattern MILLIS = Pattern.compile("[1-9]\\d{0,8}");
@@ -15,20 +15,16 @@ public final class ShortestLease {
 
   private ShortestLease() {}
 
-  /**
-   * Of members with these arguments.
-   *
-   * @param etcdArgs of which some may set other times than etcd's own
-   */
+  /** Returns the minimum TTL for members started with the given arguments. */
   public static Duration of(List<String> etcdArgs) {
     EtcdArgs args = new EtcdArgs(etcdArgs);
     long heartbeatMs = millis(args, "heartbeat-interval", DEFAULT_HEARTBEAT_MS);
-    // as etcd reckons it, in whole heartbeats and then in whole seconds
+    // Round as etcd does: down to whole heartbeats, then up to whole seconds.
     long ticks = 3 * (millis(args, "election-timeout", DEFAULT_ELECTION_MS) / heartbeatMs) / 2;
     return Duration.ofSeconds((ticks * heartbeatMs + 999) / 1000);
   }
 
-  /** What etcd does not understand it refuses itself. */
+  /** Reads a millisecond option, leaving malformed values for etcd to reject. */
   private static long millis(EtcdArgs args, String name, long otherwise) {
     return args.last(name)
         .filter(text -> MILLIS.matcher(text).matches())

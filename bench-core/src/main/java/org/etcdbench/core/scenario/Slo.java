@@ -12,12 +12,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A target of the user's own, a service level objective: {@code put.p99<50ms}, {@code
- * range.qps>1000}, or {@code p99<50ms} for every operation.
+ * A service level objective, such as {@code put.p99<50ms}, {@code range.qps>1000} or {@code
+ * p99<50ms}.
  *
- * @param operation that it is for; null if for all, see {@link #only()}
- * @param figure that it limits
- * @param limit milliseconds, requests per second, or percent
+ * @param operation the operation it applies to; null for all
+ * @param limit the threshold in milliseconds, requests per second or percent
  */
 public record Slo(@Nullable Operation operation, Figure figure, double limit) {
   private static final Pattern FORM =
@@ -32,19 +31,19 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
     }
   }
 
-  /** What can be limited. */
+  /** The figures that an objective can limit. */
   public enum Figure {
-    /** Successful requests per second, of which there must be more. */
+    /** Successful requests per second; the limit is a minimum. */
     QPS("qps", "qps"),
     /** Mean response time. */
     MEAN("mean", "latency.mean"),
     /** Median response time. */
     P50("p50", "latency.p50"),
-    /** Response time that nine requests in ten have at the most. */
+    /** 90th percentile response time. */
     P90("p90", "latency.p90"),
-    /** Response time that 99 requests in 100 have at the most. */
+    /** 99th percentile response time. */
     P99("p99", "latency.p99"),
-    /** Response time that 999 requests in 1000 have at the most. */
+    /** 99.9th percentile response time. */
     P999("p99.9", "latency.p99.9"),
     /** The longest response time. */
     MAX("max", "latency.max"),
@@ -59,17 +58,17 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
       this.metric = metric;
     }
 
-    /** Its name in a target. */
+    /** Returns the name used in an objective, such as {@code p99}. */
     public String label() {
       return label;
     }
 
-    /** The name of the metric that it is. */
+    /** Returns the metric name, such as {@code latency.p99}. */
     public String metric() {
       return metric;
     }
 
-    /** Whether less is better, as of all times. */
+    /** Returns whether the limit is a maximum rather than a minimum. */
     public boolean atMost() {
       return this != QPS;
     }
@@ -104,9 +103,9 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
   }
 
   /**
-   * Reads a target.
+   * Parses an objective.
    *
-   * @throws IllegalArgumentException saying what one looks like, if it is none
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static Slo parse(String text) {
     Matcher matcher = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
@@ -162,17 +161,17 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
     };
   }
 
-  /** The one operation that it is for; empty if for all. */
+  /** Returns the operation that this objective applies to; empty for all operations. */
   public Optional<Operation> only() {
     return Optional.ofNullable(operation);
   }
 
-  /** Whether a figure of this value is within it; one that is not known is not. */
+  /** Returns whether the value meets this objective. NaN never does. */
   public boolean isMetBy(double value) {
     return figure.atMost() ? value <= limit : value >= limit;
   }
 
-  /** As it is written: {@code put.p99<50ms}; {@link #parse} reads it back. */
+  /** Formats this objective for {@link #parse}, such as {@code put.p99<50ms}. */
   public String text() {
     String number =
         limit == Math.rint(limit)

@@ -14,7 +14,7 @@ public final class SteadyLoads {
   private SteadyLoads() {}
 
   /**
-   * The first phase for as long as it is needed. The API servers then watch without timing the
+   * Returns the first phase as a constant load. The API servers then watch without timing the
    * events, so that they can reconnect. Other loads are returned unchanged.
    */
   public static Scenario firstPhase(Scenario test) {

@@ -3,13 +3,13 @@ package org.etcdbench.core.scenario;
 import java.util.List;
 import java.util.Locale;
 
-/** Which of all watchers of a write is meant, in the order in which they receive its event. */
+/** Identifies a watcher by the order in which the watchers receive an event. */
 public enum Watcher {
-  /** The one that has it before all others. */
+  /** The first watcher to receive the event. */
   FIRST,
-  /** The one with which half of them have it. */
+  /** The watcher whose receipt means that half of the watchers have the event. */
   MEDIAN,
-  /** The one with which all have it. */
+  /** The last watcher to receive the event. */
   LAST;
 
   /** The name used in tables and files. */
@@ -17,7 +17,7 @@ public enum Watcher {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Its place among so many, from 1. */
+  /** Returns the 1-based rank among the given number of watchers. */
   public int rank(int watchers) {
     return switch (this) {
       case FIRST -> 1;
@@ -26,7 +26,7 @@ public enum Watcher {
     };
   }
 
-  /** Those that can be told apart among so many. */
+  /** Returns the ranks that are distinct for the given number of watchers. */
   public static List<Watcher> among(int watchers) {
     return switch (watchers) {
       case 0 -> List.of();

@@ -3,14 +3,13 @@ package org.etcdbench.core.scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watchers of a load, each of which is told of all its writes.
+ * The watch settings of a load. Each watcher receives an event for every write.
  *
- * @param watchers how many; 0 for a load that is compared with watched ones
- * @param prevKv whether events carry the value before, too, as the Kubernetes API server asks
- * @param rewatch the phase at whose beginning all connect anew and go on where they were; null for
- *     none
- * @param watcher whose events a row has; null in rows of requests
- * @param apiServers the Kubernetes API servers that the load imitates; null for none
+ * @param watchers number of watchers; 0 for an unwatched baseline
+ * @param prevKv whether events include the previous value, as the Kubernetes API server requests
+ * @param rewatch the phase at whose start all watchers reconnect and resume; null for none
+ * @param watcher the watcher that an event row describes; null in request rows
+ * @param apiServers the simulated Kubernetes API servers; null for none
  */
 public record Watching(
     int watchers,
@@ -21,7 +20,7 @@ public record Watching(
   /** The largest number of watchers. */
   public static final int MAX_WATCHERS = 100_000;
 
-  /** What a watched value must hold: the number of its write, and when that was due and sent. */
+  /** Minimum size of a watched value, which holds its write's index, due time and send time. */
   public static final int LEAST_VALUE_BYTES = 3 * Long.BYTES;
 
   public Watching {
@@ -31,13 +30,13 @@ public record Watching(
     }
   }
 
-  /** Without API servers. */
+  /** Creates settings without API servers. */
   public Watching(
       int watchers, boolean prevKv, @Nullable String rewatch, @Nullable Watcher watcher) {
     this(watchers, prevKv, rewatch, watcher, null);
   }
 
-  /** So many that stay connected, and are told new values alone. */
+  /** Returns settings for watchers that stay connected and receive only new values. */
   public static Watching by(int watchers) {
     return new Watching(watchers, false, null, null, null);
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader the member that leads when a run starts; null for whichever is elected
  */
 public record WhatIf(MemberDelays syncDelay, MemberDelays distance, @Nullable String leader) {
-  /** Members as they are. */
+  /** No deliberate differences between members. */
   public static final WhatIf NONE = new WhatIf(MemberDelays.NONE, MemberDelays.NONE, null);
 
   /** The profile keys that are in effect, each as {@code key=value}. */
@@ -37,7 +37,7 @@ public record WhatIf(MemberDelays syncDelay, MemberDelays distance, @Nullable St
     return String.join(" ", settings());
   }
 
-  /** Why members other than local processes cannot have these settings; empty if there are none. */
+  /** Returns the error to report if the members are not local; empty if nothing is set. */
   public Optional<String> refusalElsewhere() {
     List<String> keys = settings().stream().map(setting -> setting.split("=", 2)[0]).toList();
     return keys.isEmpty()

@@ -1,12 +1,9 @@
 package org.etcdbench.core.schedule;
 
-/**
- * A walk through a {@link Schedule} from its first request on, for the hot path: a step allocates
- * nothing. For one thread.
- */
+/** An allocation-free iterator over a {@link Schedule}. Not thread-safe. */
 public interface Cursor {
 
-  /** Whether there is a request at all. */
+  /** Returns whether any request remains. */
   boolean hasNext();
 
   /**
@@ -17,9 +14,9 @@ public interface Cursor {
   long peekNs();
 
   /**
-   * Goes on to the request after it.
+   * Moves past the next request.
    *
-   * @throws java.util.NoSuchElementException if there is no next request to leave behind
+   * @throws java.util.NoSuchElementException if no request remains
    */
   void advance();
 }

@@ -1,6 +1,6 @@
 package org.etcdbench.core.schedule;
 
-/** The instants of a whole schedule, by index. Immutable. */
+/** The send times of a whole schedule, by request index. Immutable. */
 interface DueTimes {
 
   /** Nanoseconds from the beginning of the load, for an index below {@link #size}. */
@@ -9,12 +9,12 @@ interface DueTimes {
   /** The number of requests; {@link Schedule#MAX_REQUESTS} if {@link #endless}. */
   long size();
 
-  /** Whether the load has no end of its own. */
+  /** Returns whether the schedule is unbounded. */
   boolean endless();
 
   /** The number of indexes with {@code ns(index) < ns}. */
   long dueBefore(long ns);
 
-  /** A walk over the indexes first, first + stride, … */
+  /** Returns a cursor over the indexes first, first + stride, … */
   Cursor cursor(long first, long stride);
 }

@@ -6,11 +6,10 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /**
- * Constant arrivals at one rate: index n is due at n·10⁹/λ.
+ * Evenly spaced arrivals at a constant rate: index n is due at n·10⁹/λ.
  *
- * <p>The interval is kept as a fixed-point number with 63 binary places and multiplied exactly,
- * since a double has too few digits for the nanoseconds of a long run. The rate means the decimal
- * that its author wrote: 0.1 is a tenth, not the binary number next to it.
+ * <p>The interval is a fixed-point number with 63 fraction bits, because a double lacks nanosecond
+ * precision over a long run. The rate is interpreted as a decimal, so 0.1 is exactly one tenth.
  */
 final class EndlessEvenTimes extends EvenTimes {
   private static final BigDecimal NS_PER_SEC = BigDecimal.valueOf(1_000_000_000);
@@ -43,7 +42,7 @@ final class EndlessEvenTimes extends EvenTimes {
     return index > lastBeforeOverflow ? Long.MAX_VALUE : index * wholeNs + rounded(index);
   }
 
-  /** index·fraction / 2⁶³, to the nearest whole, from the 128 bits of the product. */
+  /** Computes index·fraction / 2⁶³ from the 128-bit product, rounded to the nearest integer. */
   private long rounded(long index) {
     long low = index * fraction;
     long high = Math.multiplyHigh(index, fraction);

@@ -2,7 +2,7 @@ package org.etcdbench.core.schedule;
 
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
-/** One rate for ever. */
+/** A constant rate with no end. */
 final class EndlessPace implements Pace {
 
   private final double perSec;

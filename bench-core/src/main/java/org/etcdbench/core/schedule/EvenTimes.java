@@ -1,6 +1,6 @@
 package org.etcdbench.core.schedule;
 
-/** Constant arrivals: each instant is cheap to compute by itself, so that walk and search do so. */
+/** Evenly spaced arrivals. Each time is cheap to compute, so nothing is cached. */
 abstract class EvenTimes implements DueTimes {
 
   @Override

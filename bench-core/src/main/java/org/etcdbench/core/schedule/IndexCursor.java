@@ -2,21 +2,21 @@ package org.etcdbench.core.schedule;
 
 import java.util.NoSuchElementException;
 
-/** Walks over indexes by steps of a stride, and keeps the instant of the next. */
+/** A cursor that steps through indexes by a stride and caches the next send time. */
 abstract class IndexCursor implements Cursor {
   private final long size;
   private final long stride;
   private long index;
   private long nextNs;
 
-  /** Stands nowhere until {@link #start} is called, when the subclass can answer. */
+  /** Callers must invoke {@link #start} once the subclass is initialized. */
   IndexCursor(long size, long first, long stride) {
     this.size = size;
     this.stride = stride;
     this.index = first;
   }
 
-  /** The instant of an index below the size; indexes come in growing order. */
+  /** Returns the send time of an index. Called with valid indexes in ascending order. */
   abstract long ns(long index);
 
   /** Looks up the first request. */

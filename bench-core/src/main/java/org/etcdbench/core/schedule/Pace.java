@@ -1,11 +1,11 @@
 package org.etcdbench.core.schedule;
 
-/** Λ⁻¹: from unit-rate time, which is a number of requests, to nanoseconds. Immutable, growing. */
+/** Λ⁻¹: maps a cumulative request count to nanoseconds. Immutable and monotonic. */
 interface Pace {
 
-  /** When Λ reaches this number of requests, which is below {@link #total}. */
+  /** Returns the time at which the request count is reached; it must be below {@link #total}. */
   long ns(double requests);
 
-  /** The number of requests that the whole load asks for; infinite if it has no end. */
+  /** Returns the expected number of requests; infinite for an unbounded load. */
   double total();
 }

@@ -6,21 +6,21 @@ import java.util.List;
 import org.etcdbench.core.scenario.Phase;
 
 /**
- * The rate of a list of phases; pauses between them take no requests, so that they vanish from Λ⁻¹.
+ * Maps request counts to times for a list of phases, skipping the pauses between them.
  *
- * <p>The numbers of requests at which phases begin are computed as exact decimals, so that each
- * phase of constant arrivals gets its ∫λ requests to the last one.
+ * <p>Cumulative counts are computed as exact decimals, so that with constant arrivals each phase
+ * gets exactly its ∫λ requests.
  */
 final class PhasePace implements Pace {
   private final Stretch[] stretches;
 
-  /** Λ at the beginning of each stretch. */
+  /** The cumulative request count Λ at the start of each phase. */
   private final double[] begins;
 
-  /** The first whole number at or after Λ at the beginning of each stretch. */
+  /** The index of each phase's first request: its starting count, rounded up. */
   private final long[] firstWholes;
 
-  /** From Λ at the beginning of each stretch to its first whole number, in [0, 1). */
+  /** Each phase's first request index minus its starting count, in [0, 1). */
   private final double[] leads;
 
   private final double total;
@@ -45,7 +45,7 @@ final class PhasePace implements Pace {
     wholes = reached.setScale(0, RoundingMode.CEILING).longValueExact();
   }
 
-  /** The area of the trapezium below the rate. */
+  /** Integrates the rate over the phase. */
   private static BigDecimal requests(Phase phase) {
     BigDecimal seconds = BigDecimal.valueOf(phase.length().toNanos(), 9);
     return BigDecimal.valueOf(phase.fromPerSec())
@@ -60,9 +60,7 @@ final class PhasePace implements Pace {
     return stretches[i].ns(requests - begins[i]);
   }
 
-  /**
-   * When Λ reaches this whole number below {@link #wholes}, chosen and measured without rounding.
-   */
+  /** Returns the time of an index below {@link #wholes}, choosing its phase exactly. */
   long ns(long requests) {
     int i = lastAtMost(requests);
     return stretches[i].ns(requests - firstWholes[i] + leads[i]);
@@ -73,7 +71,7 @@ final class PhasePace implements Pace {
     return total;
   }
 
-  /** How many whole numbers from 0 on lie below Λ at the end. */
+  /** Returns the total request count, rounded up. */
   long wholes() {
     return wholes;
   }

@@ -3,20 +3,19 @@ package org.etcdbench.core.schedule;
 import java.util.function.DoublePredicate;
 
 /**
- * A Poisson process of rate 1 whose n-th arrival can be asked for without those before it: in O(log
- * n), by facts about its arrival times (Devroye, "Non-Uniform Random Variate Generation", 1986,
- * chapters V and VI).
+ * A unit-rate Poisson process with O(log n) random access to its n-th arrival. It relies on three
+ * properties (Devroye, "Non-Uniform Random Variate Generation", 1986, chapters V and VI):
  *
  * <ul>
- *   <li>The time that k arrivals take is Gamma(k), and independent of what came before: so end the
- *       first block of 256 arrivals, and each next doubling of their number.
- *   <li>Given the time that 2k arrivals take, the first k take a Beta(k, k) share of it: so every
- *       doubling is halved, down to single blocks.
- *   <li>Given the time that a block takes, its gaps are exponential ones divided by their sum.
+ *   <li>The time for k arrivals is Gamma(k), independent of the past. This gives the end of the
+ *       first block of 256 arrivals, and of each doubling of that number.
+ *   <li>Given the time for 2k arrivals, the first k take a Beta(k, k) fraction. This bisects each
+ *       doubling down to single blocks.
+ *   <li>Given the time for a block, its gaps are normalized exponential variates.
  * </ul>
  *
- * <p>Each draw has its own random stream, named by its place, so that nothing depends on the order
- * of questions. Times are doubles: at 10¹² arrivals they resolve 1/8000 of a mean gap. Immutable.
+ * <p>Each draw uses a random stream keyed by its position, so results do not depend on query order.
+ * Times are doubles, which resolve 1/8000 of a mean gap at 10¹² arrivals. Immutable.
  */
 final class PoissonProcess {
   private static final int BLOCK_BITS = 8;
@@ -24,7 +23,7 @@ final class PoissonProcess {
   /** Arrivals in a block. */
   static final int BLOCK = 1 << BLOCK_BITS;
 
-  /** Blocks are numbered with so many bits: {@link Schedule#MAX_REQUESTS} arrivals in all. */
+  /** Bits in a block number, enough for {@link Schedule#MAX_REQUESTS} arrivals. */
   private static final int LEVELS = 50 - BLOCK_BITS;
 
   private static final int GAPS = 0;
@@ -60,14 +59,14 @@ final class PoissonProcess {
     return (int) index & (BLOCK - 1);
   }
 
-  /** The time of an arrival, from 0 on; the first comes after an exponential gap. */
+  /** Returns the time of the arrival with this 0-based index. The first also follows a gap. */
   double arrival(long index) {
     double[] times = new double[BLOCK];
     fill(block(index), times, new SplitMix());
     return times[inBlock(index)];
   }
 
-  /** Writes the times of a block's arrivals, in order; uses the stream and leaves it anywhere. */
+  /** Fills {@code times} with a block's arrivals, using {@code random} as scratch state. */
   void fill(long block, double[] times, SplitMix random) {
     double begin = begin(block, random);
     double end = begin(block + 1, random);
@@ -105,7 +104,7 @@ final class PoissonProcess {
     return low;
   }
 
-  /** Where the first half of the 2ˡᵉᵛᵉˡ blocks from {@code first} on ends. */
+  /** Returns the time at which half of the 2ˡᵉᵛᵉˡ blocks starting at {@code first} have ended. */
   private double middle(double low, double high, long first, int level, SplitMix random) {
     return between(low, high, random.at(seed, level, first).beta(arrivals(level - 1)));
   }
@@ -134,7 +133,7 @@ final class PoissonProcess {
     return (block << BLOCK_BITS) + countFirst(times, early);
   }
 
-  /** The last block between 2ˡᵉᵛᵉˡ and twice that many whose begin is early. */
+  /** Finds the last block in [2^top, 2^(top+1)) whose start time satisfies {@code early}. */
   private long lastBegun(int top, DoublePredicate early, SplitMix random) {
     long first = 1L << top;
     double low = doublings[top];

@@ -1,6 +1,6 @@
 package org.etcdbench.core.schedule;
 
-/** Poisson arrivals: those of a process of rate 1, stretched to the rate of the load. */
+/** Poisson arrivals: a unit-rate process scaled to the load's rate. */
 final class PoissonTimes implements DueTimes {
   private final PoissonProcess process;
   private final Pace pace;
@@ -37,7 +37,7 @@ final class PoissonTimes implements DueTimes {
     return new BlockCursor(first, stride).start();
   }
 
-  /** Makes a block of arrivals at a time. */
+  /** Generates arrivals one block at a time. */
   private final class BlockCursor extends IndexCursor {
     private final SplitMix random = new SplitMix();
     private final double[] times = new double[PoissonProcess.BLOCK];

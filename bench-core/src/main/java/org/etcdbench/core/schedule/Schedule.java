@@ -7,15 +7,15 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 
 /**
- * When each request of an open load is due. Immutable and safe for use by any number of threads.
+ * The intended send time of each request of an open load. Immutable.
  *
- * <p>Request n is due at Λ⁻¹(aₙ), rounded to the nearest nanosecond. Λ(t) = ∫λ is the number of
- * requests that the rate asks for until t. aₙ is n for constant arrivals, and the n-th arrival of a
- * Poisson process of rate 1 for Poisson ones; a Poisson process so stretched has the rate λ(t)
- * (Çinlar, "Introduction to Stochastic Processes", 1975, chapter 4).
+ * <p>Request n is due at Λ⁻¹(aₙ), rounded to the nearest nanosecond, where Λ(t) = ∫λ is the
+ * expected number of requests by time t. aₙ is n for constant arrivals, or the n-th arrival of a
+ * unit-rate Poisson process, which this mapping gives the rate λ(t) (Çinlar, "Introduction to
+ * Stochastic Processes", 1975, chapter 4).
  */
 public final class Schedule {
-  /** Requests that a schedule without end holds: 2⁵⁰, more than three years at the highest rate. */
+  /** The capacity of an unbounded schedule: more than three years at the maximum rate. */
   public static final long MAX_REQUESTS = 1L << 50;
 
   private final DueTimes global;
@@ -29,9 +29,9 @@ public final class Schedule {
   }
 
   /**
-   * The schedule of a load.
+   * Creates the schedule of a load.
    *
-   * @param seed of Poisson arrivals; constant ones do not depend on it
+   * @param seed the random seed; used only for Poisson arrivals
    */
   public static Schedule of(OpenLoad load, long seed) {
     return new Schedule(times(load.rate(), load.arrival(), seed), 0, 1);
@@ -49,8 +49,8 @@ public final class Schedule {
   }
 
   /**
-   * The part of generator {@code i} of {@code n}: requests i, i + n, i + 2n, … of this schedule,
-   * counted from 0 again. The parts of all n make up this schedule, each request once.
+   * Returns the share of generator {@code i} of {@code n}: requests i, i + n, i + 2n, …, renumbered
+   * from 0. The n shares partition this schedule.
    *
    * @throws IllegalArgumentException unless 0 <= i < n <= 1000000
    */
@@ -68,9 +68,9 @@ public final class Schedule {
   }
 
   /**
-   * When a request is due: nanoseconds from the beginning of the load, never less than those of the
-   * request before it. What lies beyond 292 years is {@link Long#MAX_VALUE}. Costs up to some
-   * microseconds for Poisson arrivals; a {@link #cursor} is cheaper.
+   * Returns a request's send time in nanoseconds from the start of the load. Times never decrease,
+   * and saturate at {@link Long#MAX_VALUE}. A call can take microseconds for Poisson arrivals; a
+   * {@link #cursor} is cheaper.
    *
    * @throws IndexOutOfBoundsException if there is no such request
    */
@@ -79,7 +79,7 @@ public final class Schedule {
     return global.ns(first + index * stride);
   }
 
-  /** How many requests there are; empty if the load goes on for as long as one likes. */
+  /** Returns the number of requests; empty for an unbounded load. */
   public OptionalLong size() {
     return global.endless() ? OptionalLong.empty() : OptionalLong.of(requests(global.size()));
   }
@@ -89,12 +89,12 @@ public final class Schedule {
     return requests(global.dueBefore(ns));
   }
 
-  /** A walk from the first request on; each call returns another. */
+  /** Returns a new cursor at the first request. */
   public Cursor cursor() {
     return global.cursor(first, stride);
   }
 
-  /** How many of the first requests of the whole schedule are in this part of it. */
+  /** Returns how many of the full schedule's first requests belong to this share. */
   private long requests(long wholes) {
     return wholes <= first ? 0 : (wholes - first - 1) / stride + 1;
   }

@@ -1,11 +1,10 @@
 package org.etcdbench.core.schedule;
 
 /**
- * A small stream of random numbers that can be put to any of 2⁶⁴ places without allocating:
- * SplitMix64 (Steele, Lea, Flood, "Fast splittable pseudorandom number generators", OOPSLA 2014).
+ * A random number generator that can be reseeded without allocating: SplitMix64 (Steele, Lea,
+ * Flood, "Fast splittable pseudorandom number generators", OOPSLA 2014).
  *
- * <p>Logarithms are {@link StrictMath}'s, so that generators on different machines agree on every
- * bit. For one thread.
+ * <p>Uses {@link StrictMath}, so that results are identical on all machines. Not thread-safe.
  */
 final class SplitMix {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
@@ -13,7 +12,7 @@ final class SplitMix {
 
   private long state;
 
-  /** Starts the stream of one place: a kind of draw, and a position among its like. */
+  /** Selects the stream identified by a seed, a kind of draw and a position. */
   SplitMix at(long seed, int kind, long position) {
     state = mix(mix(seed + (kind + 1) * GOLDEN_GAMMA) + (position + 1) * GOLDEN_GAMMA);
     return this;
@@ -49,10 +48,10 @@ final class SplitMix {
   }
 
   /**
-   * Gamma of this shape, at least 1, and scale 1: the time of that many arrivals at rate 1.
+   * Draws from Gamma(shape, 1) for shape ≥ 1: the time for that many unit-rate arrivals.
    *
-   * <p>Marsaglia and Tsang, "A simple method for generating gamma variables", ACM TOMS 26(3), 2000;
-   * written with w = v − 1, since v itself rounds away what large shapes need.
+   * <p>Marsaglia and Tsang, "A simple method for generating gamma variables", ACM TOMS 26(3), 2000.
+   * Uses w = v − 1, because v loses precision for large shapes.
    */
   double gamma(double shape) {
     double d = shape - 1.0 / 3;
@@ -67,7 +66,7 @@ final class SplitMix {
     }
   }
 
-  /** Beta of two equal shapes: where the middle of 2·shape arrivals falls. */
+  /** Draws from Beta(shape, shape): the relative time of the middle of 2·shape arrivals. */
   double beta(double shape) {
     double left = gamma(shape);
     return left / (left + gamma(shape));

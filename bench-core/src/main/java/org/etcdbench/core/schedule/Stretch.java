@@ -5,11 +5,11 @@ import static org.etcdbench.core.internal.Units.NS_PER_S;
 import org.etcdbench.core.scenario.Phase;
 
 /**
- * One phase, solved for time: after x requests ½at² + bt = x, hence t = 2x / (b + √(b² + 2ax)).
+ * Maps request counts to times within one phase: ½at² + bt = x, so t = 2x / (b + √(b² + 2ax)).
  *
- * <p>A rising ramp is solved from its end backwards, where it falls. With a ≤ 0 the numerator can
- * only grow with x and the denominator only shrink, in floating point too, so that instants never
- * step back; and nothing cancels in the quotient when the slope is slight.
+ * <p>A rising ramp is solved backwards from its end, so that a ≤ 0. The numerator then grows and
+ * the denominator shrinks with x, which keeps times monotonic in floating point. This form also
+ * avoids cancellation for small slopes.
  */
 final class Stretch {
 
@@ -34,10 +34,7 @@ final class Stretch {
     doubleFall = 2 * Math.abs(to - from) / seconds;
   }
 
-  /**
-   * The instant after x requests of this phase, in nanoseconds from the beginning of the load;
-   * within the phase, whatever the rounding.
-   */
+  /** Returns the time since load start after x requests of this phase, clamped to the phase. */
   long ns(double x) {
     double afterNs = rising ? lengthNs - fallingNs(requests - x) : fallingNs(x);
     return Math.min(beginNs + Math.max(Math.round(afterNs), 0), lastNs);

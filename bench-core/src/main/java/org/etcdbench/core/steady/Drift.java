@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * How far one quantity moves within a window.
+ * The change in one quantity over a window.
  *
  * @param quantity its name
  * @param trend the Theil-Sen slope times the length of the window
@@ -12,14 +12,14 @@ import java.util.Locale;
  */
 record Drift(String quantity, double trend, double halves) {
 
-  /** As a share of the median; NaN if there are no values or if the median is 0. */
+  /** Measures drift relative to the median; NaN without values or if the median is 0. */
   static Drift relative(String quantity, double[] values) {
     double[] bins = bins(values);
     double median = Medians.median(Medians.present(bins));
     return median > 0 ? of(quantity, bins, median) : new Drift(quantity, Double.NaN, Double.NaN);
   }
 
-  /** As it is, for what is a share already; NaN if there are no values. */
+  /** Measures the unscaled drift of a quantity that is already a ratio; NaN without values. */
   static Drift absolute(String quantity, double[] values) {
     return of(quantity, bins(values), 1);
   }
@@ -28,7 +28,7 @@ record Drift(String quantity, double trend, double halves) {
     return Medians.ofBins(values, Medians.binSeconds(values.length));
   }
 
-  /** The middle one of an odd number of bins belongs to no half. */
+  /** With an odd number of bins, the middle bin belongs to neither half. */
   private static Drift of(String quantity, double[] bins, double unit) {
     int n = bins.length;
     double first = Medians.median(Medians.present(Arrays.copyOfRange(bins, 0, n / 2)));
@@ -36,12 +36,12 @@ record Drift(String quantity, double trend, double halves) {
     return new Drift(quantity, TheilSen.slope(bins) * n / unit, (second - first) / unit);
   }
 
-  /** Whether both stay within the tolerance; what is unknown does not. */
+  /** Returns whether both measures are known and within the tolerance. */
   boolean within(double tolerance) {
     return Math.abs(trend) <= tolerance && Math.abs(halves) <= tolerance;
   }
 
-  /** The two figures, or that there are none. */
+  /** Describes both measures, or states that there is too little data. */
   String evidence() {
     return Double.isNaN(trend) || Double.isNaN(halves)
         ? quantity + " has too few values"

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The drift test that gate and verification share: throughput, mean response and bad share. */
+/** Tests throughput, mean response time and error rate for drift. */
 final class DriftRule {
   /** The shortest window that the test can judge. */
   static final int MIN_SECONDS = 10;

@@ -4,28 +4,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether what a request costs has stopped falling, as it does when a runtime has compiled the code
- * that serves it. Costs fall steeply at first and then slower and slower, with noise in them: it is
- * over when the last {@link #WINDOW} are on average no more than {@link #TOLERANCE} below as many
- * before them. A cost that rises is none that falls.
+ * Detects when JIT compilation has stopped reducing the cost per request. That is when the mean of
+ * the last {@link #WINDOW} samples is at most {@link #TOLERANCE} below that of the preceding
+ * window. A rising cost also counts as settled.
  *
- * <p>{@link SteadyGate} answers another question, whether a cluster drifts, and takes a minute for
- * it. Used by one thread.
+ * <p>This is faster than {@link SteadyGate}, which tests the cluster for drift. Not thread-safe.
  */
 public final class FallingCost {
-  /** Looks that are averaged: one alone may be off by a pause or a burst of the compiler. */
+  /** Samples to average, because a pause or compiler burst can distort a single one. */
   static final int WINDOW = 3;
 
-  /** What a row of figures does not show. */
+  /** Relative decreases up to this size are negligible. */
   static final double TOLERANCE = 0.05;
 
   private final List<Double> costs = new ArrayList<>();
 
   /**
-   * The next look.
+   * Adds a sample and returns whether the cost has stopped falling.
    *
-   * @param cost of a request since the last one; NaN if there was none, which tells nothing
-   * @return whether it has stopped falling
+   * @param cost the cost per request since the last sample; NaN is ignored
    */
   public boolean stopsWith(double cost) {
     if (!Double.isNaN(cost)) {

@@ -1,9 +1,8 @@
 package org.etcdbench.core.steady;
 
 /**
- * What a check found.
+ * The result of a steady-state check.
  *
- * @param passed whether the series is steady as far as this check can tell
- * @param evidence a sentence with the figures, for the person who reads the result
+ * @param evidence a sentence with the supporting figures
  */
 public record Finding(boolean passed, String evidence) {}

@@ -2,7 +2,7 @@ package org.etcdbench.core.steady;
 
 import java.util.Arrays;
 
-/** Medians, which a spike of a garbage collection or of a commit does not move. */
+/** Binned medians, which are robust to garbage collection and commit spikes. */
 final class Medians {
   private static final int USUAL_BIN_SECONDS = 5;
   private static final int FEWEST_BINS = 12;
@@ -21,10 +21,7 @@ final class Medians {
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }
 
-  /**
-   * The seconds that one median stands for: 5, but less in a window below a minute, so that 12 are
-   * left of it (one second each below 24 s), and more above an hour, so that there are at most 720.
-   */
+  /** Returns the bin width: 5 s, adjusted to give 12 to 720 bins, and at least 1 s. */
   static int binSeconds(int seconds) {
     int most = Math.max(1, seconds / FEWEST_BINS);
     int least = (seconds + MOST_BINS - 1) / MOST_BINS;
@@ -32,8 +29,8 @@ final class Medians {
   }
 
   /**
-   * The median of each bin; bins end where the series does, and what is over at its beginning is
-   * left out. A bin without any value is NaN.
+   * Returns each bin's median, or NaN for an empty bin. Bins align to the end of the series; a
+   * leading remainder is dropped.
    */
   static double[] ofBins(double[] values, int binSeconds) {
     double[] medians = new double[values.length / binSeconds];

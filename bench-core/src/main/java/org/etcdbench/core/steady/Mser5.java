@@ -3,18 +3,17 @@ package org.etcdbench.core.steady;
 import java.util.Arrays;
 
 /**
- * The second stage: how much of the beginning is to be cut off, by MSER-5.
+ * The second stage of steady-state detection: trims the initial transient with MSER-5.
  *
- * <p>Over the means Z of b batches of 5 s, it cuts the d batches that minimise Σ(Zⱼ − Z̄)² / (b −
- * d)², the squared standard error of the mean of the rest: cutting a transient lowers the sum,
- * cutting more only the number. (White, "An effective truncation heuristic for bias reduction in
- * simulation output", Simulation 69(6), 1997; the best of 44 methods in Hoad, Robinson and Davies,
- * "Automating warm-up length estimation", WSC 2008.)
+ * <p>Given the means Z of b batches of 5 s, it drops the first d batches that minimize Σ(Zⱼ − Z̄)²
+ * / (b − d)², the squared standard error of the remaining mean. (White, "An effective truncation
+ * heuristic for bias reduction in simulation output", Simulation 69(6), 1997; the best of 44
+ * methods in Hoad, Robinson and Davies, "Automating warm-up length estimation", WSC 2008.)
  *
- * <p>A few batches at the end that happen to be alike would win too often, so that Hoad et al.
- * never keep fewer than 5. Neither do we; and since a cut beyond the half condemns the recording,
- * one must keep at least 20 batches and an eighth of all: with 5, chance condemned 3 % of flat
- * series of 9 minutes. Recordings below 205 s are thus cut, but never condemned, here.
+ * <p>Following Hoad et al., at least 5 batches are kept, because the last few can be similar by
+ * chance. A cut past the midpoint rejects the recording, so it must leave at least 20 batches and
+ * an eighth of the total; a minimum of 5 falsely rejected 3% of flat 9-minute series. This stage
+ * therefore never rejects recordings shorter than 205 s.
  */
 public final class Mser5 {
   private static final int BATCH_SECONDS = 5;
@@ -25,7 +24,7 @@ public final class Mser5 {
   private Mser5() {}
 
   /**
-   * Where the transient ends.
+   * Finds the end of the initial transient.
    *
    * @param perSecond one value a second; NaN where there is none
    */
@@ -35,7 +34,7 @@ public final class Mser5 {
     return 2 * cutSeconds > perSecond.length ? new Trim.NoSteadyState() : new Trim.Cut(cutSeconds);
   }
 
-  /** Whole batches from the beginning on. */
+  /** Returns the mean of each complete batch. */
   private static double[] batchMeans(double[] perSecond) {
     double[] means = new double[perSecond.length / BATCH_SECONDS];
     for (int i = 0; i < means.length; i++) {
@@ -46,7 +45,7 @@ public final class Mser5 {
     return means;
   }
 
-  /** The first batch to keep; goes backwards, adding one batch at a time to mean and squares. */
+  /** Finds the first batch to keep, updating mean and variance incrementally from the end. */
   private static int best(double[] batches) {
     int best = 0;
     double least = Double.POSITIVE_INFINITY;

@@ -3,16 +3,15 @@ package org.etcdbench.core.steady;
 import java.time.Duration;
 
 /**
- * The first stage: has the warm-up settled by now?
+ * The first stage of steady-state detection: decides when the warm-up has settled.
  *
- * <p>It has when the drift test passes in two checks 5 s apart, over the window that ends now and
- * over the one that ended 5 s ago: |Theil-Sen slope| · window and |median of the first half −
- * median of the second half| are at most the tolerance times the median, for throughput and for
- * mean response; the bad share may move by the tolerance itself. Tested are medians of 5 s, or of a
- * twelfth of a shorter window, at least one second.
+ * <p>The drift test must pass for two windows, ending now and 5 s ago. For throughput and mean
+ * response time, both |Theil-Sen slope| · window and the difference between the medians of the two
+ * halves must be within tolerance × median. For the error rate, the tolerance is absolute. The
+ * inputs are 5 s medians, with narrower bins for windows under a minute.
  *
- * <p>A short window sees little: with noise of 3 % and 10 s, chance alone fails many checks, and a
- * slow warm-up passes some. Prefer the default where there is time for it.
+ * <p>Short windows are unreliable. At 10 s with 3% noise, many checks fail by chance and a slow
+ * warm-up can pass. Prefer the default if time allows.
  *
  * @param window 10 s to 1 h, in whole seconds
  * @param tolerance above 0, below 1
@@ -20,10 +19,10 @@ import java.time.Duration;
 public record SteadyGate(Duration window, double tolerance) {
   private static final Duration MAX_WINDOW = Duration.ofHours(1);
 
-  /** Between two checks. */
+  /** The time between consecutive checks. */
   public static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
-  /** Windows of a minute, 5 %. */
+  /** A one-minute window with a 5% tolerance. */
   public static final SteadyGate DEFAULT = new SteadyGate(Duration.ofSeconds(60), 0.05);
 
   public SteadyGate {
@@ -36,7 +35,7 @@ public record SteadyGate(Duration window, double tolerance) {
     DriftRule.checkTolerance(tolerance);
   }
 
-  /** The seconds that it takes to pass at least. */
+  /** Returns the minimum number of seconds needed to pass. */
   public int minSeconds() {
     return windowSeconds() + intervalSeconds();
   }
@@ -50,7 +49,7 @@ public record SteadyGate(Duration window, double tolerance) {
   }
 
   /**
-   * Looks at the end of what there is so far; to be asked again every {@link #CHECK_INTERVAL}.
+   * Checks the most recent data. Call once every {@link #CHECK_INTERVAL}.
    *
    * @param soFar all whole seconds since the load began
    */

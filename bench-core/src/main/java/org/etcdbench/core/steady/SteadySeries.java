@@ -5,10 +5,10 @@ import java.util.Objects;
 import java.util.function.DoublePredicate;
 
 /**
- * What happened in each second of a run. Immutable.
+ * Per-second throughput, mean response time and error rate of a run. Immutable.
  *
- * <p>A second in which no request ended has throughput 0, and neither a mean response nor a share
- * of bad requests: both are NaN there, and such seconds are left out of what is computed from them.
+ * <p>A second without completed requests has throughput 0. Its other values are NaN and are ignored
+ * in calculations.
  */
 public final class SteadySeries {
   private final double[] throughputPerSec;
@@ -22,11 +22,11 @@ public final class SteadySeries {
   }
 
   /**
-   * Three series of the same length, which are copied.
+   * Creates a series from copies of three equally long arrays.
    *
-   * @param throughputPerSec requests that ended well, at least 0
-   * @param meanResponseNs their mean response time in nanoseconds, at least 0; NaN if none ended
-   * @param badShare errors and timeouts as a share of all that ended, 0..1; NaN if none ended
+   * @param throughputPerSec successful requests, at least 0
+   * @param meanResponseNs their mean response time, at least 0; NaN without requests
+   * @param badShare the fraction of errors and timeouts, 0..1; NaN without requests
    * @throws IllegalArgumentException if lengths differ or a value is out of range
    */
   public static SteadySeries of(
@@ -59,7 +59,7 @@ public final class SteadySeries {
     }
   }
 
-  /** How many seconds it covers. */
+  /** Returns the length of the series in seconds. */
   public int seconds() {
     return throughputPerSec.length;
   }
@@ -77,7 +77,7 @@ public final class SteadySeries {
         Arrays.copyOfRange(badShare, from, to));
   }
 
-  /** Not copied, since nothing in this package writes to it. */
+  /** Returns the internal array, which callers must not modify. */
   double[] throughputPerSec() {
     return throughputPerSec;
   }

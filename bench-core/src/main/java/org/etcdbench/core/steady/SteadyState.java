@@ -3,35 +3,33 @@ package org.etcdbench.core.steady;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a run measured a steady state, in three stages, since no single rule suffices:
+ * Decides in three stages whether a run measured a steady state.
  *
  * <ol>
- *   <li><b>Gate</b>, while the load runs: recording begins when {@link SteadyGate} passes.
- *   <li><b>Trim</b>, afterwards: {@link Mser5} cuts off what was recorded too early, by throughput
- *       and by mean response, whichever cuts more. A cut beyond the half: not steady.
- *   <li><b>Verify</b>: the remainder must pass {@link SteadyVerify}, or the run is not steady.
+ *   <li><b>Gate</b>: recording begins when {@link SteadyGate} passes.
+ *   <li><b>Trim</b>: {@link Mser5} drops the initial transient of throughput or mean response time,
+ *       whichever is longer. A cut past the midpoint means that the run is not steady.
+ *   <li><b>Verify</b>: the remainder must pass {@link SteadyVerify}.
  * </ol>
  *
- * <p>Why: many benchmarks of managed runtimes never settle, and those that do take longer than
- * their authors think (Barrett et al., "Virtual machine warmup blows hot and cold", OOPSLA 2017;
- * Traini et al., "Towards effective assessment of steady state performance in Java software", EMSE
- * 28, 2023). A gate alone is fooled by a plateau before a step; MSER-5 alone lets a slow drift pass
- * (Wang and Glynn, "On the marginal standard error rule and the testing of initial transient
- * deletion methods", TOMACS 27(1), 2016, show where it fails); checking the whole afterwards finds
- * both. fio's {@code steadystate=iops_slope} is the gate alone with least squares.
+ * <p>Many benchmarks on managed runtimes settle late or never (Barrett et al., "Virtual machine
+ * warmup blows hot and cold", OOPSLA 2017; Traini et al., "Towards effective assessment of steady
+ * state performance in Java software", EMSE 28, 2023). A gate alone accepts a plateau before a
+ * step, and MSER-5 alone accepts slow drift (Wang and Glynn, "On the marginal standard error rule
+ * and the testing of initial transient deletion methods", TOMACS 27(1), 2016). The final check
+ * catches both. fio's {@code steadystate=iops_slope} is a gate alone, using least squares.
  *
- * <p>A step that comes soon after recording began is cut off with what stood before it; one beyond
- * the half makes it not steady, but one of 15 % in the last eighth goes unseen, as a spike would.
- * The shorter a recording, the more of them chance condemns: with 3 % of noise one flat minute in
- * ten, two in a hundred flat recordings of four minutes, none of nine. The constants are ours,
- * chosen on synthetic series that the tests repeat.
+ * <p>An early step is trimmed, and a step in the second half fails the run. A 15% step in the last
+ * eighth is missed, like a spike. With 3% noise, flat recordings are falsely rejected 10% of the
+ * time at one minute, 2% at four minutes and never at nine. The constants were tuned on the
+ * synthetic series in the tests.
  *
- * @param gate window and tolerance; the tolerance serves verification too
+ * @param gate the window and tolerance; verification uses the same tolerance
  */
 public record SteadyState(SteadyGate gate) {
 
   /**
-   * The first stage; to be asked every {@link SteadyGate#CHECK_INTERVAL} during warm-up.
+   * Runs the gate. Call once every {@link SteadyGate#CHECK_INTERVAL} during warm-up.
    *
    * @param soFar all whole seconds since the load began
    */
@@ -40,7 +38,7 @@ public record SteadyState(SteadyGate gate) {
   }
 
   /**
-   * The second and the third stage.
+   * Trims and verifies a finished recording.
    *
    * @param recorded all whole seconds since recording began
    */

@@ -1,10 +1,10 @@
 package org.etcdbench.core.steady;
 
 /**
- * What is to be thought of a recording.
+ * The steady-state verdict for a recording.
  *
- * @param steady whether it, or what is left of it, shows a steady state
- * @param trimmedSeconds to be left out at its beginning; 0 if it is not steady
- * @param evidence a sentence with the figures
+ * @param steady whether the trimmed recording is steady
+ * @param trimmedSeconds seconds to drop from the start; 0 if not steady
+ * @param evidence a sentence with the supporting figures
  */
 public record SteadyVerdict(boolean steady, int trimmedSeconds, String evidence) {}

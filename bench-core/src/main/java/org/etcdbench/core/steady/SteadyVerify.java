@@ -1,12 +1,11 @@
 package org.etcdbench.core.steady;
 
 /**
- * The third stage: is what remains of the recording flat as a whole?
+ * The third stage of steady-state detection: tests the whole trimmed recording for drift.
  *
- * <p>The drift test of {@link SteadyGate} over all of it. A gate sees one window and is fooled by a
- * plateau, MSER-5 by a slow drift; over the whole recording both show. A saw-tooth of many teeth
- * passes, a database that grows and slows does not. Medians are of 5 s, of a twelfth of what is
- * shorter than a minute, and longer above an hour, so that there are at most 720.
+ * <p>This catches plateaus that pass {@link SteadyGate} and slow drift that passes MSER-5. A
+ * repeating sawtooth passes; a growing database that slows down does not. The inputs are medians of
+ * up to 720 bins, normally 5 s wide.
  */
 public final class SteadyVerify {
   private SteadyVerify() {}

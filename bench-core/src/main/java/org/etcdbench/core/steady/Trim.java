@@ -4,12 +4,12 @@ package org.etcdbench.core.steady;
 public sealed interface Trim {
 
   /**
-   * It ends after this many seconds, which are to be cut off.
+   * A transient that can be trimmed.
    *
-   * @param seconds 0 if there is none
+   * @param seconds the length of the transient; 0 if there is none
    */
   record Cut(int seconds) implements Trim {}
 
-  /** It goes on beyond the half, so that what follows it is no evidence of a steady state. */
+  /** The transient extends past the midpoint, leaving too little evidence of a steady state. */
   record NoSteadyState() implements Trim {}
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The profiles that ship with etcd-bench, as its jar has them. */
+/** The profiles bundled in the etcd-bench jar. */
 public final class BuiltInProfiles {
   private static final List<String> NAMES =
       List.of(
@@ -39,12 +39,12 @@ public final class BuiltInProfiles {
 
   private BuiltInProfiles() {}
 
-  /** The names of all, those to begin with first. */
+  /** Returns the profile names, with the introductory profiles first. */
   public static List<String> names() {
     return NAMES;
   }
 
-  /** The text of one, with its comments; empty if there is none of this name. */
+  /** Returns a profile's text, including comments; empty for an unknown name. */
   public static Optional<String> text(String name) {
     if (!NAMES.contains(name)) {
       return Optional.empty();
@@ -59,7 +59,7 @@ public final class BuiltInProfiles {
     }
   }
 
-  /** The same as a file, which may be one in a jar: that then stays open. */
+  /** Returns a profile's path. For a path inside a jar, the jar's file system stays open. */
   public static synchronized Optional<Path> file(String name) {
     if (!NAMES.contains(name)) {
       return Optional.empty();

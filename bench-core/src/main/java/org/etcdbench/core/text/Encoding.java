@@ -11,9 +11,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells in which encoding a text is, by its first bytes, and decodes it. */
+/** Detects a text's encoding from its first bytes and decodes it. */
 final class Encoding {
-  /** The longer ones first: that of UTF-32 begins like that of UTF-16. */
+  /** Byte-order marks, longest first, because the UTF-32LE mark starts with the UTF-16LE one. */
   private static final List<Start> MARKS =
       List.of(
           new Start("fffe0000", "UTF-32LE"),
@@ -22,7 +22,7 @@ final class Encoding {
           new Start("fffe", "UTF-16LE"),
           new Start("feff", "UTF-16BE"));
 
-  /** What people bring in place of text. */
+  /** Signatures of binary formats that users often supply by mistake. */
   private static final List<Start> FOREIGN =
       List.of(
           new Start(
@@ -34,12 +34,12 @@ final class Encoding {
           new Start("1f8b", "is compressed; decompress it first, for example with gunzip"),
           new Start("25504446", "is a PDF, not text"));
 
-  /** So many bytes tell what a file is. */
+  /** The length of the longest file signature. */
   static final int LONGEST_START = 4;
 
   private Encoding() {}
 
-  /** The first bytes of a file, in hexadecimal, and what they tell. */
+  /** A file signature in hexadecimal, with its charset name or error message. */
   private record Start(String hex, String tells) {
     static Optional<Start> of(byte[] bytes, List<Start> known) {
       String first = HexFormat.of().formatHex(bytes, 0, Math.min(LONGEST_START, bytes.length));
@@ -48,9 +48,9 @@ final class Encoding {
   }
 
   /**
-   * The text.
+   * Decodes bytes in the detected encoding.
    *
-   * @throws NoTextException saying what it is instead, or on which line it ceases to be text
+   * @throws NoTextException naming the binary format or the first undecodable line
    */
   static String decode(byte[] bytes) throws NoTextException {
     Optional<Start> foreign = Start.of(bytes, FOREIGN);
@@ -63,14 +63,14 @@ final class Encoding {
         : decode(bytes, 0, unmarked(bytes));
   }
 
-  /** Whether a file that begins so is UTF-8 without a mark, if it is text at all. */
+  /** Returns whether the first bytes are consistent with UTF-8 without a byte-order mark. */
   static boolean isPlain(byte[] first) {
     return Start.of(first, FOREIGN).isEmpty()
         && Start.of(first, MARKS).isEmpty()
         && unmarked(first).equals(StandardCharsets.UTF_8);
   }
 
-  /** Text in UTF-16 begins with a letter below 256 here: every other byte of the first is 0. */
+  /** Detects unmarked UTF-16 by a zero byte, assuming the first character is below U+0100. */
   private static Charset unmarked(byte[] bytes) {
     if (bytes.length % 2 != 0 || bytes.length == 0 || (bytes[0] == 0) == (bytes[1] == 0)) {
       return StandardCharsets.UTF_8;

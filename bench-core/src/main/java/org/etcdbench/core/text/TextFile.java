@@ -17,14 +17,11 @@ public final class TextFile {
   private static final int MIB = 1 << 20;
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** Blanks that look like one and are none to a parser: no-break, thin, ideographic. */
+  /** Unicode spaces that parsers do not treat as whitespace: no-break, thin and ideographic. */
   private static final Pattern BLANKS =
       Pattern.compile("[\\u00a0\\u1680\\u2000-\\u200a\\u202f\\u205f\\u3000]");
 
-  /**
-   * What cannot be seen: colours of a terminal, zero-width blanks and joiners, marks of direction,
-   * byte-order marks.
-   */
+  /** Terminal escapes, zero-width characters, direction marks and byte-order marks. */
   private static final Pattern INVISIBLE =
       Pattern.compile(
           "\u001b\\[[0-9;?]*[A-Za-z]|[\\u200b-\\u200f\\u202a-\\u202e\\u2060\\u2066-\\u2069\\ufeff]");
@@ -32,22 +29,19 @@ public final class TextFile {
   private TextFile() {}
 
   /**
-   * The text of a file in UTF-8, or in UTF-16 or UTF-32, with or without a byte-order mark; {@link
-   * #plain}.
+   * Reads a UTF-8, UTF-16 or UTF-32 file and normalizes it with {@link #plain}.
    *
-   * @param mostBytes a longer file is refused before more of it is read
-   * @throws NoTextException if it is longer, a directory, or no text
-   * @throws IOException if it cannot be read
+   * @param mostBytes the size limit, beyond which nothing is read
+   * @throws NoTextException if the file is too large, a directory or not text
    */
   public static String read(Path file, int mostBytes) throws IOException {
     return plain(verbatim(file, mostBytes));
   }
 
   /**
-   * The same with each character as it is, as a secret needs it; only the byte-order mark is gone.
+   * Reads a file without normalizing it, as secrets require. Only a byte-order mark is removed.
    *
-   * @throws NoTextException likewise
-   * @throws IOException likewise
+   * @throws NoTextException if the file is too large, a directory or not text
    */
   public static String verbatim(Path file, int mostBytes) throws IOException {
     if (Files.isDirectory(file)) {
@@ -58,7 +52,7 @@ public final class TextFile {
         Files.isRegularFile(file)
             ? Files.newInputStream(file)
             : Channels.newInputStream(FileChannel.open(file))) {
-      // a pipe has no size before it is read
+      // A pipe reports no size, so the limit is checked again after reading.
       if (Files.size(file) > mostBytes) {
         throw tooLong(mostBytes);
       }
@@ -71,10 +65,10 @@ public final class TextFile {
   }
 
   /**
-   * The same as it is read, in UTF-8: for files that are not to be held as a whole.
+   * Opens a file as a UTF-8 stream. Plain UTF-8 is neither loaded whole nor validated beyond its
+   * first bytes.
    *
-   * @throws NoTextException likewise; what is no text behind the first bytes is not told
-   * @throws IOException likewise
+   * @throws NoTextException if the file is too large, a directory or not text
    */
   public static InputStream open(Path file, long mostBytes) throws IOException {
     if (Files.isDirectory(file)) {
@@ -106,8 +100,8 @@ public final class TextFile {
   }
 
   /**
-   * The same text with line feeds at the ends of its lines, and with ordinary blanks: what looks
-   * alike is alike. A carriage return within a line stays, as it begins that line anew.
+   * Normalizes line endings and Unicode spaces, and removes invisible characters. A carriage return
+   * within a line is kept, because it marks a redrawn terminal line.
    */
   public static String plain(String text) {
     String lines = text.indexOf('\r') < 0 ? text : text.replace("\r\n", "\n");

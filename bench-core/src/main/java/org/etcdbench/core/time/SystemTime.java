@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
 
-/** The only place that asks the machine for the time or waits for it to pass. */
+/** The only class that reads the system clock or sleeps. */
 final class SystemTime implements Time {
 
   @Override
@@ -22,10 +22,10 @@ final class SystemTime implements Time {
     Thread.sleep(duration.toMillis(), duration.toNanosPart() % 1_000_000);
   }
 
-  /** A thread that parks wakes within some tens of microseconds; one that sleeps, in whole ms. */
+  /** Parks, which is accurate to tens of microseconds; Thread.sleep rounds to milliseconds. */
   @Override
   public void sleepUntil(long atNs) throws InterruptedException {
-    // who is always late must get to know it, too
+    // Check first, so that a caller that is always behind schedule still sees interrupts.
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }

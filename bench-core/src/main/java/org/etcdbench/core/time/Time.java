@@ -4,13 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The clock and waiting. Implementations are safe for use by several threads.
- *
- * @implSpec {@link #sleep} must let {@link #nanoTime} advance by at least the time asked for.
+ * A source of time and sleeping. Implementations are thread-safe, and {@link #sleep} must advance
+ * {@link #nanoTime} by at least the requested duration.
  */
 public interface Time {
 
-  /** The machine's own time. */
+  /** The system clock. */
   Time SYSTEM = new SystemTime();
 
   /** A monotonic reading in nanoseconds; only differences mean anything. */
@@ -20,15 +19,15 @@ public interface Time {
   Instant now();
 
   /**
-   * Waits.
+   * Sleeps for at least the given duration.
    *
    * @throws InterruptedException if the thread is interrupted before or while it waits
    */
   void sleep(Duration duration) throws InterruptedException;
 
   /**
-   * Waits until {@link #nanoTime} has reached a reading, as exactly as this time can; returns at
-   * once if it has.
+   * Sleeps as precisely as possible until {@link #nanoTime} reaches {@code atNs}. Returns
+   * immediately if that time has passed.
    *
    * @throws InterruptedException if the thread is interrupted before or while it waits
    */

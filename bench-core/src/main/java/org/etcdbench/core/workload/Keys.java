@@ -18,7 +18,7 @@ public final class Keys {
       "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
           .getBytes(StandardCharsets.US_ASCII);
 
-  /** A fifth of the keys gets all but a fifth of the requests. */
+  /** One fifth of the keys receives four fifths of the requests. */
   private static final int HOT_PART = 5;
 
   private final byte[] prefix;
@@ -28,16 +28,15 @@ public final class Keys {
   private final @Nullable Zipf zipf;
 
   /**
-   * Keys of this form.
+   * Creates a key generator.
    *
-   * @param prefix stands before each key and does not count in its size; empty for none
-   * @param data key size, key space, order and seed
+   * @param prefix prepended to each key and not counted in the key size; may be empty
    */
   public Keys(String prefix, Data data) {
     this(prefix, data, data.keySpace());
   }
 
-  /** The same, with more numbers than there are keys at a time. */
+  /** Creates a generator whose range of key numbers may exceed the key space. */
   Keys(String prefix, Data data, long numbers) {
     this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
     this.data = data;
@@ -46,26 +45,26 @@ public final class Keys {
         data.keyOrder() == KeyOrder.ZIPFIAN || data.keyOrder() == KeyOrder.LATEST
             ? new Zipf(data.keySpace())
             : null;
-    // readable decimal numbers where they fit
+    // Prefer readable decimal digits when they fit.
     this.radix = numbers <= Math.pow(10, data.keySizeBytes()) ? 10 : DIGITS.length;
   }
 
-  /** What stands before each key. */
+  /** Returns the prefix of every key. */
   public String prefix() {
     return new String(prefix, StandardCharsets.UTF_8);
   }
 
-  /** How many there are. */
+  /** Returns the size of the key space. */
   public long count() {
     return data.keySpace();
   }
 
-  /** Bytes of every key, with the prefix. */
+  /** Returns the length of every key, including the prefix. */
   public int lengthBytes() {
     return prefix.length + data.keySizeBytes();
   }
 
-  /** The number of the key that the request with this index takes: 0..key space − 1. */
+  /** Returns the key number for a request, from 0 to key space − 1. */
   public long numberFor(long requestIndex) {
     return switch (data.keyOrder()) {
       case SEQUENTIAL -> requestIndex % data.keySpace();
@@ -87,18 +86,18 @@ public final class Keys {
     return cold ? count + at % (data.keySpace() - count) : at % count;
   }
 
-  /** The first key behind all that have the prefix; a byte of 0 stands for no end at all. */
+  /** Returns the exclusive end of the prefix's range; a single zero byte means unbounded. */
   public byte[] end() {
     if (prefix.length == 0) {
       return new byte[] {0};
     }
     byte[] end = prefix.clone();
-    // a prefix ends with a sign of ASCII, so there is a byte behind it
+    // The prefix ends in an ASCII character, so the increment cannot overflow.
     end[end.length - 1]++;
     return end;
   }
 
-  /** The first key behind the last of these: others with the same prefix may follow. */
+  /** Returns the exclusive end of these keys, which omits later keys with the same prefix. */
   byte[] behindLast() {
     return Arrays.copyOf(key(numbers - 1), lengthBytes() + 1);
   }
@@ -110,7 +109,7 @@ public final class Keys {
     return key;
   }
 
-  /** Writes the digits of a key's number behind the prefix. */
+  /** Writes the digits of a key number after the prefix. */
   public void write(long number, byte[] key) {
     long rest = number;
     for (int at = key.length - 1; at >= prefix.length; at--) {

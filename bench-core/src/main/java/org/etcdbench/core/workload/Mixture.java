@@ -10,14 +10,14 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
-/** The workloads of a mix, and which of them each request belongs to. For several threads. */
+/** Assigns each request of a mix to the workload of one call. Thread-safe. */
 final class Mixture {
   private final List<Workload> kinds;
   private final Shares shares;
   private final List<Call> calls;
   private final Map<Optional<String>, Turnover> turnovers = new HashMap<>();
 
-  /** By kind, as a map would cost each request more. */
+  /** Turnovers indexed by call, to avoid a map lookup per request. */
   private final @Nullable Turnover[] ofKinds;
 
   Mixture(Scenario scenario, Mix mix, String keyPrefix, WorkerShare share) {
@@ -39,7 +39,7 @@ final class Mixture {
             .toList();
   }
 
-  /** Keys that come and go have one of their own, so that it can be cleared. */
+  /** Keys with turnover get their own prefix, so that they can be cleared separately. */
   private String directory(Scenario part) {
     return part.keys() == null ? turns(part) ? "turnover/" : "" : part.keys() + "/";
   }
@@ -56,12 +56,12 @@ final class Mixture {
     return kinds.get(kind);
   }
 
-  /** Of each set of keys that must be there before, the workload of one kind that uses them. */
+  /** Returns one workload for each key set that must be prefilled. */
   List<Workload> toPrefill(Mix mix) {
     return mix.prefilled().stream().map(call -> kinds.get(calls.indexOf(call))).toList();
   }
 
-  /** Makes the next request of a client, the one with this index. */
+  /** Builds a client's request for the given index. */
   Request next(Requests requests, long index, int phase) {
     int kind = shares.kindAt(index, phase);
     Turnover turnover = ofKinds[kind];

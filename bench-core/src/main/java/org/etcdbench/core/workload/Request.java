@@ -5,8 +5,8 @@ import org.etcdbench.core.scenario.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request, reused: it belongs to one client, which fills it anew when the last one is done. A
- * driver may read it from {@code submit} until it completes it, and must not keep its arrays.
+ * A reusable request, which its client refills after each completion. A driver may read it only
+ * between {@code submit} and completion, and must not retain its arrays.
  */
 public final class Request {
   private final Operation operation;
@@ -15,7 +15,7 @@ public final class Request {
   private byte[] value;
   private long revision;
 
-  /** By length, each made when it is first needed; null if all values are equally long. */
+  /** Lazily allocated buffers, one per value length; null for a fixed length. */
   private byte @Nullable [] @Nullable [] values;
 
   private final @Nullable Page page;
@@ -37,7 +37,7 @@ public final class Request {
     this.value = value;
   }
 
-  /** Which keys a list reads behind its first one. One object for all lists of a workload. */
+  /** The limit and range end of a list. Shared by all list requests of a workload. */
   public static final class Page {
     private final int limit;
     private final byte[] end;
@@ -47,33 +47,33 @@ public final class Request {
       this.end = end;
     }
 
-    /** How many at the most. */
+    /** Returns the maximum number of keys to read. */
     public int limit() {
       return limit;
     }
 
-    /** The first key that is none of them; a byte of 0 for no end. */
+    /** Returns the exclusive range end; a single zero byte means unbounded. */
     public byte[] end() {
       return end;
     }
   }
 
-  /** What a list reads; null for other operations. */
+  /** Returns the limit and range end of a list; null for other operations. */
   public @Nullable Page page() {
     return page;
   }
 
-  /** A range of this key alone that the member may answer by itself. */
+  /** Creates a serializable read of one key. */
   public static Request serializableRange(byte[] key) {
     return new Request(Operation.RANGE, Consistency.SERIALIZABLE, key.clone(), new byte[0]);
   }
 
-  /** A range of this key alone that the leader must confirm. */
+  /** Creates a linearizable read of one key. */
   public static Request linearizableRange(byte[] key) {
     return new Request(Operation.RANGE, Consistency.LINEARIZABLE, key.clone(), new byte[0]);
   }
 
-  /** Takes a buffer of the length that the value of this request has. */
+  /** Selects the value buffer with the right length for the request index. */
   void valueOf(Values source, long index) {
     byte[][] all = values;
     if (all == null) {
@@ -91,20 +91,16 @@ public final class Request {
     revision = past;
   }
 
-  /**
-   * The revision that is read, or that a watch begins behind; 0 for the present one, as etcd has
-   * it.
-   */
+  /** Returns the revision to read at or watch after; 0 means the current revision. */
   public long revision() {
     return revision;
   }
 
-  /** What is asked. */
   public Operation operation() {
     return operation;
   }
 
-  /** Whether a range may be answered by the member alone. */
+  /** Returns whether this is a serializable read. */
   public boolean serializable() {
     return consistency == Consistency.SERIALIZABLE;
   }

@@ -2,10 +2,7 @@ package org.etcdbench.core.workload;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The requests of one client, which sends one after the other: one object for each kind, made when
- * it is first needed. Used by one thread at a time.
- */
+/** One client's reusable requests, created lazily for each request type. Not thread-safe. */
 public final class Requests {
   private final Workload workload;
   private final @Nullable Request[] kinds;
@@ -20,16 +17,16 @@ public final class Requests {
   }
 
   /**
-   * Makes the request with this index; the one before must have ended. Allocates nothing but the
-   * first of each kind.
+   * Builds the request for an index. The previous request must have completed. Allocates only for
+   * the first request of each type.
    *
-   * @param phase of the load, from 0
+   * @param phase the 0-based phase of the load
    */
   public Request next(long index, int phase) {
     return workload.next(this, index, phase);
   }
 
-  /** Makes the next one of this kind, for the key with this number. */
+  /** Fills the request of the given type with the given key number. */
   Request fill(int ofKind, long index, long number) {
     kind = ofKind;
     Workload source = workload.kind(ofKind);
@@ -43,12 +40,12 @@ public final class Requests {
     return request;
   }
 
-  /** The last one that was made. */
+  /** Returns the most recently built request. */
   public Request last() {
     return last;
   }
 
-  /** Of which kind that is: its place in the mix, 0 if all are alike. */
+  /** Returns the last request's call index in the mix; 0 without a mix. */
   public int kind() {
     return kind;
   }

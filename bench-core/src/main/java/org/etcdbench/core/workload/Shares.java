@@ -10,18 +10,15 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
 
-/**
- * Which kind of a mix each request is, a function of its index. Immutable, safe for use by several
- * threads.
- */
+/** Selects the call of a mix as a function of the request index. Immutable. */
 final class Shares {
-  /** 2⁶⁴ ÷ the golden ratio: its multiples spread as evenly as any (Weyl's sequence). */
+  /** 2⁶⁴ ÷ the golden ratio, whose multiples form an evenly spread Weyl sequence. */
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
-  /** Bits of a number that a double can hold. */
+  /** The precision of a double's significand. */
   private static final int FRACTION_BITS = 53;
 
-  /** For each phase, the share of each kind and all before it. */
+  /** Cumulative call shares for each phase. */
   private final double[][] upTo;
 
   private final boolean random;
@@ -33,7 +30,7 @@ final class Shares {
         phases.isEmpty()
             ? new double[][] {cumulated(mix, Call::weight)}
             : phases.stream().map(p -> cumulated(mix, p::weight)).toArray(double[][]::new);
-    // of a Poisson process, what is picked at random is one too
+    // Random selection keeps each call's arrivals a Poisson process.
     this.random = scenario.load() instanceof OpenLoad open && open.arrival() == Arrival.POISSON;
     this.seed = scenario.data().seed();
   }
@@ -45,7 +42,7 @@ final class Shares {
     return Arrays.stream(sums).map(sum -> sum / all).toArray();
   }
 
-  /** The kind of the request with this index, by its place in the mix. */
+  /** Returns the index of the mix call to use for a request. */
   int kindAt(long index, int phase) {
     double[] ends = upTo[phase];
     long bits = random ? Randoms.at(~seed, index) : seed + index * GOLDEN;

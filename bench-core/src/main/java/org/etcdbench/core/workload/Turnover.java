@@ -3,9 +3,8 @@ package org.etcdbench.core.workload;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keys that are made and deleted in turn, so that there are always as many: each deletion takes the
- * oldest one. Their numbers go round in a circle that is twice as long. Safe for use by several
- * threads.
+ * Alternates between creating a key and deleting the oldest, so the key count stays constant. Key
+ * numbers cycle through a ring of twice that count. Thread-safe.
  */
 final class Turnover {
   private final long all;
@@ -16,11 +15,12 @@ final class Turnover {
   private final AtomicLong turns = new AtomicLong();
 
   /**
-   * Of so many keys.
+   * Creates a turnover of {@code all} keys.
    *
-   * @param maker the kind of request that makes them
-   * @param deleter the kind that deletes them
-   * @param share each worker has a circle of its own, as it knows nothing of the turns of others
+   * @param maker index of the call that creates keys
+   * @param deleter index of the call that deletes keys
+   * @param share this worker's share; each worker has its own ring, because workers do not
+   *     coordinate
    */
   Turnover(long all, int maker, int deleter, WorkerShare share) {
     this.all = all;
@@ -30,17 +30,17 @@ final class Turnover {
     this.deleter = deleter;
   }
 
-  /** How many numbers keys may have, when so many exist. */
+  /** Returns the ring size for the given number of live keys. */
   static long numbers(long count) {
     return 2 * count;
   }
 
-  /** Whether the requests of this kind take turns. */
+  /** Returns whether the call creates or deletes this turnover's keys. */
   boolean isOf(int kind) {
     return kind == maker || kind == deleter;
   }
 
-  /** Takes the next turn, which {@link #kindOf} and {@link #numberOf} explain. */
+  /** Claims the next turn, to be passed to {@link #kindOf} and {@link #numberOf}. */
   long next() {
     return turns.getAndIncrement();
   }
@@ -56,9 +56,9 @@ final class Turnover {
   }
 
   /**
-   * The number of a key that exists, and will for some time.
+   * Returns the number of a live key that is not about to be deleted.
    *
-   * @param place of it among all keys, 0..count − 1
+   * @param place a 0-based position in the key space
    */
   long living(long place) {
     return number(turns.get() / 2 + count / 4 + place / share.workers() / 2);

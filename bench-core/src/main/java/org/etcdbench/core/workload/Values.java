@@ -5,25 +5,21 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.scenario.Data;
 
 /**
- * The values of a scenario: request i gets a window onto a pool of random bytes, at an offset that
- * is a function of the seed and i. Neighbouring requests so write different bytes that do not
- * compress, and making them costs one copy. Where lengths differ there are a few, each as frequent
- * as the others and longer than the one before by the same factor.
- *
- * <p>Immutable, safe for use by several threads.
+ * Generates values by copying from a pool of random bytes, at an offset derived from the seed and
+ * request index. Consecutive values thus differ and do not compress. A size range is covered by a
+ * few equally likely lengths in geometric progression. Immutable.
  */
 public final class Values {
-  /** Enough that values which are written soon after each other rarely share bytes. */
+  /** Number of pool offsets, large enough that consecutive values rarely overlap. */
   private static final int OFFSETS = 1 << 20;
 
-  /** More would tell little more, and each costs every client a buffer. */
+  /** Number of distinct value lengths. Kept small, as each needs a buffer per client. */
   private static final int LENGTHS = 16;
 
   private final byte[] pool;
   private final int[] lengths;
   private final long seed;
 
-  /** Values of these sizes and this seed. */
   public Values(Data data) {
     this.lengths = lengths(data);
     this.seed = ~data.seed();
@@ -47,12 +43,11 @@ public final class Values {
     return lengths[lengths.length - 1];
   }
 
-  /** How many lengths there are. */
   int lengths() {
     return lengths.length;
   }
 
-  /** Which length the value of the request with this index has, from 0. */
+  /** Returns the index into {@code lengths} for a request. */
   int lengthAt(long requestIndex) {
     return lengths.length == 1 ? 0 : (int) Randoms.below(lengths.length, seed + 1, requestIndex);
   }

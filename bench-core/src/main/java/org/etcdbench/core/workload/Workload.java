@@ -9,8 +9,8 @@ import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the requests of a scenario. Safe for use by several threads, each with its own {@link
- * Request} or {@link Requests}.
+ * Generates the requests of a scenario. Thread-safe if each thread has its own {@link Request} or
+ * {@link Requests}.
  */
 public final class Workload {
   private static final byte[] NONE = {};
@@ -23,33 +23,32 @@ public final class Workload {
   private final Keys keys;
   private final Values values;
 
-  /** Behind it there would not be as many keys as a list is to read. */
+  /** The highest key number from which a list can still read a full page. */
   private final long lastNumber;
 
   private final Request.@Nullable Page page;
 
-  /** Told before the first request is made. */
+  /** Set before the first request is created. */
   private volatile long pastRevision;
 
   /**
-   * The workload of a scenario.
+   * Creates the workload of a scenario.
    *
-   * @param scenario operation and data
-   * @param keyPrefix stands before every key; empty for none
+   * @param keyPrefix prepended to every key; may be empty
    */
   public Workload(Scenario scenario, String keyPrefix) {
     this(scenario, keyPrefix, WorkerShare.ALL);
   }
 
-  /** The same for one of several workers, which counts its own requests from 0. */
+  /** Creates one worker's workload. Each worker numbers its own requests from 0. */
   public Workload(Scenario scenario, String keyPrefix, WorkerShare share) {
     this(scenario.sent(), keyPrefix, false, share);
   }
 
   /**
-   * The workload of one kind of a mix.
+   * Creates the workload of one call of a mix.
    *
-   * @param turns whether keys are made and deleted, see {@link Turnover}
+   * @param turns whether keys are created and deleted; see {@link Turnover}
    */
   Workload(Scenario scenario, String keyPrefix, boolean turns, WorkerShare share) {
     this.share = share;
@@ -79,14 +78,14 @@ public final class Workload {
         : scenario.listed().orElse(0);
   }
 
-  /** The workloads of all kinds of request; this one if all are alike. */
+  /** Returns one workload per request type; just this one without a mix. */
   public List<Workload> eachKind() {
     return IntStream.range(0, kinds()).mapToObj(this::kind).toList();
   }
 
   /**
-   * Says which revision requests ask for that {@link Operation#needsRevision need one}; before any
-   * is made.
+   * Sets the past revision for operations that {@link Operation#needsRevision need one}. Must be
+   * called before any request is created.
    */
   public void pastAt(long revision) {
     eachKind().stream()
@@ -94,27 +93,27 @@ public final class Workload {
         .forEach(kind -> kind.pastRevision = revision);
   }
 
-  /** What {@link #pastAt} said; 0, as etcd has it for the present, if no request needs it. */
+  /** Returns the revision set by {@link #pastAt}, or 0 if no operation needs one. */
   public long past() {
     return eachKind().stream().mapToLong(kind -> kind.pastRevision).max().orElseThrow();
   }
 
-  /** Which of the scenario's requests it makes. */
+  /** Returns this worker's share of the scenario's requests. */
   public WorkerShare share() {
     return share;
   }
 
-  /** Sizes and number of its keys and values. */
+  /** Returns the key and value settings. */
   public Data data() {
     return scenario.data();
   }
 
-  /** The workload of one kind of request; this one if all are alike. */
+  /** Returns the workload of one call of the mix, or this workload without a mix. */
   Workload kind(int kind) {
     return mixture == null ? this : mixture.kind(kind);
   }
 
-  /** Whether each kind of request has a row of its own, be it the only one. */
+  /** Returns whether this is a mix, in which even a single call has its own result row. */
   public boolean mixed() {
     return mixture != null;
   }
@@ -124,7 +123,7 @@ public final class Workload {
     return mixture == null ? 1 : mixture.size();
   }
 
-  /** For one client, which sends one request at a time. */
+  /** Creates the reusable requests for one client. */
   public Requests newRequests() {
     return new Requests(this);
   }
@@ -141,10 +140,7 @@ public final class Workload {
     return scenario.writes();
   }
 
-  /**
-   * What must be written before: of each set of keys that requests must find, the workload of one
-   * kind that uses them.
-   */
+  /** Returns one workload for each key set that must be prefilled. */
   public List<Workload> toPrefill() {
     if (mixture != null) {
       return mixture.toPrefill(scenario.mixed().orElseThrow());
@@ -152,14 +148,11 @@ public final class Workload {
     return scenario.operation().needsKeys() ? List.of(this) : List.of();
   }
 
-  /**
-   * Whether its keys come and go, so that each load must begin with the same ones, and no others.
-   */
+  /** Returns whether keys are created and deleted, so they must be reset before each load. */
   public boolean turns() {
     return turns;
   }
 
-  /** What all requests ask. */
   public Operation operation() {
     return scenario.operation();
   }
@@ -174,7 +167,7 @@ public final class Workload {
     return values;
   }
 
-  /** A request that {@link #fill} can make into any of this workload. */
+  /** Creates a reusable request for {@link #fill}. */
   public Request newRequest() {
     Operation operation = scenario.operation();
     byte[] value = operation.carriesValue() ? values.newBuffer(0) : NONE;
@@ -183,7 +176,7 @@ public final class Workload {
     return request;
   }
 
-  /** A linearizable list of all its keys, in pages of this many. */
+  /** Creates a linearizable list of all keys, with the given page size. */
   public Request listAll(int limit) {
     return new Request(
         Operation.LIST_ALL,
@@ -193,7 +186,7 @@ public final class Workload {
         new Request.Page(limit, keys.behindLast()));
   }
 
-  /** Makes the request the one with this index; allocates nothing. */
+  /** Fills a request with the key and value for an index, reusing its buffers. */
   public void fill(Request request, long index) {
     fill(request, index, numberFor(index));
   }
@@ -208,7 +201,7 @@ public final class Workload {
     }
   }
 
-  /** The number of the key that the request with this index begins with. */
+  /** Returns the number of the first key that a request accesses. */
   long numberFor(long index) {
     if (!scenario.operation().hasRange()) {
       return keys.numberFor(index);

@@ -6,12 +6,12 @@ import java.nio.ByteOrder;
 import org.etcdbench.core.scenario.Watching;
 
 /**
- * What a value begins with that somebody watches: which request wrote it, and when that was due and
- * sent. An event so tells itself what it belongs to, be it that it comes before the answer to the
- * write. Times are readings of the process' own clock.
+ * The header of a watched value: the request index, due time and send time. It identifies a watch
+ * event even if the event arrives before the write's response. Times come from this process's
+ * clock.
  */
 public final class WriteMark {
-  /** Length of a mark, so the least size of values that are watched. */
+  /** The header length, which is the minimum size of a watched value. */
   public static final int BYTES = Watching.LEAST_VALUE_BYTES;
 
   private static final int DUE_AT = Long.BYTES;
@@ -21,24 +21,24 @@ public final class WriteMark {
 
   private WriteMark() {}
 
-  /** Writes it over the beginning of a value. */
+  /** Overwrites the start of a value with the header. */
   public static void write(byte[] value, long index, long dueNs, long sentNs) {
     NUMBER.set(value, 0, index);
     NUMBER.set(value, DUE_AT, dueNs);
     NUMBER.set(value, SENT_AT, sentNs);
   }
 
-  /** Which request wrote the value. */
+  /** Returns the index of the request that wrote the value. */
   public static long index(byte[] value) {
     return (long) NUMBER.get(value, 0);
   }
 
-  /** When it was due. */
+  /** Returns the write's intended send time. */
   public static long dueNs(byte[] value) {
     return (long) NUMBER.get(value, DUE_AT);
   }
 
-  /** When it was sent. */
+  /** Returns the write's actual send time. */
   public static long sentNs(byte[] value) {
     return (long) NUMBER.get(value, SENT_AT);
   }

@@ -1,18 +1,17 @@
 package org.etcdbench.core.workload;
 
 /**
- * Numbers by Zipf's law, each a function of a seed and an index: by rejection-inversion (W.
- * Hörmann, G. Derflinger, "Rejection-inversion to generate variates from monotone discrete
- * distributions", ACM TOMACS 6.3, 1996), which needs no table and hardly ever a second attempt.
- * Immutable, safe for use by several threads.
+ * Generates Zipf-distributed numbers from a seed and an index. Uses rejection-inversion, which
+ * needs no table and rarely retries (W. Hörmann, G. Derflinger, "Rejection-inversion to generate
+ * variates from monotone discrete distributions", ACM TOMACS 6.3, 1996). Immutable.
  */
 final class Zipf {
   private static final double EXPONENT = 0.99;
 
-  /** Bits of a random number that a double can hold. */
+  /** The precision of a double's significand. */
   private static final int FRACTION_BITS = 53;
 
-  /** A prime, and larger than most key spaces, so that a multiple of it scatters ranks. */
+  /** A prime larger than most key spaces. Multiplying by it scatters the ranks. */
   private static final long SCATTER = 2_147_483_647;
 
   private final long count;
@@ -20,7 +19,6 @@ final class Zipf {
   private final double last;
   private final double always;
 
-  /** Of so many numbers. */
   Zipf(long count) {
     this.count = count;
     this.first = integral(1.5) - 1;
@@ -28,12 +26,12 @@ final class Zipf {
     this.always = 2 - inverse(integral(2.5) - height(2));
   }
 
-  /** A number in 0..count − 1, the popular ones scattered among them. */
+  /** Returns a number in 0..count − 1, with popular values scattered over the range. */
   long at(long seed, long index) {
     return Math.floorMod((rank(seed, index) - 1) * SCATTER, count);
   }
 
-  /** A number in 1..count, the most popular first. */
+  /** Returns a rank in 1..count, where 1 is the most frequent. */
   long rank(long seed, long index) {
     long draws = Randoms.at(seed, index);
     for (long attempt = 0; ; attempt++) {
@@ -53,7 +51,7 @@ final class Zipf {
     return Math.exp(-EXPONENT * Math.log(x));
   }
 
-  /** The area below {@link #height} from 1 on. */
+  /** Integrates {@link #height} from 1 to x. */
   private static double integral(double x) {
     return Math.expm1((1 - EXPONENT) * Math.log(x)) / (1 - EXPONENT);
   }

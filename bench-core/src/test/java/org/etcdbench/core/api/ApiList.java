@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What users' scripts and files rely on, by the texts in {@code config/api}: headings with indented
- * lines. {@code released} must stay; {@code added} came since, and is released with the next
- * version. Lines are added by running the test that misses them with {@code -Dapi.add}.
+ * A compatibility list in {@code config/api}, made of headings with indented entries. Entries in
+ * {@code released} must keep working; those in {@code added} ship with the next version. To add
+ * entries, run the failing test with {@code -Dapi.add}.
  */
 public final class ApiList {
   private static final Path ROOT = Path.of("..", "config", "api");
@@ -32,7 +32,6 @@ public final class ApiList {
     this.added = read(file("added"));
   }
 
-  /** Reads the list of this name. */
   public static ApiList named(String name) throws IOException {
     return new ApiList(name);
   }
@@ -77,11 +76,11 @@ public final class ApiList {
   }
 
   /**
-   * Fails unless all that is listed can be used still, and all that is offered is listed.
+   * Asserts that every listed entry still works and every offered entry is listed.
    *
-   * @param usable what can be used below each heading, be it shown or hidden
-   * @param offered what there is to list
-   * @param instead what to do about a released line that is gone
+   * @param usable the working entries by heading, including hidden ones
+   * @param offered the entries that must be listed
+   * @param instead advice to show if a released entry is missing
    */
   public void requireMatch(
       Map<String, Set<String>> usable, Map<String, Set<String>> offered, String instead)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a profile says of secured members. */
+/** Tests the TLS and authentication settings of profiles. */
 class AccessProfileTest {
   private static final String ROWS = "\nscenarios: [{operation: put}]";
 
@@ -64,7 +64,7 @@ class AccessProfileTest {
     assertThatThrownBy(() -> access("etcd: { args: ['--snapshot-count=9'] }"))
         .isInstanceOf(ProfileException.class)
         .hasMessageContaining("etcd.args applies only to managed members");
-    // the version is held against the members when they are reached
+    // The version is checked later, after connecting to the members.
     assertThat(access("etcd: { version: 3.5 }")).isEqualTo(AccessSettings.NONE);
   }
 
@@ -136,7 +136,7 @@ class AccessProfileTest {
         .hasMessageContaining("--cacert")
         .hasMessageContaining("etcd.auth applies only to managed members")
         .hasMessageContaining("--user and --password-file");
-    // a profile that is meant for both kinds of members
+    // This profile works with both managed and existing clusters.
     String both = "etcd: { tls: true }\naccess: { cacert: ca.crt }";
     assertThat(access(both, "etcd.tls=false").tls().caCert()).isEqualTo(Path.of("ca.crt"));
     assertThatThrownBy(() -> access("access: { cacert: ca.crt }", "etcd.auth=true"))

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The schema that editors read says what the reader of profiles does. */
+/** Checks that the JSON schema for editors agrees with the profile parser. */
 class ProfileSchemaTest {
   private final JsonNode tree;
   private final JsonSchema schema;

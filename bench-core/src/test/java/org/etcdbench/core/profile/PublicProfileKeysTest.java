@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Users' profiles go on working, by {@code config/api}: each line there is a piece of one that must
- * be accepted. A key with a new name is still read by its old one.
+ * Checks that every profile fragment in {@code config/api} is still accepted. A renamed key must
+ * keep working under its old name.
  */
 class PublicProfileKeysTest {
   private static final String TOP = "top level";

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Short ways to read a text in a test. */
+/** Helpers that parse profile text in tests. */
 final class Reading {
   private Reading() {}
 
@@ -19,7 +19,7 @@ final class Reading {
     return plan(text, overrides).scenarios().stream().map(Scenario::id).toList();
   }
 
-  /** The message with which the text is refused, as lines. */
+  /** Returns the lines of the error message; empty if the profile is valid. */
   static List<String> problems(String text, String... overrides) {
     ProfileException e = catchThrowableOfType(ProfileException.class, () -> plan(text, overrides));
     return e == null ? List.of() : String.valueOf(e.getMessage()).lines().toList();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The profiles that we ship and the samples of their reference page. */
+/** Tests the built-in profiles and the examples in the profile reference. */
 class ShippedProfilesTest {
   private static final Path ROOT = Path.of("..");
   private static final Path REFERENCE = ROOT.resolve("docs/reference/profiles.md");

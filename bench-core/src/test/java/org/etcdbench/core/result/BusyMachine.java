@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Set;
 import org.etcdbench.core.result.Finding.Code;
 
-/** What other programs on the machine do to figures, which is no fault of what is tested. */
+/** The findings that unrelated load on the machine can cause, and that tests tolerate. */
 public final class BusyMachine {
   private static final Set<Code> DOES =
       Set.of(
@@ -18,7 +18,7 @@ public final class BusyMachine {
 
   private BusyMachine() {}
 
-  /** Checks that a row is valid, or would be on a machine that has nothing else to do. */
+  /** Asserts that a row is valid, apart from findings that a busy machine can cause. */
   public static void isTheOnlyExcuseOf(ScenarioResult row) {
     assertThat(row.verdict().findings())
         .filteredOn(Finding::invalidates)

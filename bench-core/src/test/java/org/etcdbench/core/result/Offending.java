@@ -3,7 +3,7 @@ package org.etcdbench.core.result;
 import io.grpc.Status;
 import org.etcdbench.core.time.Time;
 
-/** Breaks rules of the architecture, so that they can be seen to find that. */
+/** Deliberately violates architecture rules, to test that violations are detected. */
 public final class Offending {
   private Offending() {}
 

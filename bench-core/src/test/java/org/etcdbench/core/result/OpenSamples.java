@@ -23,12 +23,9 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Iterations of open loads for tests, with all that is recorded of them, and made-up times: the
- * same calls in the same order give the same on every machine. Not thread-safe.
- */
+/** Builds deterministic open-load iterations with synthetic timings. Not thread-safe. */
 public final class OpenSamples {
-  /** What a request takes at least. */
+  /** The minimum service time of a request. */
   public static final double SERVICE_MS = 1.2;
 
   private static final int CONNS = 10;
@@ -57,7 +54,7 @@ public final class OpenSamples {
     return scenario(DriverKind.LEAN, load, new Iterations(1, time(8)));
   }
 
-  /** Runs of a scenario, all on time: those of phases as well. */
+  /** Builds runs in which every request is sent on time. Supports phased loads. */
   public List<RunResult> runs(ResultSamples samples, Scenario scenario, int runs) {
     return IntStream.rangeClosed(1, runs)
         .mapToObj(run -> samples.run(run, iterations(scenario)))
@@ -86,7 +83,7 @@ public final class OpenSamples {
     return iteration(index, seconds, due, 0.03, schedule);
   }
 
-  /** An iteration in which the slots were taken: a tenth was not sent before the window closed. */
+  /** Builds an iteration that hit the in-flight limit and left a tenth of requests unsent. */
   public IterationResult overloaded(int index, double perSec, int seconds) {
     long due = Math.round(perSec * seconds);
     ScheduleResult schedule =
@@ -114,7 +111,7 @@ public final class OpenSamples {
         generator(windowNs, due, schedule));
   }
 
-  /** What a generator does that takes 24.5 µs of CPU for each request. */
+  /** Builds generator statistics with 24.5 µs of CPU time per request. */
   public static GeneratorResult generator(
       long windowNs, long requests, @Nullable ScheduleResult schedule) {
     return new GeneratorResult(

@@ -23,10 +23,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 
-/**
- * Builds results for tests, with real histograms of made-up latencies: the same calls in the same
- * order give the same result on every machine. Not thread-safe.
- */
+/** Builds deterministic results with real histograms of synthetic latencies. Not thread-safe. */
 public final class ResultSamples {
 
   /** The note that all members of a local cluster share a machine. */
@@ -39,7 +36,7 @@ public final class ResultSamples {
   /** Share of a latency that every request takes; the rest is exponentially distributed. */
   private static final double FIXED_SHARE = 0.6;
 
-  /** Requests of an iteration whose length is a time. */
+  /** Number of requests in a timed iteration. */
   private static final int REQUESTS_IF_TIMED = 500;
 
   private final Random random = new Random(12345);
@@ -48,7 +45,7 @@ public final class ResultSamples {
   private Environment environment = environment("3.6.4");
   private int position;
 
-  /** A put of one client to the leader: three iterations of 1500 ms after one of 1 s. */
+  /** Returns a one-client put test with a 1 s warm-up and three 1500 ms iterations. */
   public static Scenario put(int members) {
     return new Scenario(
         members,
@@ -63,7 +60,7 @@ public final class ResultSamples {
         Duration.ofSeconds(5));
   }
 
-  /** A range of 100 clients over all members: three iterations of 2000 requests after one. */
+  /** Returns a 100-client range test with one warm-up and three iterations of 2000 requests. */
   public static Scenario range(int members, Consistency consistency) {
     return new Scenario(
         members,
@@ -78,7 +75,7 @@ public final class ResultSamples {
         Duration.ofSeconds(5));
   }
 
-  /** What most tests want: two sizes, a put and a linearizable range, three valid runs of each. */
+  /** Returns a typical result: two sizes, a put and a range, and three valid runs of each. */
   public static BenchResult twoSizes() {
     return new ResultSamples()
         .row(put(3), 3, 1.6, SHARED_HOST)
@@ -88,13 +85,13 @@ public final class ResultSamples {
         .build();
   }
 
-  /** Sets how far the measuring came; complete unless set. */
+  /** Sets the result status, which defaults to complete. */
   public ResultSamples status(BenchResult.Status status) {
     this.status = status;
     return this;
   }
 
-  /** Sets where it was measured; {@link #environment} unless set. */
+  /** Overrides the default sample environment. */
   public ResultSamples environment(Environment environment) {
     this.environment = environment;
     return this;
@@ -109,7 +106,7 @@ public final class ResultSamples {
     return row(scenario, measured);
   }
 
-  /** Adds a row whose verdict is what its runs found, and further findings. */
+  /** Adds a row whose verdict combines its runs' findings with the given ones. */
   public ResultSamples row(Scenario scenario, List<RunResult> runs, Finding... further) {
     List<Finding> findings =
         Stream.concat(runs.stream().flatMap(r -> r.findings().stream()), Arrays.stream(further))
@@ -147,7 +144,6 @@ public final class ResultSamples {
     return this;
   }
 
-  /** A run of these iterations. */
   public RunResult run(int run, List<IterationResult> iterations, Finding... findings) {
     position++;
     return new RunResult(
@@ -195,12 +191,12 @@ public final class ResultSamples {
         rows);
   }
 
-  /** The made-up machine with other client libraries or driver settings. */
+  /** Returns the sample environment with other client libraries or driver settings. */
   public static Environment withDriverDetail(String detail) {
     return environment("3.6.4", detail);
   }
 
-  /** A made-up machine. */
+  /** Returns a sample environment. */
   public static Environment environment(String etcdVersion) {
     return environment(etcdVersion, "grpc-java 1.84.0, netty 4.2.17");
   }

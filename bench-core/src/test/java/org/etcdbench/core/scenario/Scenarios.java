@@ -36,7 +36,7 @@ public final class Scenarios {
         Duration.ofSeconds(1));
   }
 
-  /** Ranges of these keys from all of three members. */
+  /** Returns a range test that targets all three members. */
   public static Scenario range(Consistency consistency, Data data) {
     return new Scenario(
         3,

@@ -77,11 +77,11 @@ class ConstantArrivalsTest {
 
     assertThat(in(schedule, 250, 10_250)).isEqualTo(5000);
     assertThat(in(schedule, 10_250, 15_000)).isZero();
-    // 1.01 s at 7/s are 7.07 requests: numbers 5000 to 5007 come before the integral 5007.07
+    // 1.01 s at 7/s raises the cumulative count to 5007.07: requests 5000 to 5007.
     assertThat(in(schedule, 15_000, 16_010)).isEqualTo(8);
-    // and 5008 to 35007 before 35007.07
+    // The next phase ends at a count of 35007.07: requests 5008 to 35007.
     assertThat(in(schedule, 16_010, 26_010)).isEqualTo(30_000);
-    // 30005 more make 65012.07
+    // The last phase adds 30005 requests, for a total of 65012.07.
     assertThat(in(schedule, 26_010, 46_010)).isEqualTo(30_005);
     assertThat(schedule.size()).hasValue(65_013);
   }

@@ -12,9 +12,7 @@ final class Loads {
   static final Rate RAMP_UP = new Rate.Phases(List.of(phase(0, 30_000, 500, 5000)));
   static final Rate RAMP_DOWN = new Rate.Phases(List.of(phase(0, 30_000, 5000, 500)));
 
-  /**
-   * A late begin, a ramp, a pause, an awkward rate that leaves a fraction, and a fall to little.
-   */
+  /** Includes a delayed start, ramps up and down, a pause, and a fractional request count. */
   static final Rate MIXED =
       new Rate.Phases(
           List.of(

@@ -2,7 +2,7 @@ package org.etcdbench.core.schedule;
 
 import org.etcdbench.core.time.Time;
 
-/** Breaks the rule that a schedule is pure, so that the rule can be seen to find that. */
+/** Deliberately reads the clock, to test that the schedule purity rule detects it. */
 public final class Offending {
   private Offending() {}
 

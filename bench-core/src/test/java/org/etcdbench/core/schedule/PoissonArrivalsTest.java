@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Fixed seeds; a bound of a statistic is what chance exceeds about once in a thousand seeds. */
+/** Statistical tests with fixed seeds. Each bound has a significance level of about 0.001. */
 class PoissonArrivalsTest {
   private static final int GAPS = 100_000;
   private static final double KOLMOGOROV_BOUND = 1.95;
@@ -135,7 +135,7 @@ class PoissonArrivalsTest {
             .mapToDouble(index -> schedule.intendedNs(index) / 1e9)
             .toArray();
 
-    // given their number, arrivals are spread over the phase as its rate is: 500t + 75t² of 82500
+    // Given their count, arrival times have the CDF (500t + 75t²) / 82500.
     assertThat(Statistics.kolmogorov(seconds, t -> (500 * t + 75 * t * t) / 82_500))
         .isLessThan(KOLMOGOROV_BOUND);
   }

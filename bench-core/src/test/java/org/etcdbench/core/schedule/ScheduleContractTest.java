@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What every schedule promises, whatever its arrivals and rate. */
+/** The contract of every schedule, for all arrival patterns and rates. */
 class ScheduleContractTest {
   private static final long SEED = 20_240_229;
   private static final int FIRST = 2_000;

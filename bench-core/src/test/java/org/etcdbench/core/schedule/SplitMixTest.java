@@ -47,7 +47,7 @@ class SplitMixTest {
   void drawsGammaOfShapeThree() {
     SplitMix random = new SplitMix().at(1, 2, 4);
 
-    // the third arrival comes after x unless fewer than three do before
+    // The third arrival is later than x if fewer than three arrivals occur by x.
     assertThat(
             Statistics.kolmogorov(
                 draws(() -> random.gamma(3)), x -> 1 - Math.exp(-x) * (1 + x + x * x / 2)))

@@ -3,7 +3,7 @@ package org.etcdbench.core.schedule;
 import java.util.Arrays;
 import java.util.function.DoubleUnaryOperator;
 
-/** What the tests of random arrivals measure. */
+/** Statistics for testing random arrivals. */
 final class Statistics {
   private Statistics() {}
 
@@ -36,7 +36,7 @@ final class Statistics {
     return Arrays.stream(sample).map(x -> (x - mean) * (x - mean)).sum() / (sample.length - 1);
   }
 
-  /** The correlation of a sample with itself, one further. */
+  /** Returns the lag-1 autocorrelation. */
   static double lagOne(double[] sample) {
     double mean = mean(sample);
     double sum = 0;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class FallingCostTest {
   private static final int NEVER = 1_000;
 
-  /** After how many looks it is over. */
+  /** Returns the number of samples until the cost is considered settled. */
   private static int looks(IntToDoubleFunction cost) {
     FallingCost falling = new FallingCost();
     int look = 1;
@@ -36,7 +36,7 @@ class FallingCostTest {
     assertThat(looks(look -> look % 2 == 0 ? Double.NaN : 25)).isEqualTo(11);
   }
 
-  /** Costs as a Java runtime has them: 20 µs in the end, ten times as much at first. */
+  /** Models JIT warm-up: the cost per request falls from 200 µs to 20 µs. */
   @Test
   void endsWithinSomePercentOfWhatItCostsInTheEndDespiteNoise() {
     Random random = new Random(42);

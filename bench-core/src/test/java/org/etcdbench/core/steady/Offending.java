@@ -2,7 +2,7 @@ package org.etcdbench.core.steady;
 
 import org.etcdbench.core.time.Time;
 
-/** Breaks the rule that the steady state is judged by series alone, so that the rule is seen. */
+/** Deliberately reads the clock, to test that the steady-state purity rule detects it. */
 public final class Offending {
   private Offending() {}
 

@@ -2,7 +2,7 @@ package org.etcdbench.core.steady;
 
 import java.util.SplittableRandom;
 
-/** Synthetic series of 600 s: a shape, where 1 is the steady level, with noise of AR(1). */
+/** Synthetic 600 s series with AR(1) noise, scaled so that the steady level is 1. */
 enum Series {
   FLAT,
   /** An exponential warm-up from 60 % with a time constant of 15 s. */
@@ -12,13 +12,13 @@ enum Series {
   EARLY_STEP,
   /** A fall to 85 % after 400 s. */
   LATE_STEP,
-  /** A fall to 85 % after 560 s, too late to be told from a long spike. */
+  /** A drop to 85% after 560 s, too late to distinguish from a long spike. */
   LAST_STEP,
-  /** A database that grows: a quarter less after 600 s. */
+  /** A growing database: throughput falls by a quarter over 600 s. */
   DRIFT,
-  /** Compactions: 10 % up within 30 s, and down at once. */
+  /** Compaction cycles: a 10% rise over 30 s, then a sudden drop. */
   SAW_TOOTH,
-  /** A second of nearly nothing in every 37. */
+  /** One second of near-zero throughput every 37 s. */
   SPIKES;
 
   static final int SECONDS = 600;

@@ -12,12 +12,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The whole rule on 200 repetitions of each synthetic series, as its method was chosen by. */
+/** Tests all three stages on 200 repetitions of each series used to tune them. */
 class SteadyStateTest {
   private static final int REPETITIONS = 200;
   private static final SteadyState RULE = new SteadyState(SteadyGate.DEFAULT);
 
-  /** When the gate passes first, asked every 5 s. */
+  /** Returns the second at which the gate first passes, checking every 5 s. */
   private static OptionalInt gated(SteadyGate gate, SteadySeries all) {
     return IntStream.iterate(5, now -> now <= all.seconds(), now -> now + 5)
         .filter(now -> gate.check(all.slice(0, now)).passed())

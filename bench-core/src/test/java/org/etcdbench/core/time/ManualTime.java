@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Time that passes only when told: {@link #advance} moves it, and who sleeps moves it himself and
- * goes on at once. Safe for use by several threads.
+ * A fake clock that moves only through {@link #advance} or sleeping, which returns immediately.
+ * Thread-safe.
  *
- * <p>Its first reading is a second below the largest number, so that code which compares readings
- * instead of their differences, or takes 0 for the beginning, fails its test.
+ * <p>It starts one second before {@code Long.MAX_VALUE}, to expose code that compares readings
+ * directly or assumes that they start at 0.
  */
 public final class ManualTime implements Time {
   private static final long FIRST_NS = Long.MAX_VALUE - 1_000_000_000L;
@@ -16,7 +16,7 @@ public final class ManualTime implements Time {
 
   private long passedNs;
 
-  /** Moves the time; it never goes back. */
+  /** Advances the clock by a non-negative duration. */
   public synchronized void advance(Duration duration) {
     if (duration.isNegative()) {
       throw new IllegalArgumentException("duration must be >= 0, got: " + duration);

@@ -2,7 +2,7 @@ package org.etcdbench.core.time;
 
 import org.etcdbench.core.scenario.Operation;
 
-/** Breaks a rule of the architecture, so that it can be seen to find that. */
+/** Deliberately violates an architecture rule, to test that violations are detected. */
 public final class Offending {
   private Offending() {}
 

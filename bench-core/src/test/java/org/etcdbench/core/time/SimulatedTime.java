@@ -7,9 +7,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Time in which things happen: while the thread that made it sleeps, what is due until it wakes is
- * done, by that thread and in order. So a load and its driver run without threads, and always
- * alike. Another thread that sleeps does so until {@link #letAnotherThreadGoOn}.
+ * A discrete-event clock. When the creating thread sleeps, it runs the events due in that time, in
+ * order, so a load and its driver run deterministically on one thread. Other threads sleep until
+ * {@link #letAnotherThreadGoOn} is called.
  */
 public final class SimulatedTime implements Time {
   private static final long PATIENCE_SECONDS = 30;
@@ -31,7 +31,7 @@ public final class SimulatedTime implements Time {
   private long eventsSoFar;
   private volatile Duration anothersSleep = Duration.ZERO;
 
-  /** Has something done later, or next if the delay is zero. */
+  /** Schedules an action to run after the delay. */
   public void after(Duration delay, Runnable what) {
     events.add(new Event(passedNs + delay.toNanos(), eventsSoFar++, what));
   }
@@ -94,7 +94,7 @@ public final class SimulatedTime implements Time {
     anotherSleeps.release();
   }
 
-  /** For how long another thread sleeps, or did last, by its own will. */
+  /** Returns the duration requested by another thread's current or last sleep. */
   public Duration anotherSleepsFor() {
     return anothersSleep;
   }
@@ -116,7 +116,7 @@ public final class SimulatedTime implements Time {
     }
   }
 
-  /** Another thread does so until it is interrupted: nobody lets a moment come for it. */
+  /** Threads other than the owner block here until they are interrupted. */
   @Override
   public void sleepUntil(long atNs) throws InterruptedException {
     if (Thread.currentThread() != owner) {

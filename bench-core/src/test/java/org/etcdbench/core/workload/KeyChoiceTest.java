@@ -9,7 +9,7 @@ import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.junit.jupiter.api.Test;
 
-/** Which keys are popular, and how long values are. */
+/** Tests the distributions of key popularity and value length. */
 class KeyChoiceTest {
   private static final int KEYS = 1000;
   private static final int REQUESTS = 50_000;
@@ -52,7 +52,7 @@ class KeyChoiceTest {
       octaves[31 - Integer.numberOfLeadingZeros(length / 1024)]++;
     }
 
-    // 16 lengths over 6 doublings, and the longest
+    // The 16 lengths span 6 octaves; only the longest falls in the seventh.
     assertThat(octaves[0]).isBetween(REQUESTS / 10, REQUESTS / 4);
     assertThat(octaves[5]).isBetween(REQUESTS / 10, REQUESTS / 4);
     assertThat(octaves[6]).isPositive();

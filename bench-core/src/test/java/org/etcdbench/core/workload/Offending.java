@@ -4,7 +4,7 @@ import java.util.Random;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.time.Time;
 
-/** Breaks rules of the architecture, so that they can be seen to find that. */
+/** Deliberately violates architecture rules, to test that violations are detected. */
 public final class Offending {
   private Offending() {}
 

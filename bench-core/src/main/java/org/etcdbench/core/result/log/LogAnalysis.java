@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the logs of one cluster show. Texts from the logs are free of control characters.
+ * The analysis of one cluster's logs. Quoted log text is free of control characters.
  *
  * @param leaderChanges distinct terms, however many members logged them
  * @param lostLeaders those of them that did not follow a start or a leadership transfer
@@ -54,7 +54,7 @@ public record LogAnalysis(
     return sources.stream().mapToLong(LogSource::unknownLines).sum();
   }
 
-  /** Lines of all inputs that end early. */
+  /** Returns the number of truncated lines in all inputs. */
   public long cutLines() {
     return sources.stream().mapToLong(LogSource::cutLines).sum();
   }

@@ -6,12 +6,12 @@ import java.util.Locale;
 /**
  * One reason why members were slow, with its evidence.
  *
- * @param member the member that it affected for the longest time
- * @param held for how long it affected that member; overlapping events count once
- * @param events its own events on all members, such as slow syncs or expensive requests
- * @param longest the longest of those; zero if they have no duration
- * @param waitingRequests slow requests that waited for it
- * @param lateHeartbeats late heartbeats that coincided with it
+ * @param member the member affected for the longest time
+ * @param held how long that member was affected; overlapping events count once
+ * @param events number of related events on all members, such as slow syncs
+ * @param longest duration of the longest event; zero if events have no duration
+ * @param waitingRequests slow requests delayed by this cause
+ * @param lateHeartbeats late heartbeats that coincided with this cause
  */
 public record LogCause(
     Kind kind,
@@ -22,7 +22,7 @@ public record LogCause(
     long waitingRequests,
     long lateHeartbeats) {
 
-  /** A delay that coincides with several is attributed to the first, in this order. */
+  /** The causes in order of precedence. A delay is attributed to the first that matches. */
   public enum Kind {
     /** The database reached its quota. */
     QUOTA,
@@ -40,14 +40,14 @@ public record LogCause(
     LARGE_WRITES,
     /** Requests were slow while history was compacted. */
     COMPACTION,
-    /** The leader stalled, and nothing above coincided. */
+    /** The leader stalled with no other known cause. */
     LATE_HEARTBEATS,
     /** A peer was unreachable or fell behind. */
     PEERS,
-    /** Requests were slow, and nothing above coincided. */
+    /** Requests were slow with no known cause. */
     UNEXPLAINED;
 
-    /** Its name in JSON: {@code slow-disk}. */
+    /** Returns the name used in JSON, such as {@code slow-disk}. */
     public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -31,12 +31,12 @@ public enum LogCount {
     this.plural = plural;
   }
 
-  /** Its name in JSON. */
+  /** Returns the JSON field name. */
   public String field() {
     return field;
   }
 
-  /** Its name after this number. */
+  /** Returns the singular or plural noun for the count. */
   public String noun(long count) {
     return count == 1 ? singular : plural;
   }

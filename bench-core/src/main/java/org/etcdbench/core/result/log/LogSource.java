@@ -3,7 +3,7 @@ package org.etcdbench.core.result.log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much of one input was understood.
+ * Parsing statistics for one log input.
  *
  * @param lines lines that are not blank
  * @param unknownLines lines from other programs, or in an unknown format

@@ -19,13 +19,13 @@ public record LogTimeline(Instant first, Instant last, Duration step, List<Inter
   }
 
   /**
-   * The events that ended in one interval.
+   * The events that ended in one interval. Each maximum duration is zero without such events.
    *
-   * @param counts only of the events that occurred
-   * @param longestExpensive zero if there was no expensive request
-   * @param longestOther likewise, of the other slow requests
-   * @param longestSync likewise, of slow WAL syncs
-   * @param bytes of all slow requests
+   * @param counts the non-zero event counts
+   * @param longestExpensive the slowest expensive request
+   * @param longestOther the slowest other request
+   * @param longestSync the slowest WAL sync
+   * @param bytes total size of all slow requests
    */
   public record Interval(
       Instant from,
@@ -38,7 +38,6 @@ public record LogTimeline(Instant first, Instant last, Duration step, List<Inter
       counts = Map.copyOf(counts);
     }
 
-    /** How many events of this kind it has. */
     public long count(LogCount kind) {
       return counts.getOrDefault(kind, 0L);
     }

@@ -3,17 +3,16 @@ package org.etcdbench.core.result.log;
 import java.util.Map;
 
 /**
- * What one member logged.
+ * The event counts in one member's log.
  *
- * @param name its pod, host or container, or else the name of its file
- * @param counts only of the events that occurred
+ * @param name the pod, host or container name, or else the file name
+ * @param counts the non-zero event counts
  */
 public record LoggedMember(String name, Map<LogCount, Long> counts) {
   public LoggedMember {
     counts = Map.copyOf(counts);
   }
 
-  /** How many events of this kind it logged. */
   public long count(LogCount kind) {
     return counts.getOrDefault(kind, 0L);
   }

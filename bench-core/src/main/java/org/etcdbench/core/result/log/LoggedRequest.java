@@ -12,7 +12,7 @@ import java.util.Locale;
  */
 public record LoggedRequest(Type type, String key, boolean paged, int writes, long valueBytes) {
 
-  /** What a request does. */
+  /** The kinds of request. */
   public enum Type {
     /** Reads one key. */
     GET,
@@ -33,12 +33,12 @@ public record LoggedRequest(Type type, String key, boolean paged, int writes, lo
     /** Any other call, or a line that ends before its request. */
     OTHER;
 
-    /** Whether it reads a range of keys. */
+    /** Returns whether the request reads a range of keys. */
     public boolean scans() {
       return this == LIST || this == KEYS || this == COUNT;
     }
 
-    /** Its name in tables and JSON. */
+    /** Returns the name used in tables and JSON. */
     public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
  */
 public record RequestGroup(String name, long requests, long expensive, Duration time, long bytes) {
 
-  /** Both together, under this one's name. */
+  /** Returns the sum of both groups, under this group's name. */
   public RequestGroup plus(RequestGroup other) {
     return new RequestGroup(
         name,

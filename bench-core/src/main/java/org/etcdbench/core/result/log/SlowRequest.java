@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One slow request, merged from its "apply request took too long", trace and "request stats" lines.
- * What those do not say is null.
+ * Fields missing from the log are null.
  *
  * @param prefix the group of its key, such as {@code /registry/pods/}
  * @param at when it ended
@@ -29,20 +29,20 @@ public record SlowRequest(
 
   /** Whether a request was slow because of its own work. */
   public enum Cost {
-    /** Its own size explains its time. */
+    /** The request's size explains its duration. */
     EXPENSIVE,
-    /** It was small, or spent most of its time waiting. */
+    /** The request was small, or spent most of its time waiting. */
     WAITING,
-    /** The log does not show how much work it was. */
+    /** The log does not show how much work the request required. */
     UNCLEAR;
 
-    /** Its name in tables and JSON. */
+    /** Returns the name used in tables and JSON. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /** Its time; zero if the line ends before it. */
+  /** Returns the duration, or zero if the log line was truncated before it. */
   public Duration tookOrZero() {
     return took == null ? Duration.ZERO : took;
   }

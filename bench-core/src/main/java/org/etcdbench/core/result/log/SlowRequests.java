@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param byCost only the costs that occurred
  * @param prefixes the groups with the most time and those with the most bytes, by descending time
- * @param clients likewise; only "request stats" lines name a client
+ * @param clients the top client groups; only "request stats" lines name a client
  * @param worst the slowest request of each type, prefix and cost: expensive ones first, then by
  *     descending time
  */
@@ -24,12 +24,10 @@ public record SlowRequests(
     worst = List.copyOf(worst);
   }
 
-  /** How many there are. */
   public long count() {
     return byCost.values().stream().mapToLong(RequestGroup::requests).sum();
   }
 
-  /** How many have this cost. */
   public long count(SlowRequest.Cost cost) {
     RequestGroup group = byCost.get(cost);
     return group == null ? 0 : group.requests();

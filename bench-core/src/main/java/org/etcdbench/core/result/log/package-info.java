@@ -1,5 +1,5 @@
 /**
- * What an analysis of etcd's logs found: values only.
+ * Value types for the results of etcd log analysis.
  *
  * <p>Must not depend on how logs are read or how the findings are worded.
  *

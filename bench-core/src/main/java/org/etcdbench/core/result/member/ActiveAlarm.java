@@ -3,11 +3,11 @@ package org.etcdbench.core.result.member;
 import java.util.Objects;
 
 /**
- * An alarm that is raised: the cluster takes no writes that need space (NOSPACE), or no writes at
- * all (CORRUPT), until it is taken back.
+ * An active alarm. Until it is disarmed, the cluster rejects writes that need space (NOSPACE) or
+ * all writes (CORRUPT).
  *
- * @param memberId whom it is raised for, as etcdctl prints ids, hexadecimal
- * @param kind etcd's name of it
+ * @param memberId the affected member's hexadecimal ID, as etcdctl prints it
+ * @param kind etcd's name for the alarm
  */
 public record ActiveAlarm(String memberId, String kind) {
 
@@ -16,7 +16,7 @@ public record ActiveAlarm(String memberId, String kind) {
     Objects.requireNonNull(kind, "kind is null");
   }
 
-  /** Whether it says that a database has reached its quota. */
+  /** Returns whether this alarm means that a database reached its quota. */
   public boolean noSpace() {
     return kind.equals("NOSPACE");
   }

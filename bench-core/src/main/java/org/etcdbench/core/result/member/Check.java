@@ -3,14 +3,12 @@ package org.etcdbench.core.result.member;
 import java.util.Objects;
 
 /**
- * A check and what came of it.
+ * The result of a preflight check.
  *
- * @param topic what was asked
- * @param subject of whom: a member's name, a directory, {@code cluster} or {@code generator}
- * @param verdict the answer
- * @param found what was found, in words and with its figures
- * @param limit what it was held to
- * @param source who says that this is the limit
+ * @param subject a member name, a directory, {@code cluster} or {@code generator}
+ * @param found a description of the observed values
+ * @param limit the threshold that was applied
+ * @param source the origin of the threshold
  */
 public record Check(
     Topic topic, String subject, Verdict verdict, String found, String limit, String source) {
@@ -24,27 +22,27 @@ public record Check(
     Objects.requireNonNull(source, "source is null");
   }
 
-  /** What a check came to. */
+  /** The outcome of a check. */
   public enum Verdict {
-    /** As it should be. */
+    /** No problem was found. */
     PASS,
-    /** Figures can be measured, and will show this: know it before you read them. */
+    /** A benchmark can run, but the problem will affect its results. */
     WARN,
-    /** Do not measure. */
+    /** A benchmark should not run. */
     FAIL,
-    /** Could not be told. */
+    /** The check could not determine an outcome. */
     UNKNOWN
   }
 
-  /** What is asked. */
+  /** The property that a check examines. */
   public enum Topic {
     /** Whether a member answers and serves a linearizable read. */
     HEALTH("health"),
-    /** Whether the endpoints name all members, each once, and all are there. */
+    /** Whether all members are present and each has exactly one endpoint. */
     MEMBERS("members"),
-    /** Whether we may write under our prefix. */
+    /** Whether the user may write under the benchmark's key prefix. */
     PERMISSION("permission"),
-    /** Whether all members agree on a leader, and go on doing so. */
+    /** Whether all members agree on a stable leader. */
     LEADER("leader"),
     /** Whether an alarm is raised. */
     ALARMS("alarms"),
@@ -56,13 +54,13 @@ public record Check(
     RAFT_LAG("raft-lag"),
     /** How far a member's clock is from the generator's. */
     CLOCK("clock"),
-    /** How long a member's cheapest answer takes from here. */
+    /** The round trip time from the generator to a member. */
     ROUND_TRIP("round-trip"),
     /** How long members' WAL took to sync since they started. */
     WAL_FSYNC("wal-fsync"),
     /** How long members' database took to commit since they started. */
     BACKEND_COMMIT("backend-commit"),
-    /** How many files, so connections, a member may open. */
+    /** A member's open file limit, which bounds its connections. */
     MEMBER_FILES("member-files"),
     /** Whether other runs have keys in the cluster, or left some. */
     LEFTOVERS("leftovers"),
@@ -72,9 +70,9 @@ public record Check(
     SHARED_HOST("shared-host"),
     /** How long a directory takes to sync small writes. */
     FSYNC("fsync"),
-    /** What else uses the generator's CPUs. */
+    /** CPU usage of other processes on the generator's machine. */
     GENERATOR_CPU("generator-cpu"),
-    /** How many files, so connections, the generator may open. */
+    /** The generator's open file limit, which bounds its connections. */
     OPEN_FILES("open-files"),
     /** Whether some members are slow, and what that costs now or after a failure. */
     QUORUM("quorum");
@@ -85,7 +83,7 @@ public record Check(
       this.label = label;
     }
 
-    /** Its name in tables. */
+    /** Returns the name shown in tables. */
     public String label() {
       return label;
     }

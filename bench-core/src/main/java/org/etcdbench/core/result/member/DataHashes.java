@@ -7,10 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes of several members at one revision.
+ * The data hashes of several members at one revision.
  *
- * @param revision the revision, which all members had reached that answered; null if none answered
- * @param members each member's hash
+ * @param revision a revision that all responding members had reached; null if none responded
  */
 public record DataHashes(@Nullable Long revision, List<MemberHash> members) {
 
@@ -18,17 +17,17 @@ public record DataHashes(@Nullable Long revision, List<MemberHash> members) {
     members = List.copyOf(members);
   }
 
-  /** What the hashes say of the data. */
+  /** The outcome of comparing the hashes. */
   public enum Verdict {
     /** All members gave the same hash. */
     EQUAL,
-    /** Two members that compacted up to the same revision gave different ones. */
+    /** Two members with the same compact revision returned different hashes. */
     DIFFERENT,
-    /** A member gave none, or they compacted up to different revisions. */
+    /** A member returned no hash, or the compact revisions differ. */
     UNKNOWN
   }
 
-  /** What the hashes say; a difference is one also if others do not answer. */
+  /** Compares the hashes. A mismatch is reported even if some members did not respond. */
   public Verdict verdict() {
     Set<Optional<Long>> compactions = new HashSet<>();
     Set<MemberHash> distinct = new HashSet<>();

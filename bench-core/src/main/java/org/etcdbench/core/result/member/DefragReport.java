@@ -4,10 +4,10 @@ import java.util.List;
 import org.etcdbench.core.result.member.DefragStep.Outcome;
 
 /**
- * What a defragmentation did.
+ * The result of defragmenting a cluster.
  *
- * @param steps each member's: first those that had their turn, in its order
- * @param trouble why it stopped, or what was wrong when it was over; empty if nothing was
+ * @param steps one step per member, starting with those attempted, in execution order
+ * @param trouble why defragmentation stopped, or a problem found afterwards; empty on success
  */
 public record DefragReport(List<DefragStep> steps, String trouble) {
 

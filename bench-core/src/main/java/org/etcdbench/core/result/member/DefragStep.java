@@ -4,16 +4,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of one member of those that were to be defragmented.
+ * The result of defragmenting one member.
  *
- * @param endpoint its client URL
- * @param outcome whether it was
- * @param leader whether it led when its turn came; null if it had none
- * @param sizeBeforeBytes size of its database file before; null if it had no turn
- * @param sizeAfterBytes the same after; null if it is not known
- * @param tookNs from the request to its answer; null if it had no turn
- * @param blockedNs the longest that a read of this member waited meanwhile; null if it is not known
- * @param error why it is not done; empty if it is
+ * @param endpoint the member's client URL
+ * @param leader whether the member was the leader at the time; null if skipped
+ * @param sizeBeforeBytes database file size before; null if skipped
+ * @param sizeAfterBytes database file size afterwards; null if unknown
+ * @param tookNs duration of the request; null if skipped
+ * @param blockedNs the longest wait of a concurrent read on this member; null if unknown
+ * @param error why the member was not defragmented; empty on success
  */
 public record DefragStep(
     String endpoint,
@@ -27,17 +26,16 @@ public record DefragStep(
 
   /** Whether a member was defragmented. */
   public enum Outcome {
-    /** It was. */
+    /** The member was defragmented. */
     DONE,
-    /** It was told to, and did not say that it has. */
+    /** The request was sent, but the member did not confirm success. */
     FAILED,
-    /** It was not told to, as something was wrong before. */
+    /** Skipped because of an earlier problem. */
     NOT_DONE,
-    /** It was not told to, as it is a learner: etcd does not let learners be defragmented. */
+    /** Skipped because etcd does not allow defragmenting a learner. */
     LEARNER
   }
 
-  /** Checks that a reason is given exactly if there must be one. */
   public DefragStep {
     Objects.requireNonNull(endpoint, "endpoint is null");
     if ((outcome == Outcome.DONE) != error.isEmpty()) {
@@ -46,7 +44,7 @@ public record DefragStep(
     }
   }
 
-  /** One that could not have a turn. */
+  /** Creates the step for a skipped learner. */
   public static DefragStep learner(String endpoint) {
     return new DefragStep(
         endpoint,
@@ -59,7 +57,7 @@ public record DefragStep(
         "etcd does not allow defragmenting a learner");
   }
 
-  /** One that had no turn. */
+  /** Creates the step for a member that was skipped for the given reason. */
   public static DefragStep notDone(String endpoint, String reason) {
     return new DefragStep(endpoint, Outcome.NOT_DONE, null, null, null, null, null, reason);
   }

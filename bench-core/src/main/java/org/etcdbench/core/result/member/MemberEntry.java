@@ -4,13 +4,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A line of the member list, as the cluster has it.
+ * An entry of the cluster's member list.
  *
- * @param id the member's id as etcdctl prints it, hexadecimal
- * @param name its name; empty if it was added and has not started yet
- * @param peerUrls where members reach it
- * @param clientUrls where it tells clients to reach it; none if it has not started yet
- * @param learner whether it is a learner
+ * @param id the hexadecimal member ID, as etcdctl prints it
+ * @param name empty if the member has not started yet
+ * @param clientUrls the advertised client URLs; empty if the member has not started yet
  */
 public record MemberEntry(
     String id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
@@ -22,7 +20,7 @@ public record MemberEntry(
     clientUrls = List.copyOf(clientUrls);
   }
 
-  /** Whether it has ever started: it tells its name then. */
+  /** Returns whether the member has ever started, which is when it publishes its name. */
   public boolean started() {
     return !name.isEmpty();
   }

@@ -4,18 +4,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's hash over its keys, values and their history up to one revision.
+ * A member's hash of its keys, values and history up to one revision.
  *
- * @param endpoint the client URL that was asked
- * @param hash an unsigned number of 32 bits; null if the member gave none
- * @param compactRevision up to where the history was compacted; only hashes of equal ones can be
- *     compared; null if it never was, or the member gave no hash
- * @param error why it gave no hash; empty if it did
+ * @param endpoint the client URL that was queried
+ * @param hash an unsigned 32-bit value; null on error
+ * @param compactRevision the compact revision, which must match for hashes to be comparable; null
+ *     if never compacted, or on error
+ * @param error the error message; empty on success
  */
 public record MemberHash(
     String endpoint, @Nullable Long hash, @Nullable Long compactRevision, String error) {
 
-  /** Checks that there is a hash or a reason. */
   public MemberHash {
     Objects.requireNonNull(endpoint, "endpoint is null");
     if ((hash == null) == error.isEmpty()) {

@@ -1,7 +1,7 @@
 package org.etcdbench.core.result.member;
 
 /**
- * What a voting member adds to a write.
+ * A voting member's contribution to write latency.
  *
  * @param syncMs mean duration of its WAL syncs
  * @param roundTripMs between it and the leader; 0 for the leader
@@ -11,12 +11,12 @@ public record MemberTiming(String name, double syncMs, double roundTripMs, doubl
   /** bbolt syncs twice in each commit: the pages, and then the meta page. */
   private static final int SYNCS_PER_COMMIT = 2;
 
-  /** When the leader has its acknowledgement, if it was idle. */
+  /** Returns the time until the leader receives an idle member's acknowledgement. */
   public double acknowledgementMs() {
     return syncMs + roundTripMs;
   }
 
-  /** The same member with another disk. */
+  /** Returns a copy with a different sync time and a matching backend commit time. */
   public MemberTiming withSync(double otherMs) {
     return new MemberTiming(
         name,
@@ -25,12 +25,12 @@ public record MemberTiming(String name, double syncMs, double roundTripMs, doubl
         Math.max(0, backendCommitMs + SYNCS_PER_COMMIT * (otherMs - syncMs)));
   }
 
-  /** The same member at another distance. */
+  /** Returns a copy with a different round trip time. */
   public MemberTiming withRoundTrip(double otherMs) {
     return new MemberTiming(name, syncMs, otherMs, backendCommitMs);
   }
 
-  /** Another member like it. */
+  /** Returns a copy with a different name. */
   public MemberTiming named(String other) {
     return new MemberTiming(other, syncMs, roundTripMs, backendCommitMs);
   }

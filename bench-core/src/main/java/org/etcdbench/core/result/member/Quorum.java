@@ -28,8 +28,9 @@ public record Quorum(
   /**
    * Writes that can be in progress when another arrives.
    *
-   * @param randomPerSec of independent clients
-   * @param evenPerSec at fixed intervals, so that they overlap only if a sync outlasts the interval
+   * @param randomPerSec rate of writes from independent clients
+   * @param evenPerSec rate of evenly spaced writes, which overlap only if a sync outlasts the
+   *     interval
    */
   public record Traffic(double randomPerSec, double evenPerSec) {
     /** One client that waits for each response. */
@@ -50,7 +51,7 @@ public record Quorum(
     }
   }
 
-  /** With all voters running. */
+  /** Creates a quorum with all voters running. */
   public Quorum(MemberTiming leader, List<MemberTiming> followers, Traffic traffic) {
     this(leader, followers, followers.size() + 1, traffic);
   }
@@ -158,7 +159,7 @@ public record Quorum(
         traffic);
   }
 
-  /** The same members under other traffic. */
+  /** Returns a copy with different traffic. */
   public Quorum under(Traffic other) {
     return new Quorum(leader, followers, voters, other);
   }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Says in sentences which members set a cluster's write latency, or would after a failure.
+ * Explains which members determine write latency, now or after a failure.
  *
  * @param latencyMs the mean write latency of this cluster
  */
@@ -27,7 +27,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
 
   private static final double RISK_MARGIN_MS = 2;
 
-  /** Times within this factor are given as one. */
+  /** Times within this factor are shown as their mean instead of a range. */
   private static final double ALIKE = 1.25;
 
   private static final double WHOLE_FROM_MS = 10;
@@ -67,7 +67,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
             + evidence());
   }
 
-  /** Empty if writes would wait for slow members under any leader. */
+  /** Suggests a faster leader; empty if writes would wait for slow members under any leader. */
   private Optional<String> betterLeader() {
     return quorum.followers().stream()
         .filter(one -> !slow.includes(one))
@@ -83,7 +83,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
         .collect(Collectors.joining(" "));
   }
 
-  /** The same as clauses. */
+  /** Describes the slow members and their times, as clauses. */
   public List<String> clauses() {
     List<String> clauses = new ArrayList<>();
     List<MemberTiming> disks = named(slow.disks());
@@ -175,7 +175,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
         : number(all.getMin()) + " to " + ms(all.getMax());
   }
 
-  /** A time with the precision of this model. */
+  /** Formats a time with the precision of this model. */
   public static String ms(double ms) {
     return number(ms) + " ms";
   }

@@ -29,7 +29,7 @@ public record SlowMembers(Set<String> disks, Set<String> distant) {
     distant = Collections.unmodifiableSet(new TreeSet<>(distant));
   }
 
-  /** Whether a time stands out from the best one. */
+  /** Returns whether a time exceeds twice the best time plus a margin. */
   public static boolean standsOut(double ms, double bestMs) {
     return standsOut(ms, bestMs, MARGIN_MS);
   }

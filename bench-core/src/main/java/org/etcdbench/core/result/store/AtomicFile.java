@@ -9,36 +9,29 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/**
- * Replaces files as a whole: whoever reads the target, even after a crash, sees the old content or
- * the new one, never a part.
- */
+/** Replaces files atomically. Readers see the old or the new content, even after a crash. */
 public final class AtomicFile {
-  /** Ends the names of files that are still being written. */
+  /** Suffix of files that are still being written. */
   static final String PARTIAL_SUFFIX = ".partial";
 
   private AtomicFile() {}
 
-  /** Where the content of a file stands until it is whole; in the same directory. */
+  /** Returns the temporary file for a target, in the same directory. */
   static Path partial(Path target) {
     return target.resolveSibling(target.getFileName() + PARTIAL_SUFFIX);
   }
 
   /**
-   * Writes the content to the {@link #partial} file, has it on disk, and moves it to the target.
-   * Only for files that no other process writes.
-   *
-   * @throws IOException naming the target and the reason; the target is as it was
+   * Writes and syncs the {@link #partial} file, then renames it to the target. Not safe for
+   * concurrent writers. The target is unchanged on failure.
    */
   static void write(Path target, byte[] content) throws IOException {
     write(target, partial(target), content);
   }
 
   /**
-   * Likewise, for files that several processes may write at a time: each writes a file of its own
-   * beside the target, and the last to end wins. Makes the target's directory if it is not there.
-   *
-   * @throws IOException naming the target and the reason; the target is as it was
+   * Replaces a file, creating its directory if needed. Safe for concurrent processes: each uses its
+   * own temporary file, and the last to finish wins. The target is unchanged on failure.
    */
   public static void replace(Path target, byte[] content) throws IOException {
     Path partial;
@@ -51,14 +44,14 @@ public final class AtomicFile {
     write(target, partial, content);
   }
 
-  /** The first name that is not taken: to make a file is what no two processes can do. */
+  /** Claims the first unused temporary name; file creation is atomic across processes. */
   private static Path ownPartial(Path target) throws IOException {
     for (int number = 1; ; number++) {
       Path partial = target.resolveSibling(target.getFileName() + "." + number + PARTIAL_SUFFIX);
       try {
         return Files.createFile(partial);
       } catch (FileAlreadyExistsException e) {
-        // another process's, or left behind by one that was killed
+        // In use by another process, or left behind by a killed one. Try the next name.
       }
     }
   }
@@ -74,14 +67,14 @@ public final class AtomicFile {
     }
   }
 
-  /** Moves a file whose content is on disk to its final name, replacing what is there. */
+  /** Atomically renames a synced file, replacing the target. */
   static void move(Path partial, Path target) throws IOException {
     Files.move(
         partial, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     syncDirectory(target.resolveSibling(""));
   }
 
-  /** A stream, no channel: an interrupt (Ctrl-C) would close the channel and lose the result. */
+  /** Uses a stream, because an interrupt (Ctrl-C) would close a channel and lose the result. */
   private static void writeAndSync(Path file, byte[] content) throws IOException {
     try (FileOutputStream out = new FileOutputStream(file.toFile())) {
       out.write(content);
@@ -94,7 +87,7 @@ public final class AtomicFile {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     } catch (IOException e) {
-      // the file is whole either way; some platforms cannot open directories
+      // Some platforms cannot open directories. The file is complete regardless.
     }
   }
 

@@ -20,17 +20,16 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Names for results that others are held against, in {@code baselines.json} of the folder that the
- * results are in: {@code {"nightly": "20260131T120000Z-quick"}}, or a list of several.
+ * Named baseline results, stored in {@code baselines.json} in the results folder. Each name maps to
+ * one result or a list: {@code {"nightly": "20260131T120000Z-quick"}}.
  */
 public final class Baselines {
-  /** The file's name. */
   public static final String FILE = "baselines.json";
 
-  /** Locked by who changes that file; never read, and left where it is. */
+  /** Lock file for updates. It is never read or deleted. */
   private static final String LOCK = FILE + ".lock";
 
-  /** The system's locks are those of processes: threads of one need another. */
+  /** File locks are per process, so threads need a separate lock. */
   private static final Object IN_PROCESS = new Object();
 
   private static final String EXPECTED =
@@ -38,7 +37,7 @@ public final class Baselines {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}");
   private static final TypeReference<Map<String, List<String>>> FORM = new TypeReference<>() {};
 
-  /** A single result is a text, as every version reads it. */
+  /** A single result is stored as a plain string, which all versions can read. */
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY).build();
 
@@ -48,20 +47,19 @@ public final class Baselines {
 
   private final Path folder;
 
-  /** Those of a folder of results. */
   public Baselines(Path folder) {
     this.folder = folder;
   }
 
-  /** Whether this may be a name: letters, digits, {@code _}, {@code .} and {@code -}. */
+  /** Returns whether the text is a valid name: letters, digits, '_', '.' and '-'. */
   public static boolean isName(String text) {
     return NAME.matcher(text).matches();
   }
 
   /**
-   * The directory of the result of this name, or of the last of several; empty if there is none.
+   * Returns the directory of a baseline's last result, if the name exists.
    *
-   * @throws IOException if the file cannot be read, or is none of ours
+   * @throws IOException if the baselines file is unreadable or malformed
    */
   public Optional<Path> find(String name) throws IOException {
     List<Path> all = findAll(name);
@@ -69,16 +67,16 @@ public final class Baselines {
   }
 
   /**
-   * The directories of the results of this name; empty if there are none.
+   * Returns the directories of a baseline's results; empty if the name is unknown.
    *
-   * @throws IOException if the file cannot be read, or is none of ours
+   * @throws IOException if the baselines file is unreadable or malformed
    */
   public List<Path> findAll(String name) throws IOException {
     return read().getOrDefault(name, List.of()).stream().map(folder::resolve).toList();
   }
 
   /**
-   * Gives a result a name; one that had it loses it. Several processes may do so at a time.
+   * Sets a baseline to one result, replacing any previous value. Safe across processes.
    *
    * @param name see {@link #isName}
    * @param result the name of a result's directory in the folder
@@ -89,7 +87,7 @@ public final class Baselines {
   }
 
   /**
-   * Gives results a name; those that had it lose it. Several processes may do so at a time.
+   * Sets a baseline to several results, replacing any previous value. Safe across processes.
    *
    * @param name see {@link #isName}
    * @param results the names of results' directories in the folder, at least one

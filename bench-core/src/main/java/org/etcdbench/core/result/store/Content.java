@@ -15,13 +15,13 @@ import org.etcdbench.core.text.TextFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@code run.json} holds, which is read more than once. Whoever wrote it held it in memory,
- * so there is no use in a longer one than this process has memory.
+ * The content of a {@code run.json}, readable more than once. The size is limited to the maximum
+ * heap, because a result must fit in memory.
  */
 final class Content {
   private final Path file;
 
-  /** What gives its content only once, as a pipe does, is kept; null if it is a file. */
+  /** Buffered content of a source that can be read only once; null for a regular file. */
   private final byte @Nullable [] kept;
 
   private Content(Path file, byte @Nullable [] kept) {
@@ -30,10 +30,9 @@ final class Content {
   }
 
   /**
-   * The content of a file.
+   * Wraps a regular file, or buffers another source such as a pipe.
    *
-   * @throws ResultFormatException if there is none, or it is too long or no text
-   * @throws IOException if it cannot be read
+   * @throws ResultFormatException if the source is missing, too large or not text
    */
   static Content of(Path file) throws IOException {
     if (Files.isRegularFile(file)) {
@@ -44,12 +43,11 @@ final class Content {
     }
   }
 
-  /** Where it is, for messages. */
   Path file() {
     return file;
   }
 
-  /** In UTF-8. */
+  /** Opens the content as UTF-8 bytes. */
   InputStream bytes() throws IOException {
     if (kept != null) {
       return new ByteArrayInputStream(kept);
@@ -63,7 +61,7 @@ final class Content {
     }
   }
 
-  /** The same, which throws a {@link CharacterCodingException} at what is none. */
+  /** Opens a reader that throws {@link CharacterCodingException} on invalid UTF-8. */
   Reader text() throws IOException {
     return new InputStreamReader(bytes(), StandardCharsets.UTF_8.newDecoder());
   }

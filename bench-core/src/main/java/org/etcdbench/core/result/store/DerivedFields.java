@@ -17,9 +17,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Fields that follow from a record's components and are written beside them, for people and {@code
- * jq}; never read back. One object serves all fields of a record, so that what they need is
- * computed once.
+ * Writes computed JSON fields for people and {@code jq}. They are ignored when the record is
+ * deserialized. One writer handles all fields of a record, so shared values are computed once.
  */
 final class DerivedFields extends VirtualBeanPropertyWriter {
   private final transient Function<Object, Map<String, Object>> fields;
@@ -34,7 +33,7 @@ final class DerivedFields extends VirtualBeanPropertyWriter {
   }
 
   /**
-   * Fields of the given type of bean.
+   * Creates the writer for one bean type.
    *
    * @param fields names and values, in the order in which they are written
    */

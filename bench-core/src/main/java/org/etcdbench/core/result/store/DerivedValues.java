@@ -29,7 +29,7 @@ import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Which derived values stand where in {@code run.json}. What cannot be computed is left out. */
+/** Defines the computed fields of {@code run.json} and their positions. Omits unknown values. */
 final class DerivedValues extends BeanSerializerModifier {
   private static final int DECIMALS = 3;
   private static final MathContext SIGNIFICANT = new MathContext(4);
@@ -86,7 +86,7 @@ final class DerivedValues extends BeanSerializerModifier {
     return result.importedRow().isPresent() ? ofImported(result) : ofRuns(result);
   }
 
-  /** Its figures stand in the row itself. */
+  /** An imported row already stores its figures, so only the deviation is derived. */
   private static Map<String, Object> ofImported(ScenarioResult result) {
     Map<String, Object> fields = new LinkedHashMap<>();
     putNumber(fields, "littlesLawPct", result.littlesLawPct());
@@ -156,7 +156,7 @@ final class DerivedValues extends BeanSerializerModifier {
     fields.put(quantile.lowerLimitOnly() ? name + "AtLeast" : name, significant(quantile.value()));
   }
 
-  /** These may be tens of microseconds in seconds: no number of decimals serves all. */
+  /** Rounds to significant digits, because values in seconds can be as small as microseconds. */
   private static BigDecimal significant(double value) {
     return new BigDecimal(value, SIGNIFICANT).stripTrailingZeros();
   }
@@ -187,7 +187,7 @@ final class DerivedValues extends BeanSerializerModifier {
     return fields;
   }
 
-  /** A histogram answers with the upper end of a bucket, which may lie above the greatest value. */
+  /** Caps the histogram's answer, a bucket's upper bound, at the true maximum. */
   private static long quantile(Latency latency, Histogram histogram, double percent) {
     return Math.min(histogram.getValueAtPercentile(percent), latency.maxNs());
   }

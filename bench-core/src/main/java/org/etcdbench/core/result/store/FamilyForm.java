@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Members of closed families, told apart by fields that only one of them has. */
+/** Deserializes sealed types, choosing the subtype by a field that is unique to it. */
 final class FamilyForm {
   private FamilyForm() {}
 
-  /** Reads a value of the family as the one type if it has the field, else as the other. */
+  /** Registers two subtypes, chosen by the presence of {@code field}. */
   static <T> void add(
       SimpleModule module,
       Class<T> family,
@@ -23,7 +23,7 @@ final class FamilyForm {
     add(module, family, Map.of(field, withIt), without);
   }
 
-  /** Reads a value of the family as the type whose field it has, as the last if it has none. */
+  /** Registers subtypes by their unique fields, with {@code without} as the fallback. */
   static <T> void add(
       SimpleModule module,
       Class<T> family,

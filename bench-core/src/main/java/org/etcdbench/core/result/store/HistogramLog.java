@@ -15,11 +15,11 @@ import java.util.List;
 import org.HdrHistogram.HistogramLogWriter;
 
 /**
- * Writes a HdrHistogram log, format 1.3: appends to {@code <name>.partial} while the run lasts, and
- * gives it its name at the end. Not safe for use by several threads.
+ * Writes an HdrHistogram log in format 1.3 to {@code <name>.partial}, and renames it when finished.
+ * Not thread-safe.
  *
- * <p>The lines are made in memory and then written: {@link HistogramLogWriter} prints to a {@link
- * PrintStream}, which keeps the reason of a failed write to itself.
+ * <p>Lines are formatted in memory, because {@link HistogramLogWriter} uses a {@link PrintStream},
+ * which swallows I/O errors.
  */
 final class HistogramLog implements Closeable {
 
@@ -40,12 +40,11 @@ final class HistogramLog implements Closeable {
   }
 
   /**
-   * Starts a log with its header.
+   * Creates a log and writes its header.
    *
-   * @param target the name that the log gets at the end
+   * @param target the final path
    * @param startedAt base and start time of the log
-   * @param comment one line that says what the log belongs to
-   * @throws IOException naming file and reason
+   * @param comment a one-line description
    */
   static HistogramLog create(Path target, Instant startedAt, String comment) throws IOException {
     Path partial = AtomicFile.partial(target);
@@ -59,7 +58,7 @@ final class HistogramLog implements Closeable {
     return log;
   }
 
-  /** No channel: an interrupt (Ctrl-C) would close it, and what was measured could not be kept. */
+  /** Avoids a channel, because an interrupt (Ctrl-C) would close it and lose measurements. */
   private static RandomAccessFile open(Path partial) throws IOException {
     try {
       return new RandomAccessFile(partial.toFile(), "rw");
@@ -78,10 +77,8 @@ final class HistogramLog implements Closeable {
   }
 
   /**
-   * Appends the entries. They are not forced to disk: a sync here would disturb members that share
-   * the disk.
-   *
-   * @throws IOException naming file and reason; the log is as it was before the call
+   * Appends entries without syncing, which would disturb members on the same disk. The log is
+   * unchanged on failure.
    */
   void append(List<IntervalEntry> entries) throws IOException {
     for (IntervalEntry entry : entries) {
@@ -123,11 +120,7 @@ final class HistogramLog implements Closeable {
     }
   }
 
-  /**
-   * Has the log on disk and gives it its name. Nothing can be appended any more.
-   *
-   * @throws IOException naming file and reason
-   */
+  /** Syncs and closes the log, and moves it to its final name. */
   void finish() throws IOException {
     try (file) {
       file.getFD().sync();

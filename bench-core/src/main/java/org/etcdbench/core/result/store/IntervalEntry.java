@@ -17,7 +17,6 @@ public record IntervalEntry(String tag, Instant start, Duration length, Histogra
   /** Longer intervals would hide what happens within them. */
   public static final Duration LONGEST = Duration.ofSeconds(1);
 
-  /** Checks tag and length, and copies the histogram. */
   public IntervalEntry {
     IntervalTag.check(tag);
     Objects.requireNonNull(start, "start is null");

@@ -14,17 +14,13 @@ import org.HdrHistogram.HistogramLogReader;
 final class IntervalReader {
   private IntervalReader() {}
 
-  /** Gets what was read. */
+  /** Receives the entries of a log. */
   interface Sink {
-    /**
-     * An entry, alone: unpacked histograms are large.
-     *
-     * @throws IOException if it cannot be passed on
-     */
+    /** Receives one entry at a time, because decoded histograms are large. */
     void accept(List<IntervalEntry> entry) throws IOException;
   }
 
-  /** Passes on each entry of a log, in its order; nothing if there is no log. */
+  /** Passes each entry to the sink in order. Does nothing if the log is missing. */
   static void read(Path log, Sink sink) throws IOException {
     if (Files.notExists(log)) {
       return;

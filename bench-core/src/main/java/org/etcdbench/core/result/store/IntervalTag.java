@@ -14,19 +14,19 @@ public final class IntervalTag {
 
   private IntervalTag() {}
 
-  /** The tag of response times (done − intended) of requests that ended in this way. */
+  /** Returns the tag for response times (done − intended). */
   public static String response(
       Scenario scenario, int run, Kind kind, int iteration, Outcome outcome) {
     return tag(scenario, run, kind, iteration, "response", outcome);
   }
 
-  /** The tag of service times (done − sent) of requests that ended in this way. */
+  /** Returns the tag for service times (done − sent). */
   public static String service(
       Scenario scenario, int run, Kind kind, int iteration, Outcome outcome) {
     return tag(scenario, run, kind, iteration, "service", outcome);
   }
 
-  /** The tag of start delays (sent − intended) of requests that ended in this way. */
+  /** Returns the tag for start delays (sent − intended). */
   public static String startDelay(
       Scenario scenario, int run, Kind kind, int iteration, Outcome outcome) {
     return tag(scenario, run, kind, iteration, "start_delay", outcome);
@@ -40,8 +40,8 @@ public final class IntervalTag {
   }
 
   /**
-   * HdrHistogram 2.2.2 means to refuse delimiters in tags but looks at tags of three characters
-   * only; its reader takes a line with such a tag for the end of the log.
+   * Validates a tag. HdrHistogram 2.2.2 detects delimiters only in three-character tags, and its
+   * reader treats a line with an invalid tag as the end of the log.
    */
   static String check(String tag) {
     if (!FORM.matcher(tag).matches()) {

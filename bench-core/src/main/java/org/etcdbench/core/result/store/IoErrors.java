@@ -9,7 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** Says what went wrong with which file; Java's own messages leave out the one or the other. */
+/** Builds I/O errors that name both the file and the reason, unlike most JDK messages. */
 public final class IoErrors {
   private IoErrors() {}
 
@@ -35,7 +35,7 @@ public final class IoErrors {
     return e instanceof FileNotFoundException ? inLastParentheses(message) : message;
   }
 
-  /** {@code path (reason)} is how the streams of java.io put it. */
+  /** Extracts the reason from a java.io message of the form {@code path (reason)}. */
   private static String inLastParentheses(String message) {
     int open = message.lastIndexOf(" (");
     return open >= 0 && message.endsWith(")")

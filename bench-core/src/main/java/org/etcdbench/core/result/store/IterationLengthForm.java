@@ -13,8 +13,8 @@ import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 
 /**
- * {@code {"requests": 10000}}, {@code {"time": "1500ms"}}, or {@code {"window": "60s", "limit":
- * "10m"}} of a warm-up that lasts until the cluster is steady.
+ * Maps iteration lengths to JSON: {@code {"requests": 10000}}, {@code {"time": "1500ms"}} or, for a
+ * steady-state warm-up, {@code {"window": "60s", "limit": "10m"}}.
  */
 final class IterationLengthForm {
   private static final String REQUESTS = "requests";

@@ -6,22 +6,16 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/**
- * The link {@code latest} in a folder of results, to the one that was kept last: so that no script
- * has to sort directories.
- */
+/** The {@code latest} symlink in a results folder, which lets scripts find the newest result. */
 public final class LatestLink {
-  /** The link's name. */
   public static final String NAME = "latest";
 
   private LatestLink() {}
 
   /**
-   * Points it to a result. At each moment it points to the one before or to this one.
+   * Atomically points the link at a result directory.
    *
-   * @param result the result's directory
-   * @return whether it does now: not where the file system has no links, or something else has this
-   *     name
+   * @return false if the link cannot be created, or another file has its name
    */
   public static boolean pointTo(Path result) {
     Path link = result.resolveSibling(NAME);
@@ -39,7 +33,7 @@ public final class LatestLink {
     }
   }
 
-  /** Whether this is such a link, and so no result of its own. */
+  /** Returns whether the path is a {@code latest} link rather than a result directory. */
   public static boolean is(Path path) {
     return path.endsWith(NAME) && Files.isSymbolicLink(path);
   }

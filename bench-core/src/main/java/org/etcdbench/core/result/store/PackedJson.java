@@ -9,13 +9,11 @@ import java.io.UncheckedIOException;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/**
- * Values as {@code run.json} has them, compressed: for processes of one version to send each other.
- */
+/** Gzipped JSON in the {@code run.json} format, for exchange between processes of one version. */
 public final class PackedJson {
   private PackedJson() {}
 
-  /** Of a record, or a plain value. */
+  /** Serializes and compresses a record or plain value. */
   public static byte[] pack(Object value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(bytes)) {
@@ -27,9 +25,9 @@ public final class PackedJson {
   }
 
   /**
-   * The value again.
+   * Decompresses and deserializes a value.
    *
-   * @throws UncheckedIOException if it is none of this type
+   * @throws UncheckedIOException if the bytes do not encode this type
    */
   public static <T> T unpack(byte[] bytes, Class<T> type) {
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {

@@ -16,9 +16,8 @@ import org.etcdbench.core.result.Finding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What annotations on the records would say, were they to know of JSON: every component must be
- * there unless it is declared {@code @Nullable}, and enums have lower-case names, but for the codes
- * of findings, which stand here as they do in tables.
+ * Supplies JSON rules so that records need no Jackson annotations. Components are required unless
+ * {@code @Nullable}. Enum names are lowercase, except finding codes, which match the tables.
  */
 final class RecordForm extends NopAnnotationIntrospector {
 
@@ -37,7 +36,7 @@ final class RecordForm extends NopAnnotationIntrospector {
     return null;
   }
 
-  /** What may be absent may also be null. */
+  /** Accepts an explicit null for optional components. */
   @Override
   public JsonSetter.Value findSetterInfo(Annotated annotated) {
     return annotated instanceof AnnotatedMember member

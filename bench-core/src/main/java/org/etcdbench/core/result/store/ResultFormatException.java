@@ -3,7 +3,7 @@ package org.etcdbench.core.result.store;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A file or directory is no result that this version can read; the message says which and why. */
+/** Thrown when a file or directory is not a result that this version can read. */
 public final class ResultFormatException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -25,18 +25,17 @@ import org.etcdbench.core.result.SeriesPoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory that one invocation writes its result to. Every file appears as a whole or not at
- * all, so that others may read while this writes, and a process that is killed leaves a {@code
- * run.json} that is marked {@link Status#PARTIAL}, or none.
+ * Writes the result directory of one invocation. Files appear atomically, so concurrent readers are
+ * safe. A killed process leaves either no {@code run.json} or one marked {@link Status#PARTIAL}.
  *
- * <p>Safe for use by several threads. An interrupted thread writes like any other: Ctrl-C loses
- * nothing. Every {@link IOException} names the file or directory, and the reason.
+ * <p>Thread-safe. Writes succeed on an interrupted thread, so Ctrl-C loses no data. Every {@link
+ * IOException} names the path and the reason.
  */
 public final class ResultStore implements Closeable {
-  /** The result, see {@code docs/reference/result-format.md}. */
+  /** Name of the result file; see {@code docs/reference/result-format.md}. */
   public static final String RUN_JSON = "run.json";
 
-  /** The latencies over time. */
+  /** Name of the log of per-interval latency histograms. */
   public static final String LATENCY_LOG = "latency.hlog";
 
   private static final String TIME_SERIES = "timeseries.csv";
@@ -48,7 +47,7 @@ public final class ResultStore implements Closeable {
   private static final Pattern ID = Pattern.compile("\\d{8}T\\d{6}Z-.+");
   private static final Pattern NOT_IN_NAMES = Pattern.compile("[^A-Za-z0-9_.-]");
 
-  /** Some file systems take names of 143 letters at most, and the time stands before it. */
+  /** Leaves room for the timestamp on file systems that limit names to 143 characters. */
   private static final int LONGEST_PROFILE_NAME = 100;
 
   private final Path directory;
@@ -63,13 +62,12 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Makes {@code <root>/<UTC yyyyMMdd'T'HHmmss'Z'>-<profile>}, with {@code -2}, {@code -3}, …
-   * behind it if that is taken: no two stores ever share a directory.
+   * Creates the directory {@code <root>/<UTC yyyyMMdd'T'HHmmss'Z'>-<profile>}, appending {@code
+   * -2}, {@code -3}, … if it already exists.
    *
-   * @param resultsRoot made if it is not there
-   * @param startedAt when the invocation began
-   * @param profileName characters other than {@code [A-Za-z0-9_.-]} become {@code -}; of a longer
-   *     one the first 100 count
+   * @param resultsRoot created if missing
+   * @param profileName truncated to 100 characters; any outside {@code [A-Za-z0-9_.-]} become
+   *     {@code -}
    */
   public static ResultStore create(Path resultsRoot, Instant startedAt, String profileName)
       throws IOException {
@@ -89,7 +87,7 @@ public final class ResultStore implements Closeable {
     return new ResultStore(directory, startedAt);
   }
 
-  /** What a result is called unless another one is already, see {@link #create}. */
+  /** Returns the result ID, without the suffix that {@link #create} may add for uniqueness. */
   public static String id(Instant startedAt, String profileName) {
     String legal = NOT_IN_NAMES.matcher(profileName).replaceAll("-");
     return STAMP.format(startedAt)
@@ -119,7 +117,7 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Reads a result without its runs, which takes a small part of the time and the memory.
+   * Reads a result without its runs, using a fraction of the time and memory.
    *
    * @param path a result's directory, or its {@code run.json} under any name
    * @throws ResultFormatException if there is no result, none that this version can read, or one
@@ -148,7 +146,7 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Reads what was observed over time, also while it is still being written.
+   * Reads the time series, even while it is still being written.
    *
    * @param path a result's directory, or its {@code run.json} under any name
    * @return in the order of time within a run; empty if nothing was observed
@@ -159,7 +157,6 @@ public final class ResultStore implements Closeable {
         Files.isDirectory(path) ? path.resolve(TIME_SERIES) : path.resolveSibling(TIME_SERIES));
   }
 
-  /** The directory. */
   public Path directory() {
     return directory;
   }
@@ -169,7 +166,7 @@ public final class ResultStore implements Closeable {
     return String.valueOf(directory.getFileName());
   }
 
-  /** The names of the files that it will have written of its own accord once it is finished. */
+  /** Returns the names of the files that the store itself will have written when finished. */
   public synchronized Set<String> ownFiles() {
     Set<String> names = new TreeSet<>(Set.of(RUN_JSON));
     if (log != null) {
@@ -182,7 +179,7 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Keeps what has been measured so far.
+   * Saves the partial result measured so far.
    *
    * @throws IllegalArgumentException if the result is not marked {@link Status#PARTIAL} or has
    *     another id
@@ -196,10 +193,8 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Appends to {@code latency.hlog.partial}, which the first call starts. Neither syncs the disk
-   * nor waits for it.
-   *
-   * @throws IOException naming file and reason; none of the entries was appended
+   * Appends to {@code latency.hlog.partial} without syncing, creating it on the first call. Nothing
+   * is appended on failure.
    */
   public synchronized void appendIntervals(List<IntervalEntry> entries) throws IOException {
     checkOpen();
@@ -214,12 +209,10 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Starts the logs with what another result recorded in its first repetitions. The other result is
-   * only read.
+   * Initializes the logs with a copy of another result's first repetitions.
    *
-   * @param other its directory
+   * @param other the source result's directory, which is not modified
    * @throws IllegalStateException if intervals were already appended
-   * @throws IOException naming file and reason
    */
   public synchronized void copyLogs(Path other, int repetitions) throws IOException {
     checkOpen();
@@ -238,11 +231,9 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Appends to {@code timeseries.csv.partial}, which the first call starts. Neither syncs the disk
-   * nor waits for it.
+   * Appends to {@code timeseries.csv.partial} without syncing, creating it on the first call.
    *
-   * @param scenario its id
-   * @throws IOException naming file and reason
+   * @param scenario the scenario ID
    */
   public synchronized void appendSeries(String scenario, int run, List<SeriesPoint> points)
       throws IOException {
@@ -254,11 +245,10 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Appends what another store recorded second by second, such as that of a repetition that had a
-   * process of its own. Its result is not read.
+   * Appends the latency log and time series of another store, such as a forked run's, and moves its
+   * member logs here.
    *
-   * @param other its directory
-   * @throws IOException naming file and reason
+   * @param other the other store's directory
    */
   public synchronized void appendAll(Path other) throws IOException {
     IntervalReader.read(other.resolve(LATENCY_LOG), this::appendIntervals);
@@ -277,7 +267,7 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Writes a further file in UTF-8, such as {@code results.csv}.
+   * Writes an additional UTF-8 file, such as {@code results.csv}.
    *
    * @see #writeFile(String, byte[])
    */
@@ -286,9 +276,9 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Writes a further file, replacing one of that name.
+   * Writes or replaces an additional file.
    *
-   * @param name a plain file name: {@code [A-Za-z0-9_.-]}, none of the store's own
+   * @param name a file name of {@code [A-Za-z0-9_.-]} that the store does not reserve
    */
   public synchronized void writeFile(String name, byte[] content) throws IOException {
     checkOpen();
@@ -305,8 +295,7 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Where the members' logs of a run that failed are kept: {@code members/<run name>}, made if it
-   * is not there.
+   * Creates and returns {@code members/<run name>}, the directory for a failed run's logs.
    *
    * @param runName a plain file name: {@code [A-Za-z0-9_.-]}
    */
@@ -322,8 +311,7 @@ public final class ResultStore implements Closeable {
   }
 
   /**
-   * Gives the histogram log its name, writes the result as the last of all files, and closes the
-   * store.
+   * Finalizes the logs, writes {@code run.json} last, and closes the store.
    *
    * @throws IllegalArgumentException if the result is marked {@link Status#PARTIAL} or has another
    *     id
@@ -336,7 +324,7 @@ public final class ResultStore implements Closeable {
     try {
       finishLog();
     } finally {
-      // a log that could not be finished must not cost the result
+      // Save the result even if a log could not be finalized.
       AtomicFile.write(directory.resolve(RUN_JSON), json);
     }
     ended = true;
@@ -378,10 +366,7 @@ public final class ResultStore implements Closeable {
     }
   }
 
-  /**
-   * Leaves everything as it is: without {@link #finish}, that is a partial result or none. A
-   * directory in which nothing was ever written goes away.
-   */
+  /** Closes the logs and deletes the directory if empty. Does not {@link #finish} the result. */
   @Override
   public synchronized void close() throws IOException {
     ended = true;

@@ -20,7 +20,7 @@ public final class ResumedResults {
 
   private ResumedResults() {}
 
-  /** The ids to skip: of results that share runs, all but the last complete continuation. */
+  /** Returns the IDs to skip. Among results that share runs, the last complete one is kept. */
   public static Set<String> supersededIds(List<ResultSummary> results) {
     Map<String, ResultSummary> preferred =
         results.stream()

@@ -45,7 +45,7 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 
-/** A {@link BenchResult} as JSON and back. Stateless; safe for use by several threads. */
+/** Converts a {@link BenchResult} to and from JSON. Thread-safe. */
 final class RunJson {
   private static final String SCHEMA_VERSION = "schemaVersion";
   private static final JsonInclude.Value NO_NULLS =
@@ -54,21 +54,21 @@ final class RunJson {
 
   private static final JsonFactory SKIMMER = new JsonFactory();
 
-  /** For values that others follow. */
+  /** Reads a value in the middle of a document. */
   private static final ObjectReader VALUES =
       MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-  /** Finding duplicate names takes memory for every name of an object. */
+  /** Skips duplicate detection, which would keep every field name of an object in memory. */
   private static final WithoutBulk SUMMARIES =
       new WithoutBulk(MAPPER.reader().without(StreamReadFeature.STRICT_DUPLICATE_DETECTION));
 
   private RunJson() {}
 
   /**
-   * The file's content: UTF-8, indented, ending in a line feed; equal results give equal bytes.
+   * Serializes a result deterministically as indented UTF-8 with a final newline.
    *
-   * @throws IllegalArgumentException if a histogram in the result is none, or the result has
-   *     another schema version than {@link BenchResult#SCHEMA_VERSION}
+   * @throws IllegalArgumentException if a histogram is invalid or the schema version is not {@link
+   *     BenchResult#SCHEMA_VERSION}
    */
   static byte[] write(BenchResult result) {
     if (result.schemaVersion() != BenchResult.SCHEMA_VERSION) {
@@ -87,10 +87,9 @@ final class RunJson {
   }
 
   /**
-   * Reads a file. Fields that it does not know are ignored.
+   * Reads a result, ignoring unknown fields.
    *
-   * @throws ResultFormatException if the file is missing or holds no result that this version reads
-   * @throws IOException if it cannot be read
+   * @throws ResultFormatException if the file is missing, malformed or from a newer version
    */
   static BenchResult read(Path file) throws IOException {
     Content content = Content.of(file);
@@ -107,7 +106,7 @@ final class RunJson {
           return MAPPER.treeToValue(root, BenchResult.class);
         }
       }
-      // a tree of a whole result takes many times its memory
+      // Bind directly, because a JSON tree needs many times the memory of the result.
       try (Reader text = content.text()) {
         return MAPPER.readValue(text, BenchResult.class);
       }
@@ -119,10 +118,7 @@ final class RunJson {
     }
   }
 
-  /**
-   * A file as this version writes them, in one pass; empty if it is another, or something is wrong
-   * with it.
-   */
+  /** Reads a current-format file in one pass; empty if the file is different or malformed. */
   private static Optional<BenchResult> readUsual(Content content) throws IOException {
     if (!UsualFile.isUsual(content.file())) {
       return Optional.empty();
@@ -134,7 +130,7 @@ final class RunJson {
     }
   }
 
-  /** Tells it, having seen that all of the file is JSON: what is broken is not worth any memory. */
+  /** Returns the schema version. Scans the whole file to reject bad JSON before loading it. */
   private static int version(Content content) throws IOException {
     try (Reader text = content.text();
         JsonParser parser = SKIMMER.createParser(text)) {
@@ -160,13 +156,11 @@ final class RunJson {
   }
 
   /**
-   * Reads what a file says of its scenarios as wholes, passing over their runs: these need be JSON,
-   * and nothing else of them is checked; rows of another tool are left out. Unlike {@link #read},
-   * it relies on derived fields.
+   * Reads the scenario totals from the derived fields. Runs are checked only for JSON syntax, and
+   * imported rows are omitted.
    *
-   * @throws ResultFormatException if the file is missing, holds no result that this version reads,
-   *     or lacks a derived field
-   * @throws IOException if it cannot be read
+   * @throws ResultFormatException if the file is missing, malformed, from a newer version or lacks
+   *     a derived field
    */
   static ResultSummary readSummary(Path file) throws IOException {
     try (InputStream content = Content.of(file).bytes()) {
@@ -185,7 +179,7 @@ final class RunJson {
     return MAPPER.treeToValue(root, ResultSummary.class);
   }
 
-  /** What another tool measured has none of the derived fields. */
+  /** Removes imported rows, which lack the derived totals. */
   private static void leaveOutImported(JsonNode root) {
     Iterator<JsonNode> rows = root.path("scenarios").iterator();
     while (rows.hasNext()) {
@@ -214,7 +208,7 @@ final class RunJson {
     return version.intValue();
   }
 
-  /** What is wrong, and where: line and column of broken JSON, else the path of the field. */
+  /** Describes an error with its line and column for bad syntax, or else its field path. */
   private static String reason(JsonProcessingException e) {
     if (e instanceof JsonParseException || e.getCause() instanceof JsonParseException) {
       JsonProcessingException broken = e.getCause() instanceof JsonParseException cause ? cause : e;
@@ -231,7 +225,7 @@ final class RunJson {
         : what(e);
   }
 
-  /** The records' own words if they refused a value, else Jackson's. */
+  /** Prefers the message of a record's validation error to Jackson's. */
   private static String what(JsonProcessingException e) {
     String theirs = e.getCause() == null ? null : e.getCause().getMessage();
     return theirs == null ? e.getOriginalMessage() : theirs;

@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * Makes a result of an earlier schema one of this: adds what it could not say yet, and changes
- * nothing that it says. What was not recorded then stays absent.
+ * Upgrades older results to the current schema. Recorded values stay unchanged, and unrecorded ones
+ * stay absent.
  */
 final class SchemaUpgrade {
   private SchemaUpgrade() {}
 
-  /** Upgrades the tree in place; what does not have the form of a result is left as it is. */
+  /** Upgrades the tree in place, leaving malformed parts untouched. */
   static void apply(JsonNode root, int fromVersion) {
     if (fromVersion < 2) {
       toVersion2(root);
@@ -20,7 +20,7 @@ final class SchemaUpgrade {
       toVersion3(root);
     }
     if (fromVersion < 4 && root instanceof ObjectNode fields) {
-      // version 3 had no imported rows; what is absent says so
+      // Version 4 only added optional imported rows.
       fields.put("schemaVersion", 4);
     }
   }
@@ -45,10 +45,7 @@ final class SchemaUpgrade {
     }
   }
 
-  /**
-   * Version 2 did not observe members; what is absent says so. Of a cluster it knew what members
-   * say of themselves.
-   */
+  /** Version 2 had no observations, and stored member statuses instead of cluster snapshots. */
   private static void toVersion3(JsonNode root) {
     for (JsonNode row : root.path("scenarios")) {
       for (JsonNode run : row.path("runs")) {

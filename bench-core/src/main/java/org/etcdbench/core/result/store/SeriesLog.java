@@ -15,12 +15,9 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 
-/**
- * Writes {@code timeseries.csv}: appends to {@code <name>.partial} while the benchmark lasts, and
- * gives it its name at the end. Not safe for use by several threads.
- */
+/** Writes {@code timeseries.csv} under a partial name until finished. Not thread-safe. */
 final class SeriesLog implements Closeable {
-  /** A count of bytes keeps all its digits, a mean more than were measured. */
+  /** Enough precision to keep byte counts exact. */
   private static final MathContext DIGITS = new MathContext(15);
 
   private static final int DECIMALS = 4;
@@ -36,14 +33,10 @@ final class SeriesLog implements Closeable {
     this.file = file;
   }
 
-  /**
-   * Starts a file with its header.
-   *
-   * @param target the name that it gets at the end
-   */
+  /** Creates the partial file for {@code target} and writes the header. */
   static SeriesLog create(Path target) throws IOException {
     try {
-      // no channel: an interrupt (Ctrl-C) would close it
+      // Avoid a channel, because an interrupt (Ctrl-C) would close it.
       SeriesLog log =
           new SeriesLog(target, new FileOutputStream(AtomicFile.partial(target).toFile()));
       write(log.file, header());
@@ -86,7 +79,7 @@ final class SeriesLog implements Closeable {
         + "\n";
   }
 
-  /** A member may have any name; one record is one line all the same. */
+  /** Escapes a CSV cell, replacing line breaks so that each record stays on one line. */
   private static String cell(String text) {
     String line = text.replace('\n', ' ').replace('\r', ' ');
     return line.indexOf(',') < 0 && line.indexOf('"') < 0
@@ -110,7 +103,7 @@ final class SeriesLog implements Closeable {
     to.write(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Has the file on disk and gives it its name. */
+  /** Syncs and closes the file, and moves it to its final name. */
   void finish() throws IOException {
     try (file) {
       file.getFD().sync();

@@ -19,11 +19,11 @@ import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
 
 /**
- * Reads what {@link SeriesLog} wrote. Columns are found by their names: those of later versions are
- * left out, those that an earlier one did not have are absent.
+ * Reads the output of {@link SeriesLog}. Columns are matched by name, so files from other versions
+ * may have extra or missing value columns.
  */
 final class SeriesReader {
-  /** One that is quoted, or one that is not, behind a comma or at the beginning. */
+  /** Matches a quoted or unquoted CSV cell. */
   private static final Pattern CELL =
       Pattern.compile("(?:^|(?<=,))(?:\"((?:[^\"]|\"\")*)\"|([^,\"]*))(?=,|$)");
 
@@ -36,15 +36,13 @@ final class SeriesReader {
   }
 
   /**
-   * Reads a file, or the part of it that is there already.
+   * Reads the finished file, or else the complete lines of the partial file.
    *
-   * @param target the finished file; where there is none, its partial one is read, without a last
-   *     line that has no end yet
-   * @return in the order of the file; empty if there is neither
-   * @throws ResultFormatException naming the line, if one cannot be read
+   * @return the entries in file order; empty if neither file exists
+   * @throws ResultFormatException if a line is malformed
    */
   static List<SeriesEntry> read(Path target) throws IOException {
-    // the finished one is asked again: it may get its name between the two looks
+    // Try the final name twice, because the file may be renamed between attempts.
     for (Path file : List.of(target, AtomicFile.partial(target), target)) {
       Optional<String> text = text(file);
       if (text.isPresent()) {
@@ -84,7 +82,7 @@ final class SeriesReader {
   }
 
   private static List<String> cells(String line) {
-    // of thousands of lines hardly any has a quote
+    // Fast path: few lines contain quotes.
     return line.indexOf('"') < 0
         ? Arrays.asList(line.split(",", -1))
         : CELL.matcher(line)

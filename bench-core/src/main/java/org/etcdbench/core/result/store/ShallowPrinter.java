@@ -7,13 +7,13 @@ import com.fasterxml.jackson.core.util.Separators;
 import java.io.IOException;
 
 /**
- * Indents JSON down to a level and writes what lies deeper in one line: each metric of a member has
- * a line then, and a {@code run.json} half the size.
+ * Indents JSON up to a fixed depth and writes deeper values on one line. This gives each member
+ * metric one line and halves the size of {@code run.json}.
  */
 final class ShallowPrinter extends DefaultPrettyPrinter {
   private static final long serialVersionUID = 1;
 
-  /** That of a member's metrics, {@code scenarios[].runs[].observed.members[].metrics}. */
+  /** The depth of {@code scenarios[].runs[].observed.members[].metrics}. */
   private static final int DEEPEST = 9;
 
   private static final Separators SEPARATORS =

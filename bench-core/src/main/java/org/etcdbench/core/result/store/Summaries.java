@@ -33,21 +33,19 @@ import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the summaries of thousands of results, from a small file beside each {@code run.json}. That
- * is a cache: made anew whenever it is missing, damaged or of another {@code run.json}, and done
- * without where it cannot be written. Verdicts lack their notes. What results have in common is
- * parsed, and held, once. Safe for use by several threads.
+ * Loads many result summaries quickly, using a cache file beside each {@code run.json}. A missing,
+ * damaged or stale cache is rebuilt if the directory is writable. Cached verdicts omit notes.
+ * Values common to several results are parsed once and shared. Thread-safe.
  */
 public final class Summaries {
-  /** The file's name. */
   public static final String FILE = "summary.cache";
 
-  /** To be raised when a summary gets another field. */
+  /** The cache format version. Increment it when a summary gains a field. */
   private static final int VERSION = 3;
 
   private static final int LATENCY_BYTES = 7 * Long.BYTES;
 
-  /** JSON as a key; a buffer would reckon its hash byte by byte. */
+  /** A map key for JSON bytes. CRC32 is faster than ByteBuffer's bytewise hash code. */
   private record Text(int checksum, ByteBuffer bytes) {
     static Text of(ByteBuffer bytes) {
       CRC32 crc = new CRC32();
@@ -68,12 +66,12 @@ public final class Summaries {
 
   private final Map<Text, Object> parsed = new ConcurrentHashMap<>();
 
-  /** Histograms have few values, and thousands of nights hit the same ones. */
+  /** Interns quantiles, because the same bucket values recur across thousands of results. */
   private final Map<Long, Long> quantilesNs = new ConcurrentHashMap<>();
 
   private final boolean allTimes;
 
-  /** With response time, service time and start delay. */
+  /** Creates a loader for response times, service times and start delays. */
   public Summaries() {
     this(true);
   }
@@ -82,13 +80,13 @@ public final class Summaries {
     this.allTimes = allTimes;
   }
 
-  /** With response time alone, in half the memory. */
+  /** Creates a loader for response times only, which halves memory use. */
   public static Summaries ofResponseTimes() {
     return new Summaries(false);
   }
 
   /**
-   * That of the result in a directory.
+   * Loads the summary of the result in a directory.
    *
    * @throws ResultFormatException as {@link ResultStore#loadSummary} does
    */
@@ -120,7 +118,7 @@ public final class Summaries {
   private static byte[] keep(Path directory, ResultSummary summary) throws IOException {
     byte[] content = encode(summary);
     try {
-      // its seal tells a part from the whole, so it need not wait for the disk
+      // No sync is needed, because the checksum detects a partial write.
       Files.write(
           directory.resolve(FILE),
           ByteBuffer.allocate(Long.BYTES + content.length)
@@ -131,12 +129,12 @@ public final class Summaries {
           StandardOpenOption.TRUNCATE_EXISTING,
           LinkOption.NOFOLLOW_LINKS);
     } catch (IOException e) {
-      // somebody else's results
+      // The cache is optional, and the directory may be read-only.
     }
     return content;
   }
 
-  /** A checksum of the content, and of size and date of what it was made from. */
+  /** Checksums the cache content with the size and modification time of {@code run.json}. */
   private static long seal(Path directory, ByteBuffer content) throws IOException {
     BasicFileAttributes source =
         Files.readAttributes(directory.resolve(ResultStore.RUN_JSON), BasicFileAttributes.class);

@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.util.function.Function;
 
-/** Values that stand in the file as one string. */
+/** Maps value types to JSON strings. */
 final class TextForm {
   private TextForm() {}
 
-  /** Has values of this type written by the one function and read by the other. */
+  /** Registers the functions that format and parse a type. */
   static <T> void add(
       SimpleModule module, Class<T> type, Function<T, String> format, Function<String, T> parse) {
     module.addSerializer(type, new Writer<>(type, format));

@@ -12,10 +12,7 @@ import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSummary;
 
-/**
- * A {@code run.json} that is laid out as this version writes it, and small enough to be read in a
- * faster way.
- */
+/** A fast path for small {@code run.json} files in exactly the layout this version writes. */
 final class UsualFile {
   private static final long USUAL_BYTES = 16 << 20;
   private static final byte[] USUAL_START =
@@ -24,7 +21,7 @@ final class UsualFile {
   private static final Mark RUNS = new Mark("\n      \"runs\": [\n");
   private static final Mark END_OF_RUNS = new Mark("\n      ]");
 
-  /** Read at a time: it stays in the CPU's cache. */
+  /** Read buffer size, small enough to stay in the CPU cache. */
   static final int PIECE_BYTES = 64 << 10;
 
   private UsualFile() {}
@@ -42,8 +39,8 @@ final class UsualFile {
   }
 
   /**
-   * The same as {@link RunJson#readSummary}, but finds the ends of runs by their indentation, and
-   * sees nothing that is wrong within them; empty if that cannot be done.
+   * Like {@link RunJson#readSummary}, but skips runs by their indentation without validating them.
+   * Returns empty if the fast path does not apply.
    */
   static Optional<ResultSummary> skimSummary(Path file) {
     if (!isUsual(file)) {
@@ -56,7 +53,7 @@ final class UsualFile {
     }
   }
 
-  /** Of a file that ends within runs, what comes before them. */
+  /** Returns the JSON with its runs arrays emptied. Truncated input gives truncated output. */
   static byte[] withoutRuns(InputStream in) throws IOException {
     ByteArrayOutputStream rest = new ByteArrayOutputStream();
     byte[] piece = new byte[PIECE_BYTES];
@@ -70,12 +67,12 @@ final class UsualFile {
           at = mark(inRuns).in(piece, from, length)) {
         rest.write(piece, from, inRuns ? 0 : at - from);
         rest.write(mark(inRuns).bytes);
-        // the line's end after an opening bracket may be that before the closing one
+        // The newline after the opening bracket may also start the closing marker.
         from = at + mark(inRuns).bytes.length - (inRuns ? 0 : 1);
         inRuns = !inRuns;
       }
       boolean last = length < piece.length;
-      // a mark may begin in this piece and end in the next
+      // Keep the tail, because a marker may span two reads.
       held = last ? 0 : Math.min(RUNS.bytes.length, length - from);
       rest.write(piece, from, inRuns ? 0 : length - held - from);
       if (last) {
@@ -89,7 +86,7 @@ final class UsualFile {
     return inRuns ? END_OF_RUNS : RUNS;
   }
 
-  /** A text that is found without looking at most bytes (Horspool 1980). */
+  /** A marker string with a skip table for fast searching (Horspool 1980). */
   private static final class Mark {
     private final byte[] bytes;
     private final int[] skips = new int[1 << Byte.SIZE];
@@ -102,7 +99,7 @@ final class UsualFile {
       }
     }
 
-    /** Where it first begins in a range; the range's end if nowhere. */
+    /** Returns the index of the first match in the range, or {@code to} if there is none. */
     int in(byte[] piece, int from, int to) {
       int last = bytes.length - 1;
       for (int end = from + last; end < to; end += skips[piece[end] & 0xff]) {

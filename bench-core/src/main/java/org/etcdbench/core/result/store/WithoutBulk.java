@@ -14,21 +14,20 @@ import java.io.InputStream;
 import java.util.Set;
 
 /**
- * Reads JSON as a tree, but for the fields that make a {@code run.json} large: these are checked to
- * be JSON and passed over, so that neither memory nor time is spent on them.
+ * Parses {@code run.json} into a tree, skipping large fields to save time and memory. Skipped
+ * fields are checked only for syntax.
  */
 final class WithoutBulk {
   private static final Set<String> BULK = Set.of("runs", "histogram", "cause");
 
   private final ObjectReader reader;
 
-  /** Trees of this reader's nodes. */
   WithoutBulk(ObjectReader reader) {
-    // values are read one by one here, so that there is something behind each
+    // Values are read from the middle of the document, so trailing tokens are expected.
     this.reader = reader.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   }
 
-  /** The one value that the content holds; missing if it holds none. */
+  /** Parses a single JSON value. Returns a missing node for empty input. */
   JsonNode read(InputStream content) throws IOException {
     try (JsonParser parser = reader.createParser(content)) {
       if (parser.nextToken() == null) {

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class QuorumTest {
-  /** The first is the leader. All are at no distance, and their database commits take no time. */
+  /** Builds a quorum led by the first member, with no network or backend commit time. */
   private static Quorum withSyncs(double... syncMs) {
     List<MemberTiming> all =
         IntStream.range(0, syncMs.length)

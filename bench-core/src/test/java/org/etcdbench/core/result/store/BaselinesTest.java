@@ -63,13 +63,13 @@ class BaselinesTest {
         new ProcessBuilder(JavaProcess.command(Pinning.class, folder.toString(), prefix)));
   }
 
-  /** A process that gives many names, one after the other. */
+  /** A child process that pins many baselines in sequence. */
   static final class Pinning {
     static final int NAMES = 40;
 
     private Pinning() {}
 
-    /** Takes the folder and what the names begin with. */
+    /** Takes the results folder and a baseline name prefix as arguments. */
     public static void main(String[] args) throws IOException {
       for (int i = 0; i < NAMES; i++) {
         new Baselines(Path.of(args[0])).pin(args[1] + i, "result");

@@ -16,7 +16,7 @@ import org.etcdbench.core.result.MetricReading.Bucket;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ServerCount;
 
-/** Observations that have everything in them that they can have. */
+/** Sample observations with every field set. */
 final class ObservationSamples {
   private static final long ELAPSED_NS = 3_250_000_000L;
 

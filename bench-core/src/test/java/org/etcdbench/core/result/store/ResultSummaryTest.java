@@ -137,7 +137,7 @@ class ResultSummaryTest {
         .hasMessageContaining("written by a newer etcd-bench (schema 99)");
   }
 
-  /** As it stands in the file. */
+  /** Rounds to three decimals, as {@code run.json} does. */
   private static Double rounded(double value) {
     return Double.isNaN(value) ? value : Math.rint(value * 1000) / 1000;
   }

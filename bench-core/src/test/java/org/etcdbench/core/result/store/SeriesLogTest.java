@@ -58,7 +58,7 @@ class SeriesLogTest {
         new SeriesPoint(AT.plusMillis(9), SeriesPoint.member("m2"), Map.of()));
   }
 
-  /** Where a comma stands in numbers, digits are not ours, and i has another upper case. */
+  /** Covers decimal commas, non-ASCII digits and the Turkish dotless i. */
   @ParameterizedTest
   @ValueSource(strings = {"en-US", "de-DE", "tr-TR", "ar-EG-u-nu-arab"})
   void writesTheGoldenFileInEveryLocale(String locale) throws IOException {

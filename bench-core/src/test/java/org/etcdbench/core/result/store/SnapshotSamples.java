@@ -10,7 +10,7 @@ import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHash;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster before and after a load, with everything that can be said of it. */
+/** Sample cluster snapshots before and after a load, with every field set. */
 final class SnapshotSamples {
   private static final String URL = "http://127.0.0.1:2379";
   private static final String ID = "8e9e05c52164694d";
@@ -45,12 +45,12 @@ final class SnapshotSamples {
         "databases have up to 30.0 MiB");
   }
 
-  /** What results of before schema 3 knew of it. */
+  /** Reduces a snapshot to the fields that existed before schema 3. */
   static ClusterSnapshot plain(ClusterSnapshot snapshot) {
     return ClusterSnapshot.of(snapshot.members().stream().map(SnapshotSamples::plain).toList());
   }
 
-  /** Theirs were the same before and after. */
+  /** The older fixtures have the same member status before and after the load. */
   private static MemberStatus plain(MemberStatus member) {
     return member.answered() ? member(120_033, 25_165_824, null, null) : member;
   }

@@ -47,7 +47,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 import org.jspecify.annotations.Nullable;
 
-/** Small results that have everything in them that a result can have. */
+/** Small sample results that cover every field. */
 final class StoreSamples {
   static final Instant STARTED_AT = Instant.parse("2026-01-31T12:00:00.127Z");
   static final String ID = "20260131T120000Z-quick";
@@ -61,7 +61,7 @@ final class StoreSamples {
     return result(before.id(), before.status(), rows);
   }
 
-  /** What a file of schema version 3 can say of {@link #complete}: nothing of other tools. */
+  /** Returns {@link #complete} as schema 3 stores it, without imported rows. */
   static BenchResult ofVersion3() {
     return result(
         ID,
@@ -72,7 +72,7 @@ final class StoreSamples {
             new ScenarioResult(range(), List.of(run(1, 2)), new Verdict(List.of()))));
   }
 
-  /** What a file of schema version 1 can say of {@link #complete}. */
+  /** Returns {@link #complete} as schema 1 stores it. */
   static BenchResult ofVersion1() {
     return result(
         ID,
@@ -82,7 +82,7 @@ final class StoreSamples {
             new ScenarioResult(range(), List.of(run1(1, 2)), new Verdict(List.of()))));
   }
 
-  /** What a file of schema version 2 can say of {@link #complete}. */
+  /** Returns {@link #complete} as schema 2 stores it. */
   static BenchResult ofVersion2() {
     BenchResult later = ofVersion3();
     return result(
@@ -91,7 +91,7 @@ final class StoreSamples {
         later.scenarios().stream().map(StoreSamples::unobserved).toList());
   }
 
-  /** Six and a half times as much as its one client can have under way. */
+  /** Violates Little's law: the figures imply 6.5 requests in flight for one client. */
   private static ScenarioResult imported() {
     Scenario scenario =
         new Scenario(
@@ -174,7 +174,7 @@ final class StoreSamples {
         new IterationLength.Requests(500));
   }
 
-  /** Phases of Poisson arrivals after a warm-up until it is steady. */
+  /** A phased Poisson load with a steady-state warm-up. */
   private static Scenario open() {
     Duration half = Duration.ofMillis(750);
     OpenLoad load =
@@ -339,7 +339,7 @@ final class StoreSamples {
     return Latency.of(histogram, stepNs * count * (count + 1) / 2, stepNs, stepNs * count);
   }
 
-  /** The multiples of a step. */
+  /** Returns a histogram of the first {@code count} multiples of {@code stepNs}. */
   static Histogram histogram(int count, long stepNs) {
     Histogram histogram = Latency.newHistogram();
     for (int i = 1; i <= count; i++) {
