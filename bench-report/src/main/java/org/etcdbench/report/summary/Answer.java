@@ -17,9 +17,9 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Metric;
 
-/** Says in a sentence how much load a cluster took, for results without a {@link Headline}. */
+/** Describes the load that a cluster handled, for results without a {@link Headline}. */
 final class Answer {
-  /** More tests at the same rate are summarized instead of listed. */
+  /** Above this number, tests at the same rate are summarized instead of listed. */
   private static final int MOST_LISTED = 2;
 
   private static final double PERCENT = 100;
@@ -32,10 +32,10 @@ final class Answer {
   private final Set<Figures> singleClient;
 
   /**
-   * Of some tests.
+   * Creates the answer for the given tests.
    *
-   * @param members how many the cluster has; empty where that varies or is not known
-   * @param throughputs the key figures that are throughputs, with their rows of the table
+   * @param members such as {@code 3 members}; empty if the size varies or is unknown
+   * @param throughputs the key figures that are throughputs, with their table rows
    * @param singleClient the figures of tests with one client
    */
   Answer(
@@ -53,7 +53,7 @@ final class Answer {
     this.throughputs = Map.copyOf(throughputs);
   }
 
-  /** The answer; empty where no figures can be used. */
+  /** The answer; empty if no figures are usable. */
   String text() {
     return byRate() ? rates() : sameRate().orElseGet(this::alone);
   }
@@ -62,7 +62,7 @@ final class Answer {
     return key.ofScenario().filter(ScenarioKey.RATE::equals).isPresent();
   }
 
-  /** The highest rate of each test that the cluster kept up with, and one that was too much. */
+  /** Names each test's highest sustained rate and its lowest rate that was not sustained. */
   private String rates() {
     List<String> kept = new ArrayList<>();
     List<String> tooMuch = new ArrayList<>();
@@ -149,7 +149,7 @@ final class Answer {
     return test.marks().contains(Mark.THROTTLED) ? ", throttled" : "";
   }
 
-  /** Of tests that have no comparison. Each compared value gets its own sentences. */
+  /** Describes tests that are not compared, with separate sentences for each value. */
   private String alone() {
     List<TestRow> timed = tests.stream().filter(test -> !test.times().isEmpty()).toList();
     Map<String, List<Rate>> byValue =
@@ -180,7 +180,7 @@ final class Answer {
         : members + " (" + named + ")";
   }
 
-  /** Which fixed rates the cluster kept up with. */
+  /** Lists the fixed rates that the cluster did and did not sustain. */
   private String sustained(String subject, List<Rate> measured) {
     List<String> kept = new ArrayList<>();
     List<String> tooMuch = new ArrayList<>();
@@ -242,7 +242,7 @@ final class Answer {
                 LinkedHashMap::new));
   }
 
-  /** How sure the answer is; empty where nothing says it. */
+  /** States the margin of error of the throughput; empty if it is unknown. */
   String certainty() {
     // NaN if a test has a single run
     double worstPct =

@@ -25,20 +25,20 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
 
 /**
- * What searches have found of the capacity of one test at one cluster size.
+ * The capacity of one test at one cluster size, from one or more searches.
  *
- * @param test in words: {@code writes to the leader}
+ * @param test such as {@code writes to the leader}
  * @param members cluster size
- * @param searches in their order, at least one
- * @param bottleneck what limits the rates that fail, with its evidence; empty if nothing tells
+ * @param searches in execution order; at least one
+ * @param bottleneck the bottleneck at the failing rates, with its evidence; empty if unknown
  * @param throttled whether the latencies include the pauses of a CPU quota
  */
 public record CapacityAnswer(
     String test, int members, List<CapacityResult> searches, String bottleneck, boolean throttled) {
-  /** Shorter trials miss what happens only every few minutes, such as a compaction. */
+  /** Shorter trials miss events that occur only every few minutes, such as compactions. */
   static final double CONFIRMED_SECONDS = 180;
 
-  /** So many searches say something of how much they differ. */
+  /** The minimum number of searches for an interval of their median. */
   private static final int LEAST_FOR_INTERVAL = 5;
 
   public CapacityAnswer {
@@ -47,29 +47,29 @@ public record CapacityAnswer(
     searches = List.copyOf(searches);
   }
 
-  /** For searches that no quota throttled. */
+  /** Creates an answer for searches without CPU throttling. */
   public CapacityAnswer(
       String test, int members, List<CapacityResult> searches, String bottleneck) {
     this(test, members, searches, bottleneck, false);
   }
 
-  /** How far to rely on it. */
+  /** The reliability of a capacity answer. */
   public enum Standing {
-    /** Within the width that was asked for, and held for minutes. */
+    /** The interval has the requested width, and a rate passed for several minutes. */
     RESULT,
     /** An estimate with a wider interval, or from short trials only. */
     PRELIMINARY,
     /** The trials were too inconsistent, or too few, for a useful interval. */
     UNDECIDED,
-    /** No rate that was tried is within the target. */
+    /** No tested rate met the targets. */
     NONE,
-    /** The load generator could not send more: the cluster holds at least this. */
+    /** The load generator reached its limit, so the capacity is a lower bound. */
     GENERATOR,
-    /** Stopped before it was known. */
+    /** The search stopped before it finished. */
     PARTIAL
   }
 
-  /** All answers of a result, in its order. */
+  /** Returns an answer for each test and cluster size, in the order of the result. */
   public static List<CapacityAnswer> of(BenchResult result) {
     List<ScenarioResult> tests =
         result.searches().stream()
@@ -104,7 +104,7 @@ public record CapacityAnswer(
     return answers;
   }
 
-  /** What tells a test from others, whatever its rate. */
+  /** The values that identify a test, excluding its rate. */
   private static List<String> keys(ScenarioResult row) {
     return Stream.of(ScenarioKey.values())
         .filter(key -> key != ScenarioKey.RATE)
@@ -112,7 +112,7 @@ public record CapacityAnswer(
         .toList();
   }
 
-  /** Of the lowest rate that fails, or else the highest that holds. */
+  /** The bottleneck at the lowest failing rate, or else at the highest passing rate. */
   private static String bottleneck(BenchResult result, List<CapacityResult> searches) {
     CapacityResult search = searches.get(searches.size() - 1);
     Stream<Double> failing =
@@ -124,7 +124,7 @@ public record CapacityAnswer(
     return Stream.concat(failing, search.holds().stream())
         .flatMap(perSec -> cause(result, search, perSec).stream())
         .filter(cause -> cause.kind() != Cause.Kind.NONE && cause.kind() != Cause.Kind.UNKNOWN)
-        // otherwise the search found that the generator decided no trial that counts
+        // the generator is the bottleneck only if it ended the search
         .filter(cause -> cause.kind() != Cause.Kind.GENERATOR || search.end() == End.GENERATOR)
         .findFirst()
         .map(Cause::text)
@@ -144,7 +144,7 @@ public record CapacityAnswer(
         .flatMap(ScenarioResult::foundCause);
   }
 
-  /** The highest rate that holds: the median of several searches; empty if none does. */
+  /** The median of the searches' highest passing rates; empty if no rate passed. */
   public Optional<Double> holds() {
     List<Double> all = sorted();
     return all.isEmpty() ? Optional.empty() : Optional.of(all.get((all.size() - 1) / 2));
@@ -155,8 +155,8 @@ public record CapacityAnswer(
   }
 
   /**
-   * The capacity with its interval; empty unless a search found a limit. Of several searches, this
-   * is the median estimate, and its interval is widened to include the other estimates.
+   * The capacity with its interval; empty unless a search found a limit. With several searches,
+   * this is the median estimate, and its interval is widened to include the other estimates.
    */
   public Optional<CapacityEstimate> estimate() {
     List<CapacityEstimate> all = estimates();
@@ -171,7 +171,7 @@ public record CapacityAnswer(
             Math.max(median.highPerSec(), all.get(all.size() - 1).perSec())));
   }
 
-  /** In ascending order. */
+  /** The estimates of all searches, in ascending order. */
   List<CapacityEstimate> estimates() {
     return searches.stream()
         .flatMap(search -> search.estimated().stream())
@@ -191,14 +191,15 @@ public record CapacityAnswer(
         .min(Double::compare);
   }
 
-  /** The lowest rate that fails, over all searches; empty if none did. */
+  /** The lowest failing rate of any search; empty if no rate failed. */
   public Optional<Double> fails() {
     return searches.stream().flatMap(search -> search.fails().stream()).min(Double::compare);
   }
 
   /**
-   * Between which rates the median of searches like these lies, in 15 of 16 cases; empty of fewer
-   * than five. The median lies beyond the extremes of n of them with a chance of 2 / 2ⁿ.
+   * An interval for the median of the highest passing rates, with a confidence of at least 15/16;
+   * empty with fewer than five searches. The true median lies outside the range of n searches with
+   * probability 2 / 2ⁿ.
    */
   public Optional<List<Double>> interval() {
     List<Double> all = sorted();
@@ -207,7 +208,6 @@ public record CapacityAnswer(
         : Optional.of(List.of(all.get(0), all.get(all.size() - 1)));
   }
 
-  /** How far to rely on it. */
   public Standing standing() {
     List<End> ends = searches.stream().map(CapacityResult::end).toList();
     if (ends.contains(End.INTERRUPTED)
@@ -244,7 +244,7 @@ public record CapacityAnswer(
     return confirmed ? Standing.RESULT : Standing.PRELIMINARY;
   }
 
-  /** For how long the rate that holds was held, in the search that held it for the least time. */
+  /** The shortest time for which any search sustained its highest passing rate. */
   public double heldSeconds() {
     return searches.stream()
         .mapToDouble(search -> search.holds().map(search::heldSeconds).orElse(0.0))
@@ -257,12 +257,12 @@ public record CapacityAnswer(
     return new CapacitySentences(this).headline();
   }
 
-  /** What else is to be said, a sentence each. */
+  /** Additional remarks that follow the answer. */
   public List<String> remarks() {
     return new CapacitySentences(this).remarks();
   }
 
-  /** The targets that were to be held. */
+  /** The targets that a rate must meet to pass. */
   public List<Slo> targetsHeld() {
     return searches.get(0).targets();
   }

@@ -9,13 +9,11 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 
 /**
- * How one capacity differs from another of the same test.
+ * The difference between two capacities of the same test.
  *
- * @param test in words
- * @param from what it is compared with: {@code 3 members}, or a result's id
- * @param to the other
- * @param base the capacity that it is compared with
- * @param other the other capacity
+ * @param test the test's display name
+ * @param from the baseline's name: {@code 3 members}, or a result ID
+ * @param to the name of the other side
  */
 public record CapacityChange(
     String test, String from, String to, CapacityAnswer base, CapacityAnswer other) {
@@ -29,7 +27,7 @@ public record CapacityChange(
     Objects.requireNonNull(other, "other is null");
   }
 
-  /** Of a result's tests, each larger or smaller cluster against the first one. */
+  /** Compares each cluster size with the first one, for every test in a result. */
   public static List<CapacityChange> bySize(BenchResult result) {
     List<CapacityAnswer> answers = CapacityAnswer.of(result);
     List<CapacityChange> changes = new ArrayList<>();
@@ -49,7 +47,7 @@ public record CapacityChange(
     return changes;
   }
 
-  /** Of several results, each against the first; tests that both have, with the same targets. */
+  /** Compares each result with the first one, for tests that both ran with the same targets. */
   public static List<CapacityChange> byResult(List<BenchResult> results) {
     List<CapacityChange> changes = new ArrayList<>();
     BenchResult first = results.get(0);
@@ -109,8 +107,7 @@ public record CapacityChange(
   }
 
   /**
-   * Whether both capacities may be the same: their intervals overlap. A lower bound has no upper
-   * end.
+   * Whether the two intervals overlap. A lower bound counts as an interval without an upper end.
    */
   private boolean overlaps() {
     return lowest(base) <= highest(other) && lowest(other) <= highest(base);

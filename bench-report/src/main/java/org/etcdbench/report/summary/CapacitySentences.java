@@ -21,17 +21,17 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
 
-/** Puts a capacity answer into words. */
+/** Builds the sentences of a capacity answer. */
 record CapacitySentences(CapacityAnswer answer) {
   private static final int SECONDS_PER_MINUTE = 60;
 
   /** Steal time arrives in pauses, so a few points of it already make requests late. */
   static final double NOTABLE_STEAL_POINTS = 5;
 
-  /** A reference load of one second varies by less than this factor by chance. */
+  /** Random variation of a one-second reference load stays below this factor. */
   private static final double NOTABLE_SPEED_FACTOR = 1.1;
 
-  /** The API servers of a load first compact and list after this time. */
+  /** The time at which simulated API servers first compact and list. */
   private static final double FIRST_COMPACTION_SECONDS = 150;
 
   String headline() {
@@ -47,7 +47,10 @@ record CapacitySentences(CapacityAnswer answer) {
             .orElse("");
   }
 
-  /** The weights of a mix for a number of nodes are its rates, and a search multiplies them all. */
+  /**
+   * Converts the capacity to Kubernetes nodes. The mix's weights are the request rates for its node
+   * count, and a search scales them equally.
+   */
   private Optional<String> nodes() {
     Scenario test = answer.searches().get(0).scenario();
     return test.apiServers()
@@ -85,7 +88,7 @@ record CapacitySentences(CapacityAnswer answer) {
                     + " nodes in a rollout. ");
   }
 
-  /** Rounded down. */
+  /** Rounds down to two significant digits. */
   private static long twoDigits(double nodes) {
     return new BigDecimal(nodes).round(new MathContext(2, RoundingMode.DOWN)).longValue();
   }

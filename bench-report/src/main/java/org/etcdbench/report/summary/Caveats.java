@@ -22,14 +22,14 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 
-/**
- * What figures are not good for, a sentence each. What a machine gave to each member belongs here,
- * too.
- */
+/** Describes the limitations of a result, including the resources that each member had. */
 final class Caveats {
   private static final String NO_CAPACITY = "these results do not measure capacity.";
 
-  /** The kernel's work for members and generator is among it: up to 7% on a machine that rests. */
+  /**
+   * CPU use by other processes above this level is reported. It includes kernel work for the
+   * members and the generator, which reaches 7% on an otherwise idle machine.
+   */
   private static final double OTHERS_LIMIT_PCT = 15;
 
   private static final String SEPARATE_MACHINES = "; for that, see docs/guides/ssh.md.";
@@ -85,13 +85,12 @@ final class Caveats {
                         || cause.also().contains(Cause.Kind.LEADER_LINK));
   }
 
-  /** Of members that others started, some may have machines of their own. */
   private static boolean managed(BenchResult result) {
     return !result.environment().existingCluster();
   }
 
   /**
-   * All caveats.
+   * Returns all caveats, the most important first.
    *
    * @param estimate the sentence about separate machines, if there is one
    */
@@ -102,7 +101,7 @@ final class Caveats {
 
   private List<String> all(Comparison comparison, Optional<String> estimate) {
     List<String> caveats = new ArrayList<>();
-    // the standing of a complete result leads with them, and a lost host explains them
+    // a complete result shows errors in its status, and a lost host already explains them
     if (results.stream()
         .anyMatch(
             result ->
@@ -179,7 +178,7 @@ final class Caveats {
                 + ".");
   }
 
-  /** Each worker's latency where there are few tests, and in any case those that are far off. */
+  /** Reports outlying workers, and each worker's latency if there are few tests. */
   private List<String> workers() {
     List<ScenarioResult> rows =
         results.stream()
@@ -206,10 +205,10 @@ final class Caveats {
     return sentences;
   }
 
-  /** Who else worked on the machine while it was measured; empty where hardly anybody did. */
+  /** Warns about CPU use by other processes; empty if it was negligible. */
   private Optional<String> otherPrograms() {
     return results.stream()
-        // strace, which delays their syncs, would count as another program
+        // strace, which simulates slow disks, would count as another process
         .filter(result -> result.environment().whatIf() == null)
         .flatMap(result -> result.scenarios().stream())
         .flatMap(row -> row.foundCause().stream())
@@ -223,7 +222,7 @@ final class Caveats {
                     + "% of the CPU; run again when the machine is idle.");
   }
 
-  /** What members had of their machine, and what that makes of the figures. */
+  /** Describes the resources that members shared, and how that limits the results. */
   private String machine(Comparison comparison) {
     if (results.stream().anyMatch(result -> result.environment().hosts() != null)) {
       return RowWords.capitalized(shared) + ", so " + NO_CAPACITY;
@@ -250,8 +249,7 @@ final class Caveats {
 
   private String equalMachines(MemberCpus share, Comparison comparison) {
     String cpus = share.label() + (share.equalShare().orElseThrow() > 1 ? " CPUs" : " CPU");
-    // otherwise, marks say where members competed, and sync times mix tests with and without a
-    // quota
+    // sync times and contention are mentioned only if all tests had the same CPU share
     boolean everyTest = tests().allMatch(share::appliesTo);
     String limited = everyTest ? "Tests" : "Throughput tests";
     return (share.throttles()

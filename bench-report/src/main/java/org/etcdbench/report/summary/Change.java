@@ -8,48 +8,47 @@ import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
 
 /**
- * How a figure differs from that of the base.
+ * The change of a figure relative to the baseline.
  *
- * @param kind what it comes to
- * @param ratio figure ÷ base; NaN where there is none
- * @param low lower end of its 95% confidence interval; NaN where too few runs allow none
- * @param high upper end of it
+ * @param ratio figure ÷ baseline; NaN if unknown
+ * @param low lower bound of the ratio's 95% confidence interval; NaN with too few runs
+ * @param high upper bound of that interval
  */
 public record Change(Kind kind, double ratio, double low, double high) {
 
-  /** Of what is the base itself, or has none. */
+  /** The value for the baseline itself, and for a figure without a baseline. */
   public static final Change NONE = new Change(Kind.UNKNOWN, Double.NaN, Double.NaN, Double.NaN);
 
-  /** What is within this factor either way hardly matters. */
+  /** Changes within this factor in either direction are negligible. */
   private static final double TOLERANCE = 1.05;
 
   public Change {
     Objects.requireNonNull(kind, "kind is null");
   }
 
-  /** What a change comes to. */
+  /** The statistical classification of a change. */
   public enum Kind {
     /** Significantly better. */
     BETTER,
     /** Significantly worse. */
     WORSE,
-    /** Not significant, and 5% at the most. */
+    /** Not significant, and at most 5%. */
     SAME,
     /** Not significant, but it may be larger than 5%, or its interval excludes a ratio of 1. */
     UNCLEAR,
-    /** There are too few runs to tell. */
+    /** There are too few runs to test for significance. */
     PRELIMINARY,
     /** There is nothing to compare. */
     UNKNOWN
   }
 
-  /** Of a difference that was judged together with all others. */
+  /** Converts a difference whose significance is already adjusted for multiple comparisons. */
   public static Change of(Difference difference) {
     return difference.estimate().map(estimate -> of(difference, estimate)).orElse(NONE);
   }
 
   private static Change of(Difference difference, RatioEstimate estimate) {
-    // parts of one run do not say how runs differ, so their interval would promise too much
+    // an interval from a single run omits the variation between runs, so it is too narrow
     boolean enough = !difference.has(RatioEstimate.Design.WITHIN_RUN);
     Interval interval = enough ? estimate.interval95().orElse(null) : null;
     if (interval == null) {
@@ -73,7 +72,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
     return ratio > 1 == (metric.better() == Metric.Better.HIGHER);
   }
 
-  /** Whether it is larger than chance explains. */
+  /** Whether the change is statistically significant. */
   public boolean significant() {
     return kind == Kind.BETTER || kind == Kind.WORSE;
   }
@@ -89,8 +88,8 @@ public record Change(Kind kind, double ratio, double low, double high) {
   }
 
   /**
-   * Such as {@code -52%}, {@code maybe -4%}, {@code no change}, {@code unclear}; empty where there
-   * is none.
+   * Formats the change, such as {@code -52%}, {@code maybe -4%}, {@code no change} or {@code
+   * unclear}; empty if it is unknown.
    */
   public String text() {
     return switch (kind) {
@@ -101,7 +100,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
     };
   }
 
-  /** Such as {@code -55% to -48%}; empty where there is none. */
+  /** Formats the interval, such as {@code -55% to -48%}; empty if it is unknown. */
   public String interval() {
     return Double.isFinite(low) && Double.isFinite(high)
         ? Units.change(low) + " to " + Units.change(high)

@@ -2,15 +2,15 @@ package org.etcdbench.report.summary;
 
 import org.etcdbench.core.internal.Units;
 
-/** Words a change and its interval for the headline. */
+/** Formats a change and its interval for the headline. */
 final class ChangeWords {
-  /** From here on, a factor is easier to read than a percentage. */
+  /** At or above this ratio, a factor is easier to read than a percentage. */
   private static final double MANY_TIMES = 2;
 
   private ChangeWords() {}
 
   /**
-   * Such as {@code 15% lower throughput (11% to 19%)}.
+   * Returns text such as {@code 15% lower throughput (11% to 19%)}.
    *
    * @param what {@code throughput}, or the name of a latency
    */

@@ -17,7 +17,7 @@ import org.etcdbench.core.scenario.Consistency;
  * 15%. The rates themselves were off by up to 90%, so they are never printed.
  */
 final class CpuBoundRate {
-  /** How far the ratio of two rates may be from the ratio on separate machines. */
+  /** The maximum error of an estimated ratio, relative to the ratio on separate machines. */
   static final double MODEL_ERROR_PCT = 15;
 
   private CpuBoundRate() {}
@@ -28,7 +28,7 @@ final class CpuBoundRate {
         row.foundCause()
             .filter(
                 cause -> cause.kind() == Cause.Kind.CPU || cause.also().contains(Cause.Kind.CPU))
-            // these would remain on separate machines
+            // these bottlenecks would remain on separate machines
             .filter(
                 cause ->
                     cause.kind() != Cause.Kind.SLOW_DISKS
@@ -50,9 +50,9 @@ final class CpuBoundRate {
   }
 
   /**
-   * A member answers a serializable read alone, so its cost does not depend on the cluster size,
-   * and the rate is proportional to the members that get requests. Their CPU time would mislead: on
-   * shared CPUs, each of many members handles smaller batches than each of few.
+   * Counts the members that receive requests. A serializable read involves only one member, so
+   * throughput is proportional to this count. CPU time would mislead, because on shared CPUs each
+   * member of a larger cluster handles smaller batches.
    */
   private static OptionalDouble servingMembers(RunResult run) {
     return run.pinned().isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(run.pinned().size());

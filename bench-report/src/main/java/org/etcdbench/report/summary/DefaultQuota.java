@@ -5,15 +5,15 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
 
-/** The CPU quota that etcd-bench chooses by itself, so that cluster sizes are comparable. */
+/** The CPU quota that etcd-bench applies by default to make cluster sizes comparable. */
 public final class DefaultQuota {
   private static final Pattern NUMBER_OF_CPUS = Pattern.compile("member-cpus=[0-9.]+");
 
   private DefaultQuota() {}
 
   /**
-   * Whether the row's latencies include its pauses. This is false for a limit that the user asked
-   * for, and for one from outside etcd-bench.
+   * Whether the default quota throttled the row. Returns false for a limit that the user requested
+   * or that was set outside etcd-bench.
    */
   public static boolean throttled(BenchResult result, ScenarioResult row) {
     return row.throttled()
@@ -25,7 +25,7 @@ public final class DefaultQuota {
             .isPresent();
   }
 
-  /** A result without a recorded method still has the overrides of its command line. */
+  /** Falls back to the command line's overrides if the result does not record the method. */
   private static boolean requested(MemberCpus cpus, BenchResult result) {
     return cpus.method() == null
         ? result.profile().overrides().stream().anyMatch(NUMBER_OF_CPUS.asMatchPredicate())

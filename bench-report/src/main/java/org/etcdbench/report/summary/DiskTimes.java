@@ -10,9 +10,7 @@ import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
 
-/**
- * How long a disk that all members share takes to sync, at each size, while they are written to.
- */
+/** Reports the WAL sync time of a shared disk under write load, for each cluster size. */
 final class DiskTimes {
   private DiskTimes() {}
 
@@ -30,7 +28,7 @@ final class DiskTimes {
     return times.size() > 1 ? Optional.of(String.join(", ", times)) : Optional.empty();
   }
 
-  /** The middle one of all tests that write. */
+  /** The median sync time over all tests that write. */
   private static Optional<Double> typicalMs(Comparison comparison, String value) {
     List<Double> times =
         comparison.groups().stream()

@@ -30,12 +30,11 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
 
 /**
- * What a disturbance of a cluster comes to.
+ * The summary of a disturb result.
  *
- * @param title what was disturbed, and under which load
- * @param standing in a word
+ * @param title names the cluster and its load
  * @param sentences the most important first; at least one
- * @param steps of all runs, in the order of time
+ * @param steps the steps of all runs, in chronological order
  */
 public record DisturbAnswer(
     String title, Standing standing, List<String> sentences, List<DisturbStep> steps) {
@@ -54,11 +53,11 @@ public record DisturbAnswer(
     steps = List.copyOf(steps);
   }
 
-  /** What to think of it. */
+  /** The overall status of a disturb result. */
   public enum Standing {
-    /** All was done, and members kept what they had acknowledged. */
+    /** All events ran, and no acknowledged write was lost. */
     RESULT,
-    /** Something could not be done, or it was stopped. */
+    /** An event failed, the audit did not run, or the run stopped early. */
     PARTIAL,
     /** Acknowledged writes are missing. */
     LOST,
@@ -82,7 +81,7 @@ public record DisturbAnswer(
     return steps.stream().mapToInt(DisturbStep::runNumber).max().orElse(1);
   }
 
-  /** Of a result; empty if nothing was disturbed. */
+  /** Summarizes a result; empty unless it is a disturb result. */
   public static Optional<DisturbAnswer> of(BenchResult result) {
     return result
         .disturbed()
@@ -96,7 +95,7 @@ public record DisturbAnswer(
                     disturbed.steps()));
   }
 
-  /** Where the events ran on several databases, each step names its own. */
+  /** Prefixes each step with its database, if the events ran on several databases. */
   private static DisturbResult labelled(DisturbResult disturbed) {
     List<DisturbStep> steps = new ArrayList<>();
     for (DisturbStep step : disturbed.steps()) {
@@ -128,7 +127,7 @@ public record DisturbAnswer(
 
   /** One sentence for each of the user's targets. */
   static Stream<String> targets(BenchResult result) {
-    // targets do not apply to the whole of a run that sizes storage
+    // a storage result checks its targets by phase instead of over the whole run
     return StorageSize.of(result).isPresent()
         ? Stream.empty()
         : Summary.of(result).objectives().stream().flatMap(objective -> targets(objective));
@@ -154,7 +153,7 @@ public record DisturbAnswer(
             });
   }
 
-  /** A value of the figure that a target limits. */
+  /** Formats a value in the unit of the target. */
   static String amount(Slo slo, double value) {
     return switch (slo.figure()) {
       case QPS -> Units.number(value) + "/s";
@@ -164,9 +163,9 @@ public record DisturbAnswer(
   }
 
   /**
-   * The cluster and its load.
+   * Names the cluster and its load.
    *
-   * @param treated stands between them
+   * @param treated the text between the two, such as {@code " disturbed"}
    */
   static String title(BenchResult result, String treated) {
     Map<Operation, Double> perSec = new LinkedHashMap<>();
@@ -207,7 +206,7 @@ public record DisturbAnswer(
         has(result, Finding.Code.LOAD_PAUSED));
   }
 
-  /** What requests of an operation are called. */
+  /** The plural noun for an operation's requests, such as {@code writes}. */
   public static String words(Operation operation) {
     return operation.noun();
   }
@@ -346,7 +345,7 @@ public record DisturbAnswer(
         + ".";
   }
 
-  /** A time after the load began: {@code 1:05}. */
+  /** Formats the time since the load started, such as {@code 1:05}. */
   public static String clock(double seconds) {
     long whole = (long) seconds;
     return String.format(

@@ -13,11 +13,11 @@ import org.etcdbench.report.summary.DisturbAnswer.Standing;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
 
 /**
- * Compares the unavailability after each event between configurations that took turns.
+ * Compares the unavailability after each event between interleaved configurations.
  *
  * <p>A difference requires that every run of one side is worse than every run of the other. With n
- * runs each, chance does that with probability 2 / C(2n, n), the exact two-sided rank-sum test. The
- * runs must suffice to keep that below 5% over all events and sides together (Bonferroni).
+ * runs each, this happens by chance with probability 2 / C(2n, n), the exact two-sided rank-sum
+ * test. There must be enough runs to keep that below 5% over all events and sides (Bonferroni).
  *
  * @param sides the baseline first
  */
@@ -32,7 +32,6 @@ public record DisturbComparison(List<Side> sides) {
   /** One configuration and its disturb result. */
   public record Side(String name, BenchResult result) {
 
-    /** What its own runs show. */
     public DisturbAnswer answer() {
       return DisturbAnswer.of(result).orElseThrow();
     }
@@ -41,7 +40,7 @@ public record DisturbComparison(List<Side> sides) {
   /** An event after which a side's median unavailability differs from the baseline's. */
   public record Difference(String variant, String event, double gapMs, double baselineGapMs) {}
 
-  /** The fewest runs of each side that can show a difference. */
+  /** The minimum number of runs per side that can show a significant difference. */
   public int runsNeeded() {
     int tests = Math.max(1, sides.get(0).answer().events().size() * (sides.size() - 1));
     int runs = 1;
@@ -51,7 +50,7 @@ public record DisturbComparison(List<Side> sides) {
     return runs;
   }
 
-  /** The number of runs of the side that has the fewest. */
+  /** The smallest number of runs of any side. */
   public int runs() {
     return sides.stream().mapToInt(side -> side.answer().runs()).min().orElseThrow();
   }
@@ -62,7 +61,7 @@ public record DisturbComparison(List<Side> sides) {
         .allMatch(standing -> standing == Standing.RESULT || standing == Standing.NOISY);
   }
 
-  /** The differences that the runs support. */
+  /** The statistically significant differences. */
   public List<Difference> differences() {
     if (!complete() || runs() < runsNeeded()) {
       return List.of();
@@ -92,7 +91,7 @@ public record DisturbComparison(List<Side> sides) {
     return event.range(Figure.GAP_MS).orElseThrow();
   }
 
-  /** The conclusion, followed by what must be known about each side. */
+  /** The conclusion, followed by each side's problems and target outcomes. */
   public List<String> sentences() {
     List<String> sentences = new ArrayList<>(conclusion());
     for (Side side : sides) {

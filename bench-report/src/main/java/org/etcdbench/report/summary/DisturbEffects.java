@@ -16,9 +16,9 @@ import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.scenario.Operation;
 
 /**
- * The sentences that say which events had an effect.
+ * Describes which events had an effect.
  *
- * @param observed whether the members run elsewhere, so that noise need not come from this machine
+ * @param observed whether this is an existing cluster, which may itself be the source of noise
  * @param paused whether the load was paused, which may have hidden a longer outage
  */
 record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean paused) {
@@ -83,7 +83,7 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
         .flatMap(step -> step.impacts().stream());
   }
 
-  /** The longest attributed gap of each operation; those of one event share a sentence. */
+  /** Describes each operation's longest unavailability, with one sentence per event. */
   private List<String> gaps() {
     Map<DisturbedEvent, List<String>> worst = new LinkedHashMap<>();
     for (Operation operation : Operation.values()) {

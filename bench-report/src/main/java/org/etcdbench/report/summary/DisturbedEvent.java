@@ -45,7 +45,7 @@ public record DisturbedEvent(List<DisturbStep> runs) {
     return runs.get(0);
   }
 
-  /** Whether it failed in any run. */
+  /** Whether the event failed in any run. */
   public boolean failed() {
     return runs.stream().anyMatch(step -> step.failed().isPresent());
   }
@@ -87,7 +87,7 @@ public record DisturbedEvent(List<DisturbStep> runs) {
     return impact.checked().filter(effect -> effect.check(figure).attributed()).isPresent();
   }
 
-  /** The same event with only the requests of one operation. */
+  /** Returns a copy that has only the requests of one operation. */
   DisturbedEvent only(Operation operation) {
     return new DisturbedEvent(
         runs.stream()
@@ -110,8 +110,9 @@ public record DisturbedEvent(List<DisturbStep> runs) {
   }
 
   /**
-   * A figure over the runs: the errors of all operations, or the time of the worst. In a run that
-   * attributes it for some operations, only those count. Empty if there were no requests.
+   * The range of a figure over the runs; empty if there were no requests. Errors are summed over
+   * operations, and times are those of the worst operation. If a run attributes the figure to the
+   * event for some operations, only those count.
    */
   public Optional<Range> range(Figure figure) {
     return Range.of(

@@ -13,14 +13,14 @@ import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Durations;
 
-/** Why a benchmark stopped by itself, as far as its runs show. */
+/** Infers from its runs why a benchmark stopped early. */
 record EarlyStop(BenchResult result) {
   private static final String STOP_IF = "stop-if=";
   private static final Pattern LIMIT = Pattern.compile(">\\s*([\\w.]+)");
   private static final Duration DEFAULT_LIMIT = Duration.ofMillis(100);
   private static final Duration MAX_LIMIT = Duration.ofMinutes(1);
 
-  /** A stopped run is short, so a complete benchmark sees slower requests than it did. */
+  /** The margin of a suggested limit. A full benchmark sees slower requests than a short one. */
   private static final int HEADROOM = 4;
 
   /**
@@ -57,7 +57,7 @@ record EarlyStop(BenchResult result) {
         .filter(advice -> exceededLimit());
   }
 
-  /** A value of {@code --stop-if} that leaves room for the load that exceeded the last one. */
+  /** Suggests a {@code --stop-if} limit that would let the stopped load run. */
   Optional<String> higherLimit() {
     if (!exceededLimit()) {
       return Optional.empty();
@@ -80,7 +80,7 @@ record EarlyStop(BenchResult result) {
     return Optional.of("p99>" + Durations.format(limit));
   }
 
-  /** Whether it failed on hosts, and no member crashed in a run that resuming would keep. */
+  /** Whether the benchmark failed on SSH hosts, with no crash in a run that resuming would keep. */
   boolean resumableOnHosts() {
     return result.status() == BenchResult.Status.FAILED
         && runs().anyMatch(run -> !run.placement().isEmpty())
@@ -109,7 +109,7 @@ record EarlyStop(BenchResult result) {
             .isPresent();
   }
 
-  /** Searches and disturbances continue after such findings, so theirs explain no stop. */
+  /** Empty for capacity and disturb results, whose findings do not stop the benchmark. */
   private Stream<RunResult> runs() {
     return result.kind() == ResultKind.RUN
         ? result.scenarios().stream().flatMap(row -> row.runs().stream())

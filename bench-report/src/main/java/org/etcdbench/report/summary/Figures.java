@@ -6,22 +6,20 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.Cause;
 
 /**
- * The figures of a test for one value of the compared key, over all its runs. What is not known is
- * NaN.
+ * The figures of a test for one value of the compared key, over all runs. Unknown figures are NaN.
  *
- * @param value of the compared key; of a phase its name
- * @param runs that they are taken over
+ * @param value the value of the compared key, or the name of a phase
  * @param perSec successful requests per second
- * @param perSecErrorPct half the width of its 95% confidence interval, in percent of it
- * @param offeredPerSec what the schedule of a load at a rate asked for
+ * @param perSecErrorPct half the width of the 95% confidence interval, in percent of {@code perSec}
+ * @param offeredPerSec the scheduled rate of an open load
  * @param medianMs median response time
- * @param longestMs greatest response time: all that is known of requests too rare for a median
+ * @param longestMs maximum response time, which is shown for requests too rare for a median
  * @param latencyMs response time by the summary's latency metric
- * @param throughput how the throughput differs from that of the base
- * @param latency how the latency differs from that of the base
- * @param problem why these figures must not be used: {@code leader changed}; empty if they may
- * @param bottlenecks what limited the load, the first one first; empty where nobody looked
- * @param phases of a load that has them, each with figures of its own
+ * @param throughput the change in throughput relative to the baseline
+ * @param latency the change in latency relative to the baseline
+ * @param problem why the figures are invalid, such as {@code leader changed}; empty if valid
+ * @param bottlenecks the primary bottleneck first; empty if not analyzed
+ * @param phases the figures of each phase; empty for a load without phases
  * @param meanMs mean response time
  * @param servedPerSec {@code perSec}, plus requests that were due too late to end in the window
  */
@@ -42,12 +40,12 @@ public record Figures(
     double meanMs,
     double servedPerSec) {
 
-  /** The problem of a load that was too much, which still answers the question how much is. */
+  /** The problem of an overloaded test, which still gives an upper bound on the capacity. */
   static final String OVERLOADED = "overloaded";
 
   static final String PROBLEM_SEPARATOR = ", ";
 
-  /** A cluster that does less than this share of what it was asked does not keep up. */
+  /** The share of the offered rate that a cluster must serve to count as keeping up. */
   private static final double KEPT_SHARE = 0.98;
 
   public Figures {
@@ -59,7 +57,7 @@ public record Figures(
     phases = List.copyOf(phases);
   }
 
-  /** Without a mean. */
+  /** Creates figures with an unknown mean. */
   public Figures(
       String value,
       int runs,
@@ -92,17 +90,17 @@ public record Figures(
         perSec);
   }
 
-  /** Whether they may be used. */
+  /** Whether the figures are valid. */
   public boolean usable() {
     return problem.isEmpty();
   }
 
-  /** Whether the cluster did what a load at a rate asked for. */
+  /** Whether the cluster sustained the offered rate. */
   public boolean keptUp() {
     return usable() && servedPerSec >= KEPT_SHARE * offeredPerSec;
   }
 
-  /** Whether the load at a rate was more than the cluster did. */
+  /** Whether the offered rate exceeded the rate that the cluster served. */
   public boolean fellBehind() {
     return runs > 0 && !keptUp() && (usable() || problem.contains(OVERLOADED));
   }

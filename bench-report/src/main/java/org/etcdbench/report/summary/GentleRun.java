@@ -24,7 +24,7 @@ final class GentleRun {
         && Collections.disjoint(keys, Set.of("load", "clients", "measurement.requests"));
   }
 
-  /** Whether its targets are the profile's, and so apply to a load that did not run. */
+  /** Whether a gentle run has the profile's targets, which apply only to the full load. */
   static boolean skipsTargets(BenchResult result) {
     return is(result)
         && !result.profile().objectives().isEmpty()

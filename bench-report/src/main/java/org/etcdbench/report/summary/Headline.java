@@ -23,10 +23,10 @@ public record Headline(String heading, List<Line> lines, List<String> remarks) {
   }
 
   /**
-   * One figure.
+   * One key figure of the headline.
    *
    * @param operation such as {@code Writes}
-   * @param value of the compared key; empty if only one is compared with the base
+   * @param value the value of the compared key; empty if only one is compared with the baseline
    * @param text such as {@code 15% lower throughput (11% to 19%)}
    */
   public record Line(String operation, String value, String text, Change change) {
@@ -36,12 +36,11 @@ public record Headline(String heading, List<Line> lines, List<String> remarks) {
     }
   }
 
-  /** Whether there is nothing to show. */
   public boolean isEmpty() {
     return lines.isEmpty();
   }
 
-  /** All of it as one paragraph. */
+  /** The whole headline as one paragraph. */
   String text() {
     return Stream.of(
             Stream.of(heading + "."),

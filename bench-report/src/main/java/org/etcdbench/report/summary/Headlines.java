@@ -24,7 +24,7 @@ final class Headlines {
   /** More lines would push the table off the screen. */
   private static final int MAX_LINES = 6;
 
-  /** Four tests at two larger sizes, whose table has no room for changes. */
+  /** Allows four tests at two larger sizes, because that table has no room for changes. */
   private static final int MAX_LINES_BY_SIZE = 8;
 
   private final Comparison comparison;
@@ -34,7 +34,7 @@ final class Headlines {
   private final Function<KeyFigure, TestRow> tests;
 
   /**
-   * Of the ratios among these figures.
+   * Uses only the key figures that are ratios.
    *
    * @param tests finds the summary's test for a figure
    */
@@ -52,7 +52,7 @@ final class Headlines {
   }
 
   /**
-   * The headline.
+   * Builds the headline.
    *
    * @param more sentences to end with; empty ones are ignored
    */
@@ -109,7 +109,7 @@ final class Headlines {
     return Title.compared(comparison) + (context.isEmpty() ? "" : " (" + context + ")");
   }
 
-  /** The cost of more members depends on it, because the leader sends each value to all of them. */
+  /** Value size affects the cost of more members, because the leader sends each value to all. */
   private String valueSize() {
     List<String> sizes =
         figures.stream()
@@ -141,7 +141,7 @@ final class Headlines {
     return figures.stream().allMatch(one -> one.source().modeled());
   }
 
-  /** What all figures' tests have in common; empty if they differ. */
+  /** The value of a property that all key figures' tests share; empty if they differ. */
   private String common(Function<TestRow, String> property) {
     List<String> values = figures.stream().map(tests).map(property).distinct().toList();
     return values.size() == 1 ? values.get(0) : "";
@@ -206,7 +206,7 @@ final class Headlines {
     if (figure.source().modeled()) {
       return allModeled() ? "" : "(estimate)";
     }
-    // a quota is how throughput tests are made comparable
+    // throughput tests are throttled on purpose, so their throughput needs no mark
     boolean saturates = scenario(figure).saturates();
     return Mark.symbols(
         test.marks().stream()
@@ -214,7 +214,7 @@ final class Headlines {
             .collect(Collectors.toSet()));
   }
 
-  /** A measured figure is significant exactly when the tables say so. */
+  /** Measured figures use the same significance test as the tables. */
   private Change change(KeyFigure figure) {
     KeyFigure.Source source = figure.source();
     Interval interval = figure.interval95().orElse(null);
@@ -229,7 +229,7 @@ final class Headlines {
     return Change.of(source.metric(), figure.estimate(), interval, significant);
   }
 
-  /** With Bonferroni's adjustment for the number of figures. */
+  /** Tests against the model error, with a Bonferroni correction for the number of figures. */
   private boolean exceedsModelError(KeyFigure figure) {
     double p = figure.spread().orElseThrow().pBeyond(1 + figure.modelErrorPct() / 100);
     return p * figures.size() <= 1 - Sample.CONFIDENCE;

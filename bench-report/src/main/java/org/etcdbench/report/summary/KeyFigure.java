@@ -21,7 +21,7 @@ public final class KeyFigure {
   private final @Nullable LogEstimate spread;
 
   /**
-   * Where a figure comes from.
+   * The origin of a key figure.
    *
    * @param operation names the test among the key figures, such as {@code Writes}
    * @param base the row that {@code row} is divided by; null if nothing is compared
@@ -55,7 +55,7 @@ public final class KeyFigure {
         + (base == null ? "" : ", " + source.row().value() + " vs " + base.value());
   }
 
-  /** The number of runs; of a ratio, on the side that has fewer. */
+  /** The number of runs; for a ratio, the smaller number of its two sides. */
   public int runs() {
     return runs;
   }

@@ -77,7 +77,7 @@ final class KeyFigures {
         .map(Comparison.Row::result);
   }
 
-  /** Of the parts of a test, only the delivery of an event to the last watcher qualifies. */
+  /** Excludes the parts of a mix, except for event delivery to the last watcher. */
   static boolean inHeadline(Scenario test) {
     return !test.partOfMix()
         || test.watched().map(Watching::watcher).filter(Watcher.LAST::equals).isPresent();
@@ -89,8 +89,8 @@ final class KeyFigures {
   }
 
   /**
-   * Additional writes to the leader first, then by operation in the order of the profile, then by
-   * compared value.
+   * Returns the key figures. Additional writes to the leader come first, and the rest are ordered
+   * by operation as in the profile, then by compared value.
    */
   List<KeyFigure> all() {
     List<KeyFigure> candidates =
@@ -120,8 +120,8 @@ final class KeyFigures {
   }
 
   /**
-   * The same writes, sent only to the leader. A size comparison shows both, because a larger
-   * cluster takes connections off the leader, which hides part of the cost of replication.
+   * Finds the matching test that writes only to the leader. A size comparison shows both, because a
+   * larger cluster takes connections off the leader, which hides part of the replication cost.
    */
   private Optional<KeyFigure> toLeader(KeyFigure spread, List<KeyFigure> candidates) {
     Scenario test = test(spread);
@@ -146,7 +146,8 @@ final class KeyFigures {
   }
 
   /**
-   * A marked throughput test still counts: its quota is intended, or {@link CpuBoundRate} applies.
+   * Whether the test machine distorted a figure. Throughput tests are exempt, because their quota
+   * is intended or {@link CpuBoundRate} applies.
    */
   private boolean distorted(KeyFigure figure) {
     return !test(figure).saturates() && !effects.marks(figure.source().group()).isEmpty();
@@ -168,7 +169,7 @@ final class KeyFigures {
     return row.result().measuredAnything() && row.result().verdict().valid();
   }
 
-  /** The metric that represents the test, then those to use if it is not available. */
+  /** The metric that represents the test, followed by its fallbacks. */
   private Stream<Metric> metrics(Comparison.Row row) {
     return Stream.of(
         timed(row.result().scenario()) ? latency : Metrics.QPS,
@@ -217,7 +218,7 @@ final class KeyFigures {
             RunPairs.ratio(base, before, row, after).orElse(null)));
   }
 
-  /** The estimate for separate machines of a figure that was measured on shared CPUs. */
+  /** Estimates for separate machines a figure that was measured on shared CPUs. */
   Optional<KeyFigure> modeled(KeyFigure measured) {
     KeyFigure.Source source = measured.source();
     Comparison.Row base = source.base();

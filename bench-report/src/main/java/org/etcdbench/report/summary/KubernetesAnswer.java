@@ -59,7 +59,7 @@ record KubernetesAnswer(ScenarioResult row) {
       return p99Ms() > limitMs;
     }
 
-    /** One bad run can decide the p99 of all runs together. */
+    /** Counts the late runs, because one bad run can determine the combined p99. */
     String lateRuns() {
       long late = runs.stream().filter(run -> p99Ms(run) > limitMs).count();
       return runs.size() == 1 ? "" : " (in " + late + " of " + runs.size() + " runs)";
@@ -81,7 +81,7 @@ record KubernetesAnswer(ScenarioResult row) {
         .anyMatch(finding -> finding.code() == Finding.Code.OVERLOADED);
   }
 
-  /** The answers for these rows, as sentences; empty if none of them is such a load. */
+  /** Describes the Kubernetes loads among these rows; empty if there are none. */
   static String of(List<Comparison.Row> rows) {
     List<Comparison.Row> loads =
         rows.stream().filter(one -> applies(one.result().scenario())).toList();
@@ -111,7 +111,7 @@ record KubernetesAnswer(ScenarioResult row) {
             .collect(Collectors.joining(", ", "Sufficient: ", "." + requiredQuota(answers)));
   }
 
-  /** For the largest database, with a leading space; may be empty. */
+  /** The quota advice for the largest database, with a leading space; may be empty. */
   private static String requiredQuota(List<KubernetesAnswer> answers) {
     return answers.stream()
         .flatMap(answer -> answer.largest().stream())
@@ -234,7 +234,7 @@ record KubernetesAnswer(ScenarioResult row) {
         .filter(finding -> finding.code() == code);
   }
 
-  /** Those in which requests ended. */
+  /** The phases that have completed requests. */
   private List<PhaseResult> phases() {
     return IntStream.range(0, row.scenario().phases().size())
         .mapToObj(

@@ -19,12 +19,12 @@ import org.etcdbench.core.result.log.SlowRequest.Cost;
 import org.etcdbench.core.result.log.SlowRequests;
 
 /**
- * The diagnosis of an analysis of logs, in the words that all formats share.
+ * The diagnosis of a log analysis, as text that all formats share.
  *
- * @param headline the likely cause, or that there is none
+ * @param headline the likely cause, or a statement that none was found
  * @param diagnoses the most likely first
- * @param counts the events that occurred, as a sentence
- * @param coverage what the logs cover and what was not understood, a sentence each
+ * @param counts a sentence that counts the events
+ * @param coverage sentences on the period covered and on unrecognized lines
  */
 public record LogAnswer(
     String headline, List<Diagnosis> diagnoses, String counts, List<String> coverage) {
@@ -36,10 +36,9 @@ public record LogAnswer(
     coverage = List.copyOf(coverage);
   }
 
-  /** One cause, with the sentences that support it and those that say what to do. */
+  /** One cause, with its evidence and advice. */
   public record Diagnosis(LogCause cause, String title, String evidence, String advice) {}
 
-  /** Words an analysis. */
   public static LogAnswer of(LogAnalysis logs) {
     List<Diagnosis> diagnoses =
         logs.causes().stream().map(cause -> LogDiagnoses.of(cause, logs)).toList();
@@ -51,7 +50,7 @@ public record LogAnswer(
     return TIME.format(at);
   }
 
-  /** A duration with the unit that fits. */
+  /** Formats a duration in milliseconds, seconds or minutes. */
   public static String time(Duration time) {
     return time.toMinutes() >= 10
         ? Units.number((double) time.toMinutes()) + " min"

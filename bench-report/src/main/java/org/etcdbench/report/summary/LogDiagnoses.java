@@ -11,7 +11,7 @@ import org.etcdbench.core.result.log.LoggedRequest;
 import org.etcdbench.core.result.log.SlowRequest;
 import org.etcdbench.report.summary.LogAnswer.Diagnosis;
 
-/** Words the evidence and the advice for each cause in etcd's logs. */
+/** Describes the evidence and the advice for each cause found in etcd's logs. */
 final class LogDiagnoses {
   private static final String METRICS =
       " To see the members' sync times and round trips, run: etcd-bench preflight --endpoints URLS";

@@ -10,13 +10,13 @@ import org.etcdbench.core.result.log.RequestGroup;
 import org.etcdbench.core.result.log.SlowRequest;
 import org.etcdbench.report.table.PlainTable;
 
-/** The tables of an analysis of logs, for the terminal and the page. */
+/** Builds the tables of a log analysis. */
 public final class LogTables {
   private LogTables() {}
 
   /**
-   * The key prefixes and the clients with the most time; each list ends with the one with the most
-   * bytes, if that is another.
+   * Ranks key prefixes and clients by total request time. Each table also includes the entry with
+   * the most bytes.
    */
   public static List<PlainTable> rankings(LogAnalysis logs, int rows) {
     return withRows(
@@ -24,7 +24,7 @@ public final class LogTables {
         groups("Slow requests by client", "client", logs.requests().clients(), rows));
   }
 
-  /** The warnings and errors that no count covers. */
+  /** The warnings and errors that belong to no recognized category. */
   public static List<PlainTable> warnings(LogAnalysis logs, int rows) {
     return withRows(
         new PlainTable(

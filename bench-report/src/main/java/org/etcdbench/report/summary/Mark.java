@@ -19,17 +19,17 @@ public enum Mark {
     this.explanation = explanation;
   }
 
-  /** What stands next to a marked figure. */
+  /** The symbol that is printed next to a marked figure. */
   public String symbol() {
     return symbol;
   }
 
-  /** What the effect is, as a sentence. */
+  /** A sentence that describes the effect. */
   public String explanation() {
     return explanation;
   }
 
-  /** The symbols of these marks, in their order. */
+  /** Joins the symbols of the marks, in declaration order. */
   public static String symbols(Set<Mark> marks) {
     return marks.stream().sorted().map(Mark::symbol).collect(Collectors.joining(" "));
   }

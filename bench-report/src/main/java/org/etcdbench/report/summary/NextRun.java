@@ -10,9 +10,9 @@ import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.text.BuiltInProfiles;
 
-/** The command that gets better figures than a result has; empty where none would run as it is. */
+/** Suggests a command that improves on a result; empty if no runnable command is known. */
 final class NextRun {
-  /** The profile for a first look, and the one that asks the same question with enough runs. */
+  /** The quick profile, and its counterpart with enough runs for a decision. */
   private static final String FIRST_LOOK = "quick";
 
   private static final String DECISION = "cluster-size";
@@ -24,7 +24,7 @@ final class NextRun {
 
   private NextRun() {}
 
-  /** Finishes an interrupted result where that is possible, and otherwise repeats it. */
+  /** Returns a command that resumes the result if possible, and otherwise repeats it. */
   static String again(BenchResult result) {
     EarlyStop stop = new EarlyStop(result);
     Optional<String> limit = stop.higherLimit();
@@ -40,7 +40,7 @@ final class NextRun {
     return text(resume(result).filter(command -> stopped).or(() -> repeat(result)));
   }
 
-  /** The same with enough runs. */
+  /** Returns a command with enough runs for a reliable result. */
   static String toDecideBy(BenchResult result) {
     if (result.kind() != ResultKind.RUN) {
       return "";
@@ -51,7 +51,7 @@ final class NextRun {
             .or(() -> resume(result).map(command -> command.with("--runs", ENOUGH))));
   }
 
-  /** The same under the profile's own load. */
+  /** Returns a command that runs the profile's full load instead of the gentle load. */
   static String saturated(BenchResult result) {
     return text(
         repeat(result)
@@ -98,7 +98,7 @@ final class NextRun {
         .with(forked ? "--forks" : "--runs", ENOUGH);
   }
 
-  /** Only a recorded command line says where the file of a user's own profile is. */
+  /** Repeating a custom profile needs the recorded command line, which has its path. */
   private static Optional<ResultCommand> repeat(BenchResult result) {
     boolean known =
         ResultCommand.isRecorded(result)

@@ -5,11 +5,11 @@ import java.util.Objects;
 import org.etcdbench.core.scenario.Slo;
 
 /**
- * A target of the user's own, and what became of it.
+ * A user-defined target and its outcomes.
  *
- * @param slo the target; a chart draws its {@link Slo#limit} where it shows {@link Slo#figure}
+ * @param slo the target; charts of {@link Slo#figure} draw its {@link Slo#limit}
  * @param outcomes one for each value of the compared key
- * @param loadReduced whether it has no verdict because the load that it applies to did not run
+ * @param loadReduced whether the target was not checked because the load was reduced
  */
 public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
 
@@ -18,41 +18,39 @@ public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
     outcomes = List.copyOf(outcomes);
   }
 
-  /** Under the load that it applies to. */
+  /** Creates an objective that was checked under its intended load. */
   public Objective(Slo slo, List<Outcome> outcomes) {
     this(slo, outcomes, false);
   }
 
-  /** Whether it was missed for any value. */
+  /** Whether the target was missed for any compared value. */
   public boolean missed() {
     return outcomes.stream().anyMatch(outcome -> outcome.verdict() == Verdict.MISSED);
   }
 
-  /** Whether it was met for all values. */
+  /** Whether the target was met for all compared values. */
   public boolean met() {
     return !outcomes.isEmpty()
         && outcomes.stream().allMatch(outcome -> outcome.verdict() == Verdict.MET);
   }
 
-  /** What became of a target. */
+  /** The result of checking a target. */
   public enum Verdict {
-    /** All tests that it is for are within it. */
+    /** All applicable tests met the target. */
     MET,
-    /** At least one is not. */
+    /** At least one test missed the target. */
     MISSED,
-    /** There is no test that it is for, or one is invalid or has too few requests. */
+    /** No test applies, or an applicable test is invalid or has too few requests. */
     UNKNOWN
   }
 
   /**
-   * What became of it for one value of the compared key.
+   * The outcome of a target for one value of the compared key.
    *
-   * @param value of the compared key: {@code 7}
-   * @param verdict whether it was met
-   * @param worst the worst figure, in the unit of the target's limit; NaN where there is none
-   * @param test the label of the test that has it; empty where there is none
-   * @param skipped tests that do not count, because a CPU quota that nobody asked for throttled
-   *     them
+   * @param value the compared value, such as {@code 7}
+   * @param worst the worst figure, in the unit of the target's limit; NaN if unknown
+   * @param test the label of the test with the worst figure; empty if there is none
+   * @param skipped the number of tests excluded because the default CPU quota throttled them
    */
   public record Outcome(String value, Verdict verdict, double worst, String test, int skipped) {
     public Outcome {
@@ -61,7 +59,7 @@ public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
       Objects.requireNonNull(test, "test is null");
     }
 
-    /** With no test skipped. */
+    /** Creates an outcome with no skipped tests. */
     public Outcome(String value, Verdict verdict, double worst, String test) {
       this(value, verdict, worst, test, 0);
     }

@@ -18,11 +18,11 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Objective.Outcome;
 import org.etcdbench.report.summary.Objective.Verdict;
 
-/** Holds figures to the user's own targets. */
+/** Checks measured figures against user-defined targets. */
 final class Objectives {
   private Objectives() {}
 
-  /** What became of a target, for each value of the compared key. */
+  /** Checks a target for each value of the compared key. */
   static Objective of(Slo slo, List<BenchResult> results, Comparison comparison, RowWords words) {
     if (results.stream()
         .anyMatch(
@@ -133,7 +133,7 @@ final class Objectives {
     return Metrics.LATENCY_MAX.ifSupported(Measured.of(row)) / Units.NS_PER_MS;
   }
 
-  /** In the unit of the target's limit; NaN where too few requests say it. */
+  /** The measured value in the unit of the target's limit; NaN with too few requests. */
   private static double figure(Slo slo, ScenarioResult row) {
     if (!row.measuredAnything()) {
       return Double.NaN;

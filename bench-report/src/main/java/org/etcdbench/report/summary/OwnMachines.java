@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 
-/** Says what a cluster size would change if each member had its own machine. */
+/** Estimates the effect of cluster size if each member had its own machine. */
 final class OwnMachines {
   private static final String BASIS =
       "CPU time per request (\u00b1" + Units.percent(CpuBoundRate.MODEL_ERROR_PCT, 0) + ")";

@@ -2,7 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.util.Optional;
 
-/** Managed members have a larger database quota than a default cluster, so an answer names it. */
+/** Recommends a database quota, because managed members have a larger one than etcd's default. */
 final class RequiredQuota {
   /** A database should stay below this share of its quota. */
   static final double MAX_USED_PCT = 80;

@@ -41,14 +41,14 @@ public final class ResultCommand {
     this.arguments = List.copyOf(arguments);
   }
 
-  /** The command as it was typed, or as far as the result tells if it does not record that. */
+  /** Returns the recorded command, or reconstructs it from the result if none was recorded. */
   public static ResultCommand of(BenchResult result) {
     if (isRecorded(result)) {
       return stored(Objects.requireNonNull(result.profile().invocation()));
     }
     String name = result.profile().name();
     if (result.imported()) {
-      // such a result is named after its files
+      // an imported result is named after its files
       return new ResultCommand("import", List.of())
           .withOperands(List.of(name.split(", ", -1)))
           .withOverrides(result.profile().overrides());
@@ -131,7 +131,6 @@ public final class ResultCommand {
     return value("--cluster").filter(cluster -> cluster.contains(":")).isPresent();
   }
 
-  /** Whether it has this option. */
   public boolean has(String option) {
     return arguments.stream().anyMatch(argument -> option.equals(argument.option()));
   }
@@ -143,23 +142,23 @@ public final class ResultCommand {
         .findFirst();
   }
 
-  /** The same with an option that takes no value. */
+  /** Returns a copy with an option that takes no value. */
   public ResultCommand with(String option) {
     return without(option).plus(List.of(new Argument(option, null)));
   }
 
-  /** The same with an option, which replaces any earlier one of that name. */
+  /** Returns a copy with an option, which replaces any earlier one of that name. */
   public ResultCommand with(String option, String value) {
     return without(option).plus(List.of(new Argument(option, value)));
   }
 
-  /** The same without these options. */
+  /** Returns a copy without these options. */
   public ResultCommand without(String... options) {
     List<String> names = Arrays.asList(options);
     return except(argument -> names.contains(argument.option()));
   }
 
-  /** The same without the {@code -p} options that set these keys. */
+  /** Returns a copy without the {@code -p} options that set these keys. */
   public ResultCommand withoutOverrides(String... keys) {
     return except(
         argument ->
@@ -168,19 +167,19 @@ public final class ResultCommand {
                     .anyMatch(key -> String.valueOf(argument.value()).startsWith(key + "=")));
   }
 
-  /** The same with another profile, or other files to import. */
+  /** Returns a copy with another profile, or other files to import. */
   public ResultCommand withOperands(List<String> operands) {
     return new ResultCommand(
             command, operands.stream().map(name -> new Argument(null, name)).toList())
         .plus(except(argument -> argument.option() == null).arguments);
   }
 
-  /** The same with the options of another command at the end. */
+  /** Returns a copy with the arguments of another command appended. */
   ResultCommand followedBy(ResultCommand other) {
     return plus(other.arguments);
   }
 
-  /** The same command without any argument. */
+  /** Returns a copy without arguments. */
   ResultCommand bare() {
     return new ResultCommand(command, List.of());
   }
@@ -197,12 +196,12 @@ public final class ResultCommand {
     return new ResultCommand(command, arguments.stream().filter(dropped.negate()).toList());
   }
 
-  /** The command for a shell in a checkout. */
+  /** Formats the command for a shell in a source checkout. */
   public String text() {
     return text(PROGRAM);
   }
 
-  /** The command for a shell, starting with this name of the program. */
+  /** Formats the command for a shell, with the given program name. */
   public String text(String program) {
     return Stream.concat(
             Stream.of(quoted(program), command), arguments.stream().map(ResultCommand::words))
@@ -215,7 +214,7 @@ public final class ResultCommand {
     if (value == null) {
       return quoted(String.valueOf(option));
     }
-    // as a word of its own, such a value would be read as an option or an argument file
+    // as a separate argument, this value would be parsed as an option or an argument file
     boolean ambiguous = value.startsWith("-") || value.startsWith("@");
     if (option == null) {
       return quoted(ambiguous ? "./" + value : value);
@@ -223,7 +222,7 @@ public final class ResultCommand {
     return quoted(option) + (ambiguous ? "=" : " ") + quoted(value);
   }
 
-  /** A text as one word of a POSIX shell. */
+  /** Quotes text as a single POSIX shell argument, if necessary. */
   public static String quoted(String word) {
     return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 
-/** The command that continues a result. */
+/** Builds the command that resumes an unfinished result. */
 public final class ResumeCommand {
   private static final String OPTION = "--resume";
   private static final String DEFAULT_FOLDER = "results";
 
   private ResumeCommand() {}
 
-  /** The command for a result that is still where it was saved. */
+  /** The command for a result in its original directory. */
   public static String of(BenchResult result) {
     return command(result).text();
   }
@@ -22,7 +22,7 @@ public final class ResumeCommand {
     return command(result, directory.toString());
   }
 
-  /** Replaces the directory in which a result was saved, in a text with such commands. */
+  /** Rewrites the resume commands in a text to use the result's current directory. */
   public static String locate(String text, BenchResult result, Path directory) {
     return text.replace(of(result), of(result, directory).text());
   }
@@ -37,7 +37,7 @@ public final class ResumeCommand {
     return cluster.bare().with(OPTION, directory).followedBy(cluster);
   }
 
-  /** With a slash at the end. */
+  /** The parent directory of the result, with a trailing slash. */
   private static String folder(BenchResult result) {
     Optional<String> besideResumed =
         Stream.ofNullable(result.profile().invocation())

@@ -3,11 +3,11 @@ package org.etcdbench.report.summary;
 import java.util.Objects;
 
 /**
- * Whether figures can be decided by.
+ * The reliability of a result.
  *
- * @param badge the same in a word
- * @param reason why, as a sentence
- * @param command what to run for figures to decide by; empty where these are, or no command helps
+ * @param badge the status word
+ * @param reason a sentence that explains the status
+ * @param command produces a reliable result; empty if none is needed or none would help
  */
 public record Standing(Badge badge, String reason, String command) {
 
@@ -17,15 +17,15 @@ public record Standing(Badge badge, String reason, String command) {
     Objects.requireNonNull(command, "command is null");
   }
 
-  /** How far figures can be relied on. */
+  /** The status word of a result. */
   public enum Badge {
-    /** There are enough runs, and all of them may be used. */
+    /** There are enough runs, and all are valid. */
     RESULT,
-    /** They may be used, but are fewer than a decision needs. */
+    /** The runs are valid, but not sufficient for a decision. */
     PRELIMINARY,
-    /** More was asked for than was measured. */
+    /** The benchmark did not finish. */
     PARTIAL,
-    /** Some figures must not be used, or there are none. */
+    /** Some figures are invalid, or nothing was measured. */
     INVALID
   }
 }

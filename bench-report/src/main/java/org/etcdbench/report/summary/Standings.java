@@ -13,14 +13,14 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.summary.Standing.Badge;
 
-/** Judges whether figures can be decided by. */
+/** Determines the {@link Standing} of results. */
 final class Standings {
   private static final int MOST_REASONS = 2;
   private static final String LOWER_RATE = "Set a lower rate with -p rate=N.";
 
   /**
-   * Runs of each test that it takes to decide. With fewer, intervals are wide, and a rare slow run
-   * is easily missed.
+   * The runs per test that a reliable result needs. With fewer, intervals are wide, and a rare slow
+   * run is easily missed.
    */
   static final int LEAST_RUNS = 5;
 
@@ -164,7 +164,7 @@ final class Standings {
     };
   }
 
-  /** An interrupted run has figures, but is not finished: a resumption repeats it. */
+  /** Names the interrupted run, which has figures but is repeated on resume. */
   private static Optional<String> duringRun(BenchResult result) {
     return result.scenarios().stream()
         .flatMap(row -> row.runs().stream())
@@ -176,7 +176,7 @@ final class Standings {
         .map(run -> " during run " + run.run());
   }
 
-  /** Of loads at rates, the highest one may be too much for the cluster. */
+  /** The invalid figures of a test. An overload is expected if another rate is valid. */
   private static List<Figures> bad(TestRow test) {
     boolean answered = test.open() && test.figures().stream().anyMatch(Figures::usable);
     return test.figures().stream()

@@ -12,11 +12,11 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.StorageRun;
 
 /**
- * What a cluster needs, and what its clients notice, at each database size.
+ * A cluster's resource use and client latency at each database size.
  *
  * @param sentences the most important first; at least one
- * @param sizes from small to large
- * @param caveats what limits the figures, a sentence each
+ * @param sizes in ascending order
+ * @param caveats sentences on the limitations of the figures
  */
 public record StorageAnswer(
     String title,
@@ -30,7 +30,7 @@ public record StorageAnswer(
     caveats = List.copyOf(caveats);
   }
 
-  /** Of a result; empty unless it sized a cluster by its data. */
+  /** Summarizes a result; empty unless it is a storage result. */
   public static Optional<StorageAnswer> of(BenchResult result) {
     return StorageSize.of(result).map(sizes -> of(result, sizes));
   }
@@ -49,7 +49,7 @@ public record StorageAnswer(
     }
     return new StorageAnswer(
         DisturbAnswer.title(result, " by database size"),
-        // noise only keeps events from being attributed, which these figures do not claim
+        // noise only prevents attributing effects to events, which storage figures do not do
         events.standing() == DisturbAnswer.Standing.NOISY
             ? DisturbAnswer.Standing.RESULT
             : events.standing(),
@@ -58,7 +58,7 @@ public record StorageAnswer(
         caveats(result, sizes));
   }
 
-  /** The most runs of any size. */
+  /** The largest number of runs at any size. */
   public int runs() {
     return runs(sizes);
   }
@@ -67,14 +67,14 @@ public record StorageAnswer(
     return sizes.stream().mapToInt(size -> size.runs().size()).max().orElse(0);
   }
 
-  /** The figures that any size has. */
+  /** The figures that were measured for at least one size. */
   public List<StorageFigure> figures() {
     return Stream.of(StorageFigure.values())
         .filter(figure -> sizes.stream().anyMatch(size -> size.range(figure).isPresent()))
         .toList();
   }
 
-  /** Why the result is not complete and valid; empty if it is. */
+  /** The reasons why the result is incomplete or invalid, if any. */
   static List<String> problems(BenchResult result, DisturbAnswer events) {
     List<String> problems = new ArrayList<>();
     if (events.standing() == DisturbAnswer.Standing.LOST) {

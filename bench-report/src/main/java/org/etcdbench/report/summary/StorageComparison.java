@@ -15,7 +15,7 @@ import org.etcdbench.report.stats.LogEstimate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the storage figures of configurations that took turns.
+ * Compares the storage figures of interleaved configurations.
  *
  * <p>Runs on the same database in the same round form a pair. Each figure gets a t-test on the
  * logarithms of its ratios over all pairs, against a change of 10%. Bonferroni's correction keeps
@@ -36,12 +36,12 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
   }
 
   /**
-   * How a figure of one side compares with the baseline's.
+   * The change of one figure relative to the baseline.
    *
-   * @param baseline the geometric mean over all pairs
-   * @param value likewise
-   * @param interval of the ratio, 95%; null with too few pairs
-   * @param differs whether the runs support a difference
+   * @param baseline the baseline's geometric mean over all pairs
+   * @param value the variant's geometric mean over all pairs
+   * @param interval the 95% interval of the ratio; null with too few pairs
+   * @param differs whether the difference is statistically significant
    */
   public record Change(
       String variant,
@@ -139,7 +139,7 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
                     == DisturbAnswer.Standing.RESULT);
   }
 
-  /** The conclusion, followed by what must be known about each side. */
+  /** The conclusion, followed by each side's problems and target outcomes. */
   public List<String> sentences() {
     List<String> sentences = new ArrayList<>(conclusion());
     changes().stream()

@@ -26,41 +26,41 @@ import org.etcdbench.report.metric.Metrics;
 public enum StorageFigure {
   /** The size that the members reported at the start. */
   SIZE("Size reached", Unit.MIB),
-  /** Without an event. */
+  /** The median write latency between events. */
   WRITE_P50("Write median", Unit.MS),
-  /** Without an event. */
+  /** The p99 write latency between events. */
   WRITE_P99("Write p99", Unit.MS),
-  /** Without an event. */
+  /** The median read latency between events. */
   READ_P50("Read median", Unit.MS),
-  /** Without an event. */
+  /** The p99 read latency between events. */
   READ_P99("Read p99", Unit.MS),
-  /** Of the median list. */
+  /** The median duration of an unpaged list. */
   LIST_TIME("List time", Unit.MS),
-  /** Of the load's slowest operation. */
+  /** The p99 latency of the load's slowest operation during unpaged lists. */
   LIST_P99("p99 during lists", Unit.MS),
-  /** Of the median list, with all its pages. */
+  /** The median duration of a paged list, including all pages. */
   PAGED_LIST_TIME("Paged list time", Unit.MS),
-  /** Of the load's slowest operation. */
+  /** The p99 latency of the load's slowest operation during paged lists. */
   PAGED_LIST_P99("p99 during paged lists", Unit.MS),
-  /** From the start of the process to its first response. */
+  /** The time from process start to the member's first response. */
   RESTART_TIME("Restart time", Unit.SECONDS),
-  /** From the start of a new member until it has all data. */
+  /** The time from the start of a new member until it has all data. */
   CATCH_UP_TIME("Catch-up time", Unit.SECONDS),
-  /** Until the last member has finished. */
+  /** The time until the last member finishes compacting. */
   COMPACTION_TIME("Compaction time", Unit.SECONDS),
-  /** Of the load's slowest operation. */
+  /** The p99 latency of the load's slowest operation during compaction. */
   COMPACTION_P99("p99 during compaction", Unit.MS),
-  /** Of one member. */
+  /** The time to defragment one member. */
   DEFRAGMENTATION_TIME("Defragmentation time", Unit.SECONDS),
-  /** In which the defragmented member served no request. */
+  /** The time during which the defragmented member served no requests. */
   BLOCKED_TIME("Member blocked", Unit.SECONDS),
-  /** By the defragmentation. */
+  /** The space that defragmentation freed. */
   RECOVERED("Space recovered", Unit.MIB),
-  /** The peak of the member that had the most. */
+  /** The highest resident memory of any member. */
   RESIDENT("Peak memory", Unit.MIB),
-  /** The part of it that the Go runtime holds. */
+  /** The peak memory held by the Go runtime. */
   HEAP("Peak heap", Unit.MIB),
-  /** The part of it that the kernel can reclaim. */
+  /** The peak file-mapped memory, which the kernel can reclaim. */
   MAPPED("Peak mapped", Unit.MIB);
 
   private final String label;
@@ -71,13 +71,10 @@ public enum StorageFigure {
     this.unit = unit;
   }
 
-  /** What a figure is measured in. */
+  /** The unit of a storage figure. */
   public enum Unit {
-    /** Milliseconds. */
     MS("ms"),
-    /** Seconds. */
     SECONDS("s"),
-    /** Mebibytes. */
     MIB("MiB");
 
     private final String symbol;
@@ -86,12 +83,11 @@ public enum StorageFigure {
       this.symbol = symbol;
     }
 
-    /** As it follows a number. */
     public String symbol() {
       return symbol;
     }
 
-    /** A value without the symbol. */
+    /** Formats a value without its unit. */
     public String number(double value) {
       return this == MIB
           ? Units.number(Math.rint(value))
@@ -100,7 +96,7 @@ public enum StorageFigure {
               : Units.ms(value);
     }
 
-    /** A value with the symbol that fits it. */
+    /** Formats a value with a unit that suits its magnitude. */
     String text(double value) {
       return switch (this) {
         case MS -> Units.time(value);
@@ -110,27 +106,26 @@ public enum StorageFigure {
     }
   }
 
-  /** Its name for people. */
+  /** The display name. */
   public String label() {
     return label;
   }
 
-  /** Its unit. */
   public Unit unit() {
     return unit;
   }
 
-  /** Its name for scripts, with its unit: {@code restart_time_seconds}. */
+  /** The machine-readable name, including the unit: {@code restart_time_seconds}. */
   public String key() {
     return (name() + "_" + unit.name()).toLowerCase(Locale.ROOT);
   }
 
-  /** Whether it says how a configuration performs, and not just what data it was given. */
+  /** Whether the figure measures performance rather than the amount of data. */
   boolean performance() {
     return this != SIZE && this != RECOVERED;
   }
 
-  /** Its value in a run; empty if the event did not run, or too few requests support it. */
+  /** The figure's value in a run; empty if the event did not run or had too few requests. */
   public OptionalDouble of(StorageRun run) {
     return switch (this) {
       case SIZE -> OptionalDouble.of(run.sizeBytes() / BYTES_PER_MIB);

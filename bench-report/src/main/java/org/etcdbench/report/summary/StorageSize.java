@@ -14,7 +14,7 @@ import org.etcdbench.core.scenario.Database;
 /**
  * All runs on one database.
  *
- * @param label tells it from the other databases of its result
+ * @param label distinguishes the database from the others in the result
  * @param runs at least one
  */
 public record StorageSize(Database database, String label, List<StorageRun> runs) {
@@ -22,7 +22,7 @@ public record StorageSize(Database database, String label, List<StorageRun> runs
     runs = List.copyOf(runs);
   }
 
-  /** The databases of a result from small to large; empty unless it sized a cluster by its data. */
+  /** The databases of a result by ascending size; empty unless it is a storage result. */
   static Optional<List<StorageSize>> of(BenchResult result) {
     return result.disturbed().map(DisturbResult::storage).map(StorageSize::of);
   }

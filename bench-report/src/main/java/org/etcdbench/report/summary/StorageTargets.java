@@ -64,7 +64,7 @@ final class StorageTargets {
                   requests.operation().noun() + " " + PHASES.get(phase.kind()),
                   test -> new ArrayList<>())
               .add(value(slo, phase, requests));
-          // requests that timed out are in no response time
+          // response times exclude requests that timed out
           hidden |= Objectives.isLatency(slo) && requests.failed() > 0;
         }
       }

@@ -33,7 +33,7 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Explanation;
 
-/** Puts a summary together, each part by whoever knows it. */
+/** Assembles a {@link Summary} from its parts. */
 final class Summarizer {
   /** The share of requests that a brief stall may delay beyond the window of a valid test. */
   private static final double STALL_SHARE = 0.1;
@@ -47,7 +47,7 @@ final class Summarizer {
   private final MachineEffects effects;
   private final KeyFigures keyFigures;
 
-  /** Of a comparison of these results, at least one. */
+  /** Creates a summarizer for a comparison of one or more results. */
   Summarizer(List<BenchResult> results, Comparison comparison, List<Slo> slos) {
     this.results = List.copyOf(results);
     this.comparison = comparison;
@@ -73,7 +73,7 @@ final class Summarizer {
   }
 
   Summary summary() {
-    // groups are told apart by identity, because comparing them would compare all their runs
+    // keyed by identity, because equals() on groups would compare all their runs
     IdentityHashMap<Comparison.Group, TestRow> byGroup = new IdentityHashMap<>();
     comparison.groups().forEach(group -> byGroup.put(group, test(group)));
     Function<Comparison.Group, TestRow> test = group -> Objects.requireNonNull(byGroup.get(group));
@@ -144,7 +144,7 @@ final class Summarizer {
         .collect(Collectors.toSet());
   }
 
-  /** Between results, a sentence about one cluster would not say which of them it describes. */
+  /** Empty if results are compared, because a sentence about one cluster would be ambiguous. */
   private String text(Answer answer, String sufficient) {
     if (comparison.key() instanceof ComparedKey.OfResult && results.size() > 1) {
       return "";
@@ -152,7 +152,7 @@ final class Summarizer {
     return sufficient.isEmpty() ? answer.text() : sufficient;
   }
 
-  /** Events have nothing to be compared with if the base has no watchers. */
+  /** Describes timed tests that the baseline lacks, such as events if it has no watchers. */
   private String uncompared(List<TestRow> tests) {
     return Times.sentence(
         tests.stream()
@@ -170,7 +170,7 @@ final class Summarizer {
                 one -> one, one -> test.apply(one).of(one.source().row().value()).orElseThrow()));
   }
 
-  /** Such as {@code 3 members}, where all tests have them. */
+  /** The cluster size, such as {@code 3 members}; empty unless all tests share it. */
   private String members() {
     List<String> sizes =
         rows().flatMap(row -> row.key(ScenarioKey.MEMBERS).stream()).distinct().toList();
@@ -193,7 +193,7 @@ final class Summarizer {
         effects.quota(group));
   }
 
-  /** Other tools do not count what was due, so an imported row was offered its rate. */
+  /** Imported rows have no count of scheduled requests, so their configured rate is used. */
   private static double offeredPerSec(ScenarioResult row, Measured measured) {
     return row.importedRow().isPresent() && row.scenario().load() instanceof OpenLoad open
         ? open.warmupPerSec()
@@ -253,7 +253,7 @@ final class Summarizer {
     return problems.isEmpty() && !row.measuredAnything() ? "no data" : problems;
   }
 
-  /** Most codes are words already. */
+  /** A short description of a finding code. */
   private static String words(Finding.Code code) {
     return switch (code) {
       case LITTLES_LAW -> "throughput and latency do not match";
@@ -307,7 +307,7 @@ final class Summarizer {
     return figures;
   }
 
-  /** Between results, it says which bottleneck belongs to which side if they differ. */
+  /** Names the bottleneck, separately for each side if compared results differ. */
   private String bottleneck(List<TestRow> tests) {
     List<Figures> all = tests.stream().flatMap(test -> test.figures().stream()).toList();
     Map<String, String> byValue = new LinkedHashMap<>();
@@ -325,7 +325,7 @@ final class Summarizer {
         .collect(Collectors.joining("; "));
   }
 
-  /** What limited most figures first; in how many, unless in all. */
+  /** Lists primary bottlenecks by frequency, with counts unless all measurements agree. */
   private String mostFrequent(List<Figures> measured) {
     List<Cause.Kind> kinds =
         measured.stream()

@@ -11,26 +11,26 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.metric.Metric;
 
 /**
- * What a reader wants to know first. All texts are sentences, or parts of them, without any layout.
+ * The main findings of a result, as plain text and figures without layout.
  *
- * <p>Throughput and latency are those of all runs of a test together, and a change is the quotient
- * of two such figures.
+ * <p>Throughput and latency are computed over all runs of a test, and a change is the ratio of two
+ * such figures.
  *
- * @param title what was measured: {@code etcd 3.5.16: 7 members compared with 3}
- * @param standing whether the figures hold, why not, and the command that helps
- * @param answer what they come to, as plain text; may be empty
- * @param certainty how sure that is, as a sentence; empty where nothing says it
- * @param key what the tests are compared by
- * @param values of that key, the base first; a single one where nothing is compared
- * @param latency what the latencies of all figures are: the mean where throughput is compared, and
+ * @param title such as {@code etcd 3.5.16: 7 members compared with 3}
+ * @param standing the reliability of the figures
+ * @param answer the conclusion; may be empty
+ * @param certainty a sentence on the confidence of the answer; may be empty
+ * @param key the key by which tests are compared
+ * @param values the key's values, the baseline first; only one if nothing is compared
+ * @param latency the latency metric of all figures: the mean if throughput is compared, and
  *     otherwise p99 if it is known
  * @param tests in the order of the profile
- * @param objectives the user's own targets, and what became of them
- * @param faultTolerance how many members may fail, as a sentence; empty where that is not known
- * @param bottleneck what limited the load: {@code CPU}, {@code CPU (10 of 14)}, {@code none found};
- *     empty where nobody looked
- * @param caveats what the figures are not good for, a sentence each, the most important one first
- * @param notes how many remarks the full report has
+ * @param objectives the user's targets and their outcomes
+ * @param faultTolerance a sentence on how many members may fail; empty if unknown
+ * @param bottleneck such as {@code CPU}, {@code CPU (10 of 14)} or {@code none found}; empty if not
+ *     analyzed
+ * @param caveats sentences on the limitations of the figures, the most important first
+ * @param notes the number of notes in the full report
  * @param headline the answer of a comparison, line by line; empty for other results
  * @param explanation which members slow writes down, or would after a failure; empty if none does
  */
@@ -50,7 +50,7 @@ public record Summary(
     int notes,
     Headline headline,
     List<String> explanation) {
-  /** Without an explanation. */
+  /** Creates a summary without an explanation. */
   public Summary(
       String title,
       Standing standing,
@@ -101,7 +101,7 @@ public record Summary(
     Objects.requireNonNull(headline, "headline is null");
   }
 
-  /** Without a headline. */
+  /** Creates a summary without a headline or an explanation. */
   public Summary(
       String title,
       Standing standing,
@@ -133,31 +133,31 @@ public record Summary(
         Headline.NONE);
   }
 
-  /** Of a result, compared by what tells most, with the targets that it was measured for. */
+  /** Summarizes a result by its default comparison key, with the targets of its profile. */
   public static Summary of(BenchResult result) {
     return of(result, result.profile().objectives());
   }
 
-  /** The same with other targets. */
+  /** Summarizes a result with the given targets. */
   public static Summary of(BenchResult result, List<Slo> slos) {
     return of(result, Comparison.by(Comparison.mostTelling(result), result), slos);
   }
 
-  /** The same, for callers that already have the result's comparison. */
+  /** Summarizes a result whose comparison is already computed. */
   public static Summary of(BenchResult result, Comparison comparison, List<Slo> slos) {
     return new Summarizer(List.of(result), comparison, slos).summary();
   }
 
-  /** Of a comparison of these results. */
+  /** Summarizes a comparison of the given results, without targets. */
   public static Summary of(Comparison comparison, List<BenchResult> results) {
     return new Summarizer(results, comparison, List.of()).summary();
   }
 
   /**
-   * Of a result that is still being measured: preliminary, whatever it will come to.
+   * Summarizes a benchmark in progress. The status is always preliminary.
    *
-   * @param done how many repetitions there are
-   * @param all how many there will be
+   * @param done the number of completed runs per test
+   * @param all the number of planned runs per test
    */
   public static Summary soFar(BenchResult result, int done, int all) {
     Summary now = of(result);
@@ -165,7 +165,7 @@ public record Summary(
     return now.with(new Standing(Standing.Badge.PRELIMINARY, reason, ""));
   }
 
-  /** The same with another suggested command; empty for none. */
+  /** Returns a copy with another suggested command, which may be empty. */
   public Summary withCommand(String command) {
     return with(new Standing(standing.badge(), standing.reason(), command));
   }
@@ -189,12 +189,12 @@ public record Summary(
         explanation);
   }
 
-  /** Whether there is anything to compare. */
+  /** Whether any test has figures for more than one value. */
   public boolean compares() {
     return tests.stream().anyMatch(test -> test.figures().size() > 1);
   }
 
-  /** The marks of all tests, each once. */
+  /** The distinct marks of all tests. */
   public List<Mark> marks() {
     return tests.stream().flatMap(test -> test.marks().stream()).distinct().sorted().toList();
   }
@@ -220,7 +220,7 @@ public record Summary(
     return objectives.stream().anyMatch(Objective::missed);
   }
 
-  /** {@code p99 latency}, or what else the latencies are. */
+  /** The name of the latency metric, such as {@code p99 latency}. */
   public String latencyName() {
     return latency.name().replace("latency.", "") + " latency";
   }

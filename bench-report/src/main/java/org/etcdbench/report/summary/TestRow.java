@@ -11,22 +11,20 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.digits.ComparedFigures;
 
 /**
- * What was measured of one test, for each value of the compared key.
+ * The measurements of one test, for each value of the compared key.
  *
- * @param name what is asked of whom: {@code Writes to the leader}
- * @param operation the first half of it: {@code Writes}
- * @param target the other half: {@code leader}, {@code followers}, {@code all}, or a member; empty
- *     where it is not known
- * @param load {@code 100 clients}, {@code 500/s}; empty where it is not known, or what is compared
- * @param details what else tells this test from others: {@code 10000 keys}; mostly empty
- * @param open whether requests came at a rate, so that only their latency tells anything
- * @param part whether it is one kind of the requests of the test before
- * @param times what its response times say of it, where they are what it measures: {@code took};
- *     empty where the rate says more
- * @param figures in the order of the summary's values; of some there may be none
+ * @param name the operation and target, such as {@code Writes to the leader}
+ * @param operation such as {@code Writes}
+ * @param target {@code leader}, {@code followers}, {@code all}, or a member; empty if unknown
+ * @param load such as {@code 100 clients} or {@code 500/s}; empty if unknown or if loads are
+ *     compared
+ * @param details other distinguishing settings, such as {@code 10000 keys}; usually empty
+ * @param open whether the test is judged by latency, as at a fixed rate
+ * @param part whether this is one request kind of the preceding mix
+ * @param times the verb for a test that measures durations, such as {@code took}; otherwise empty
+ * @param figures in the order of the summary's values, some of which may be missing
  * @param marks effects of the test machine on these figures
- * @param quota the CPU quota that etcd-bench set, such as {@code 0.12 CPU per member}; empty
- *     without one
+ * @param quota the CPU quota that etcd-bench set, such as {@code 0.12 CPU per member}; may be empty
  */
 public record TestRow(
     String name,
@@ -52,7 +50,7 @@ public record TestRow(
     marks = Set.copyOf(marks);
   }
 
-  /** Without a quota. */
+  /** Creates a row without a CPU quota. */
   public TestRow(
       String name,
       String operation,
@@ -67,7 +65,7 @@ public record TestRow(
     this(name, operation, target, load, details, open, part, times, figures, marks, "");
   }
 
-  /** Without marks. */
+  /** Creates a row without marks or a CPU quota. */
   public TestRow(
       String name,
       String operation,
@@ -81,7 +79,7 @@ public record TestRow(
     this(name, operation, target, load, details, open, part, times, figures, Set.of());
   }
 
-  /** All that names it: {@code Writes to the leader, 100 clients}. */
+  /** The full name, such as {@code Writes to the leader, 100 clients}. */
   public String label() {
     return Stream.of(name, load, details)
         .filter(part -> !part.isEmpty())
@@ -100,7 +98,7 @@ public record TestRow(
         : Units.number(of.perSec());
   }
 
-  /** The summary's latency in milliseconds, likewise. */
+  /** The latency in milliseconds, with more digits if they are needed to check a change. */
   public String latencyText(Figures of) {
     return open && checkable(of)
         ? ComparedFigures.ms(all(Figures::latencyMs)).get(figures.indexOf(of))
@@ -119,7 +117,7 @@ public record TestRow(
     return figures.stream().mapToDouble(figure).toArray();
   }
 
-  /** What tells most of it: the change of the latency at a rate, else of the throughput. */
+  /** The relevant change: latency for an {@link #open} test, and otherwise throughput. */
   public Change telling(Figures of) {
     return open ? of.latency() : of.throughput();
   }

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
 
-/** Says how long things took of which that is all that matters. */
+/** Describes tests that measure durations, such as lock handovers. */
 final class Times {
   private Times() {}
 

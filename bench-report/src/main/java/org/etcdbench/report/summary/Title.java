@@ -10,7 +10,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 
-/** Says in a few words what was measured. */
+/** Builds the title of a summary. */
 final class Title {
   private Title() {}
 
@@ -40,14 +40,14 @@ final class Title {
         : name(key) + value;
   }
 
-  /** Whether values of this key are said before it: {@code 7 members}. */
+  /** Whether the key is a count whose value precedes its name, as in {@code 7 members}. */
   static boolean counts(ComparedKey key) {
     return key.ofScenario()
         .filter(Set.of(ScenarioKey.MEMBERS, ScenarioKey.WATCHERS)::contains)
         .isPresent();
   }
 
-  /** What is the same on both sides. */
+  /** Describes the setup that all compared sides share. */
   private static String subject(List<BenchResult> results, Comparison comparison) {
     List<String> versions =
         results.stream().map(result -> result.environment().etcdVersion()).distinct().toList();
@@ -83,7 +83,7 @@ final class Title {
     return delays.size() == 1 ? delays.get(0) : "";
   }
 
-  /** The name of the mix, if all tests are of one that has a name. */
+  /** The name of the mix, if all tests belong to the same named mix. */
   private static String mix(Comparison comparison) {
     List<String> names =
         comparison.groups().stream()

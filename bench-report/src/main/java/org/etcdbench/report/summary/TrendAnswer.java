@@ -31,9 +31,9 @@ import org.etcdbench.report.trend.TrendSeries;
 import org.etcdbench.report.trend.TrendSpike;
 
 /**
- * What many results come to: what changed for good, since when and by how much, and what may have.
+ * The summary of a trend: confirmed and possible changes, with their dates and sizes.
  *
- * @param remarks the first one decides; at least one
+ * @param remarks the most urgent first; at least one
  * @param rows all tests that are still measured
  */
 public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
@@ -45,34 +45,33 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     rows = List.copyOf(rows);
   }
 
-  /** What is to be said, in a word; the most urgent first. */
+  /** The status of a remark, from most to least urgent. */
   public enum Badge {
-    /** Something got worse, and stayed so. */
+    /** A metric has a lasting regression. */
     WORSE,
-    /** Something may have changed: too few results tell. */
+    /** A metric may have changed, but more results are needed to confirm it. */
     WAIT,
-    /** Something got better, and was better still before. */
+    /** A metric improved, but is still worse than its earlier best. */
     NOT_RECOVERED,
-    /** Something got better, and stayed so. */
+    /** A metric has a lasting improvement. */
     BETTER,
-    /** Nothing changed for good. */
+    /** No metric has a lasting change. */
     NOT_WORSE;
 
-    /** The word as it is shown. */
+    /** The status as it is displayed. */
     public String word() {
       return name().replace('_', ' ');
     }
   }
 
-  /** Something to be said, in a sentence or two. */
+  /** A status and a short description of the change. */
   public record Remark(Badge badge, String text) {}
 
-  /** All that came with one result and means the same. */
+  /** Groups changes that began with the same result and have the same status and direction. */
   private record Step(Badge badge, Instant startedAt, Meaning meaning) {}
 
   private record Part(TrendRow row, TrendSeries series, double changePct, int missing) {}
 
-  /** Of a trend. */
   public static TrendAnswer of(Trend trend) {
     List<TrendRow> rows = rows(trend);
     List<TrendSeries> notRecovered = trend.notRecovered();
@@ -106,7 +105,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     return new TrendAnswer(remarks, rows);
   }
 
-  /** What a test is called; one that is no longer measured keeps the name that programs read. */
+  /** The display name of a test, or its machine-readable name if it is no longer measured. */
   public String nameOf(TrendSeries series) {
     return rows.stream()
         .filter(row -> row.bed().equals(series.bed()))
@@ -166,7 +165,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     return what + " are " + how + still + by + events(parts, step);
   }
 
-  /** Such as {@code all writes}, or how many tests. */
+  /** Names the changed tests, such as {@code all writes} or {@code 2 of 7 tests}. */
   private static String who(Set<TrendRow> changed, List<TrendRow> all) {
     if (changed.size() == 1) {
       return changed.iterator().next().fullName();
@@ -187,7 +186,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     return RowWords.operation(unmeasured(row.series().get(0)));
   }
 
-  /** By how much, for each metric: {@code requests/s -20 to -21%}. */
+  /** The size of the change in each metric, such as {@code requests/s -20 to -21%}. */
   private static String by(List<Part> parts) {
     Map<String, List<Double>> byMetric = new LinkedHashMap<>();
     for (Part part : parts) {
@@ -211,7 +210,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     return least.equals(most) ? most : least.replace("%", "") + " to " + most;
   }
 
-  /** A metric as people call it: {@code p99}. */
+  /** The display name of a metric, such as {@code p99}. */
   public static String name(Metric metric) {
     if (metric.unit() == Metric.Unit.NS) {
       return metric.name().replace("latency.", "").replace('.', ' ');
@@ -286,7 +285,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
             });
   }
 
-  /** The test as such: names are made of what was to be measured. */
+  /** A row without runs, which is enough to derive the test's name. */
   private static ScenarioResult unmeasured(TrendSeries series) {
     return new ScenarioResult(series.scenario(), List.of(), new Verdict(List.of()), null, null);
   }

@@ -8,11 +8,11 @@ import org.etcdbench.report.trend.TrendChange;
 import org.etcdbench.report.trend.TrendSeries;
 
 /**
- * A test that is still measured, over many results.
+ * The history of a test that is still measured.
  *
- * @param bed where and by which profile it was measured
- * @param name in words: {@code writes to the leader with 1 client}
- * @param members of its cluster, where that tells tests apart; else empty
+ * @param bed the environment and profile of the measurements
+ * @param name such as {@code writes to the leader with 1 client}
+ * @param members the cluster size; empty if all tests have the same size
  * @param series one for each metric
  */
 public record TrendRow(TestBed bed, String name, String members, List<TrendSeries> series) {
@@ -20,12 +20,12 @@ public record TrendRow(TestBed bed, String name, String members, List<TrendSerie
     series = List.copyOf(series);
   }
 
-  /** Its throughput; empty if nobody asked for it. */
+  /** The throughput series; empty if it was not requested. */
   public Optional<TrendSeries> throughput() {
     return by(Metric.Unit.OPS_PER_SEC);
   }
 
-  /** Its latency at the highest quantile that was asked for; empty if there is none. */
+  /** The latency series of the highest requested quantile; empty if there is none. */
   public Optional<TrendSeries> latency() {
     return by(Metric.Unit.NS);
   }
@@ -34,17 +34,17 @@ public record TrendRow(TestBed bed, String name, String members, List<TrendSerie
     return series.stream().filter(one -> one.metric().unit() == unit).reduce((a, b) -> b);
   }
 
-  /** What is to be known of a series: the change that may be one, or else the latest that is. */
+  /** The change that awaits confirmation, or else the latest confirmed change. */
   public static Optional<TrendChange> change(TrendSeries series) {
     return series.latestChange().filter(TrendChange::waits).or(series::latestConfirmed);
   }
 
-  /** Whether anything changed. */
+  /** Whether any metric has a confirmed or possible change. */
   public boolean changed() {
     return series.stream().anyMatch(one -> change(one).isPresent());
   }
 
-  /** Its name with what tells it from others. */
+  /** The name, with the cluster size if sizes differ. */
   String fullName() {
     return members.isEmpty() ? name : name + ", " + members + " members";
   }

@@ -21,11 +21,11 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.jspecify.annotations.Nullable;
 
-/** Made-up searches for the capacity. */
+/** Synthetic capacity searches. */
 public final class CapacitySamples {
   private CapacitySamples() {}
 
-  /** Writes to the leader at a rate. */
+  /** A scenario that writes to the leader at a fixed rate. */
   public static Scenario at(int members, double perSec) {
     Scenario put = ResultSamples.put(members);
     Iterations second = new Iterations(1, new IterationLength.Time(Duration.ofSeconds(1)));
@@ -42,7 +42,7 @@ public final class CapacitySamples {
         put.timeout());
   }
 
-  /** A search that tried two rates, and held the lower one for so many seconds. */
+  /** A search of two rates, in which the lower rate passed for the given time. */
   public static CapacityResult search(int members, double holds, double fails, double seconds) {
     return new CapacityResult(
         at(members, holds),
@@ -162,7 +162,7 @@ public final class CapacitySamples {
         stealPct);
   }
 
-  /** A search in which even this rate failed. */
+  /** A search in which no rate passed. */
   public static CapacityResult noneHolds(int members, double fails) {
     CapacityResult both = search(members, fails / 2, fails, 60);
     return new CapacityResult(
@@ -178,7 +178,6 @@ public final class CapacitySamples {
         List.of(both.trials().get(1)));
   }
 
-  /** A result of searches. */
   public static BenchResult result(CapacityResult... searches) {
     BenchResult rows = new ResultSamples().row(ResultSamples.put(3), 1, 1.6).build();
     return new BenchResult(

@@ -18,7 +18,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.jspecify.annotations.Nullable;
 
-/** Results with a command line, or with the cluster that an earlier release stored instead. */
+/** Results with a recorded command line, or with only the cluster kind, as in older releases. */
 public final class CommandSamples {
   private CommandSamples() {}
 
@@ -56,7 +56,7 @@ public final class CommandSamples {
     return on(kind, profile, null);
   }
 
-  /** The same with a delay between the members. */
+  /** Three runs on this kind of cluster, with a delay between the members. */
   public static BenchResult on(
       ClusterKind kind, ProfileSource profile, @Nullable PeerDelayResult delay) {
     BenchResult sample = new ResultSamples().row(ResultSamples.put(3), 3, 1.6).build();
@@ -109,7 +109,7 @@ public final class CommandSamples {
         List.of(new ScenarioResult(row.scenario(), runs, row.verdict())));
   }
 
-  /** The same result with another id and status. */
+  /** Copies a result with another ID and status. */
   public static BenchResult as(String id, BenchResult.Status status, BenchResult result) {
     return new BenchResult(
         result.schemaVersion(),

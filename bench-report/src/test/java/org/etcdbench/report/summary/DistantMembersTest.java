@@ -53,7 +53,7 @@ class DistantMembersTest {
     assertThat(answer(5, 16)).contains("kept up with 200 writes/s");
   }
 
-  /** Of two seconds at 200 requests per second, of which some ended after the window. */
+  /** The answer for two seconds at 200 requests/s, of which {@code late} end after the window. */
   private static String answer(double meanMs, int late) {
     ResultSamples samples = new ResultSamples();
     Histogram histogram = Latency.newHistogram();

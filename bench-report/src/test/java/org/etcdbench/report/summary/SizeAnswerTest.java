@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a comparison of sizes on one small machine claims, and what it only shows. */
+/** Tests the summary of a cluster size comparison on one small machine. */
 class SizeAnswerTest {
   private static final BenchResult UNDER_QUOTA = SizeSamples.of(SizeSamples.QUOTA, 5);
   private static final MemberCpus WITHOUT_METHOD = new MemberCpus(0.2, "by a control group");
@@ -145,7 +145,7 @@ class SizeAnswerTest {
 
   @Test
   void theSlowestRequestCanMeetATargetWhosePercentileHasTooFewRequests() {
-    // 3,000 requests bound p99.9, which takes 10,000 to print; 1,500 do not
+    // printing p99.9 needs 10,000 requests; 3,000 give an upper bound, but 1,500 do not
     assertThat(verdict(SizeSamples.of(SizeSamples.QUOTA, 2), "put.p99.9<1s"))
         .isEqualTo(Objective.Verdict.MET);
     assertThat(verdict(SizeSamples.of(SizeSamples.QUOTA, 2), "put.p99.9<5ms"))

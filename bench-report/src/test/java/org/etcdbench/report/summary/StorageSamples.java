@@ -17,13 +17,13 @@ import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
 
-/** Storage results whose figures are given. */
+/** Synthetic storage results. */
 public final class StorageSamples {
   private static final String EVENT = "compact@10s";
 
   private StorageSamples() {}
 
-  /** A run whose writes have a p99 of 5 ms without an event, and this one during compaction. */
+  /** A run with a write p99 of 5 ms between events, and the given p99 during compaction. */
   public static StorageRun run(long sizeMib, int run, double compactionP99Ms) {
     return run(sizeMib, run, writes(2000, 0, compactionP99Ms));
   }

@@ -22,7 +22,7 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.junit.jupiter.api.Test;
 
-/** A report denies a difference exactly when the interval next to those words contains none. */
+/** Checks that a report says "no difference" only if the printed interval agrees. */
 class WordsAndIntervalsTest {
   private static final Pattern DENIED_RATIO =
       Pattern.compile("no significant difference in \\S+ \\(([\\d.]+) to ([\\d.]+)");
@@ -60,7 +60,7 @@ class WordsAndIntervalsTest {
     assertThat(all.stream().filter(Difference::unconfirmed).count()).isGreaterThan(50);
   }
 
-  /** Effects near the noise, from below the histograms' resolution to a factor of several. */
+  /** A random difference about as large as its noise, which spans several orders of magnitude. */
   private Difference difference() {
     double noise = Math.pow(10, -3.5 * random.nextDouble());
     double ratio = Math.exp(noise * random.nextGaussian());
