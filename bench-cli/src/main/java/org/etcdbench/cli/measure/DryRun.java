@@ -84,7 +84,7 @@ final class DryRun {
 
   private static String measurement(Scenario scenario) {
     int phases = scenario.phases().size();
-    String several = phases == 1 ? "1 phase, " : phases + " phases, ";
+    String several = Units.count(phases, "phase") + ", ";
     return phases == 0 ? text(scenario.measurement()) : several + scenario.measurement().length();
   }
 

@@ -30,10 +30,6 @@ final class Progress implements RunListener {
   private final boolean existing;
   private boolean begun;
 
-  Progress(PrintWriter err, Time time, Plan plan) {
-    this(err, time, plan, false, 0);
-  }
-
   /**
    * Creates the listener before the benchmark starts.
    *

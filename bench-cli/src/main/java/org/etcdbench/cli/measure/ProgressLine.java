@@ -43,10 +43,6 @@ final class ProgressLine implements RunListener {
   private final @Nullable InterimAnswer interim;
   private String run = "";
 
-  ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan) {
-    this(err, screen, time, plan, 0);
-  }
-
   /** Reports progress after other processes completed {@code repetitionsBefore} repetitions. */
   ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan, int repetitionsBefore) {
     this(err, screen, new TimeLeft(time, plan, repetitionsBefore), plan, "", 1);

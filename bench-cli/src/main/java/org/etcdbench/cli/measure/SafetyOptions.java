@@ -172,14 +172,10 @@ final class SafetyOptions {
 
   /** The largest database size for which data hashes are compared. */
   long hashUpToBytes() {
-    if (hashUpTo == null) {
-      return ExistingSettings.DEFAULT_HASH_UP_TO_BYTES;
-    }
-    try {
-      return ByteSizes.parse(hashUpTo);
-    } catch (IllegalArgumentException e) {
-      throw new UsageException("--hash-up-to: " + e.getMessage());
-    }
+    String text = hashUpTo;
+    return text == null
+        ? ExistingSettings.DEFAULT_HASH_UP_TO_BYTES
+        : Options.read("--hash-up-to", () -> ByteSizes.parse(text));
   }
 
   /** The stated quota; empty if there is none. */

@@ -171,15 +171,11 @@ public final class PreflightCommand implements Callable<Integer> {
   }
 
   private Duration watched() {
-    try {
-      Duration duration = Durations.parse(watch);
-      if (duration.compareTo(MAX_WATCH) <= 0) {
-        return duration;
-      }
-    } catch (IllegalArgumentException e) {
-      throw new UsageException("--watch: " + e.getMessage());
+    Duration duration = Options.read("--watch", () -> Durations.parse(watch));
+    if (duration.compareTo(MAX_WATCH) > 0) {
+      throw new UsageException("--watch must be <= 1h, got: " + watch);
     }
-    throw new UsageException("--watch must be <= 1h, got: " + watch);
+    return duration;
   }
 
   private List<Check> checks(Duration watched) throws ClusterException, InterruptedException {

@@ -94,7 +94,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    GivenKeys given = given();
+    GivenKeys given = Options.read("-p", () -> GivenKeys.parse(settings));
     Importer importer = new Importer(given, format());
     List<ImportedFile> imported = files.stream().map(file -> read(importer, file)).toList();
     requireDistinctRows(imported);
@@ -114,20 +114,9 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private GivenKeys given() {
-    try {
-      return GivenKeys.parse(settings);
-    } catch (IllegalArgumentException e) {
-      throw new UsageException("-p: " + e.getMessage());
-    }
-  }
-
   private @Nullable ImportFormat format() {
-    try {
-      return from == null ? null : ImportFormat.parse(from);
-    } catch (IllegalArgumentException e) {
-      throw new UsageException("--from: " + e.getMessage());
-    }
+    String label = from;
+    return label == null ? null : Options.read("--from", () -> ImportFormat.parse(label));
   }
 
   private static ImportedFile read(Importer importer, Path file) {

@@ -35,7 +35,8 @@ class ProgressLineTest {
   }
 
   private void run(Screen screen, Finding... findings) {
-    ProgressLine progress = new ProgressLine(new PrintWriter(err), screen, new ManualTime(), plan);
+    ProgressLine progress =
+        new ProgressLine(new PrintWriter(err), screen, new ManualTime(), plan, 0);
     RunResult run = new ResultSamples().run(put, 1, 2, 0, findings);
     BenchResult soFar = new ResultSamples().row(put, List.of(run)).build();
     progress.runStarted(put, 1, 1, 2);
@@ -81,7 +82,7 @@ class ProgressLineTest {
   void showsTheAnswerSoFarUntilThereIsABetterOne() {
     Screen terminal = new Screen(80, null, new PrintWriter(err));
     ProgressLine progress =
-        new ProgressLine(new PrintWriter(err), terminal, new ManualTime(), plan);
+        new ProgressLine(new PrintWriter(err), terminal, new ManualTime(), plan, 0);
     RunResult run = new ResultSamples().run(put, 1, 2, 0);
     BenchResult soFar = new ResultSamples().row(put, List.of(run)).build();
 

@@ -39,7 +39,7 @@ class ProgressTest {
     String text = "runs: 2\ngenerator-warmup: 0s\nscenarios:\n  - operation: put\n";
     plan = Profiles.parse("p.yaml", text, List.of(), MemberNames.ours());
     put = plan.scenarios().get(0);
-    progress = new Progress(new PrintWriter(err), time, plan);
+    progress = new Progress(new PrintWriter(err), time, plan, false, 0);
   }
 
   @Test
@@ -89,7 +89,8 @@ class ProgressTest {
     String text = "generator-warmup: steady\nscenarios:\n  - operation: put\n";
     Plan steady = Profiles.parse("p.yaml", text, List.of(), MemberNames.ours());
 
-    new Progress(new PrintWriter(err), time, steady).generatorWarmup(steady.generatorWarmup());
+    new Progress(new PrintWriter(err), time, steady, false, 0)
+        .generatorWarmup(steady.generatorWarmup());
     progress.generatorWarmup(Duration.ofSeconds(6));
 
     assertThat(err.toString().lines())
@@ -242,7 +243,7 @@ class ProgressTest {
             MemberNames.ours());
 
     progress.generatorWarmup(Duration.ofSeconds(5));
-    new Progress(new PrintWriter(err), time, two).generatorWarmup(Duration.ofSeconds(5));
+    new Progress(new PrintWriter(err), time, two, false, 0).generatorWarmup(Duration.ofSeconds(5));
     new Progress(new PrintWriter(err), time, plan, true, 0).generatorWarmup(Duration.ofSeconds(5));
 
     assertThat(err.toString().lines())

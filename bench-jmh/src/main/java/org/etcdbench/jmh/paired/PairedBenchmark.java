@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.local.WorkDirectory;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.jmh.Members;
@@ -73,7 +74,7 @@ public final class PairedBenchmark {
       }
     } finally {
       peers.forEach(Peer::close);
-      Scratch.delete(scratch);
+      WorkDirectory.delete(scratch);
     }
   }
 

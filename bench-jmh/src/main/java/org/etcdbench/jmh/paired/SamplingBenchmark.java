@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.local.WorkDirectory;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
@@ -98,7 +99,7 @@ public final class SamplingBenchmark {
         connections.forEach(Connection::close);
       }
     } finally {
-      Scratch.delete(scratch);
+      WorkDirectory.delete(scratch);
     }
     System.exit(0);
   }

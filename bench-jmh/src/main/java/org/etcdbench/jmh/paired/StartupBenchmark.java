@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.local.WorkDirectory;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.jmh.Asked;
@@ -53,7 +54,7 @@ public final class StartupBenchmark {
       startup.firstIterations(scratch);
       startup.steadiness(scratch);
     } finally {
-      Scratch.delete(scratch);
+      WorkDirectory.delete(scratch);
     }
     System.exit(0);
   }

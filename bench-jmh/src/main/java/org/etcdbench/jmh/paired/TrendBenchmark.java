@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
+import org.etcdbench.core.cluster.local.WorkDirectory;
 import org.etcdbench.core.time.Time;
 
 /** Measures the end-to-end time and peak memory of {@code trend} over many results. */
@@ -55,7 +56,7 @@ public final class TrendBenchmark {
       new TrendBenchmark(Path.of(args[0]), scratch, out)
           .measure(Files.readString(Path.of(args[1])), Integer.parseInt(args[2]));
     } finally {
-      Scratch.delete(scratch);
+      WorkDirectory.delete(scratch);
     }
   }
 
@@ -63,7 +64,7 @@ public final class TrendBenchmark {
     int few = Math.min(count, MAX_WHOLE);
     Path whole = results("whole", template, few);
     launch(few + " whole results, without summaries", whole);
-    Scratch.delete(whole);
+    WorkDirectory.delete(whole);
     String withoutRuns = RUNS.matcher(template).replaceAll("\n      \"runs\": []");
     Path many = results("many", HISTOGRAM.matcher(withoutRuns).replaceAll("\"\""), count);
     launch(count + " results less their runs, without summaries", many);

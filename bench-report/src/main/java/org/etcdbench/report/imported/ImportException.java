@@ -4,10 +4,6 @@ package org.etcdbench.report.imported;
 public final class ImportException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  ImportException(String message) {
-    super(message);
-  }
-
   ImportException(String place, String message) {
     super(place + ": " + message);
   }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /** Infers a missing latency unit from Little's law: throughput × mean latency = clients. */
@@ -68,8 +69,7 @@ final class LatencyUnits {
             + ", because throughput x latency then roughly matches the number of clients in "
             + found.getValue().size()
             + " of "
-            + open.size()
-            + (open.size() == 1 ? " row" : " rows"));
+            + Units.count(open.size(), "row"));
   }
 
   private static Optional<String> unit(RowDraft row, GivenKeys given) {

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.ScenarioResult;
@@ -34,12 +35,11 @@ final class LittlesLaw {
     String product =
         String.format(
             Locale.ROOT,
-            "%s/s x %s ms = %s requests in flight, but the test has %d client%s: ",
+            "%s/s x %s ms = %s requests in flight, but the test has %s: ",
             plain(figures.okPerSec()),
             plain(figures.meanNs() == null ? null : figures.meanNs() / NS_PER_MS),
             digits(figures.underWay()),
-            clients,
-            clients == 1 ? "" : "s");
+            Units.count(clients, "client"));
     String size =
         Math.abs(pct) <= ROUGH_PCT
             ? rough(pct)

@@ -58,10 +58,6 @@ final class RowDraft {
     return figures;
   }
 
-  @Nullable String etcdVersion() {
-    return etcdVersion;
-  }
-
   void etcdVersion(String version) {
     etcdVersion = version;
   }

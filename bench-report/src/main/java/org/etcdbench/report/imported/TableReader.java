@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.imported.Column.Subject;
 import org.jspecify.annotations.Nullable;
@@ -108,8 +109,7 @@ final class TableReader {
               + ", line "
               + said.line().number()
               + ": assuming that the table below describes a cluster with "
-              + members
-              + (said.members() == 1 ? " member" : " members")
+              + Units.count(said.members(), "member")
               + ", based on '"
               + said.line().text()
               + "'");
