@@ -31,7 +31,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
   }
 
   static X509ExtendedTrustManager of(TlsMaterial tls) throws GeneralSecurityException {
-    return tls.verifies() ? new MemberTrust(tls, chains(tls.authorities())) : new AnyMember();
+    return tls.verifies() ? new MemberTrust(tls, chains(tls.authorities())) : new TrustAll();
   }
 
   private static X509ExtendedTrustManager chains(List<X509Certificate> authorities)
@@ -178,7 +178,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
   }
 
   /** Accepts any server certificate, for {@code --insecure-skip-tls-verify}. */
-  private static final class AnyMember extends X509ExtendedTrustManager {
+  private static final class TrustAll extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) {

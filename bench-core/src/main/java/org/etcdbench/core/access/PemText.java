@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 final class PemText {
   private static final Pattern ESCAPED_LINE_END = Pattern.compile("(\\\\r)?\\\\n");
   private static final Pattern AROUND_LINES = Pattern.compile("[ \\t]*\\n[ \\t]*");
-  private static final Pattern BEHIND_BEGIN =
+  private static final Pattern AFTER_BEGIN =
       Pattern.compile("(-----BEGIN [A-Z0-9 ]+-----)[ \\t]*(?=\\S)");
   private static final Pattern BEFORE_END = Pattern.compile("(?<=\\S)[ \\t]*(-----END )");
 
@@ -19,7 +19,7 @@ final class PemText {
   static String plain(String text) {
     String lines = ESCAPED_LINE_END.matcher(text).replaceAll("\n");
     String straight = AROUND_LINES.matcher(lines.strip()).replaceAll("\n");
-    String begun = BEHIND_BEGIN.matcher(straight).replaceAll("$1\n");
+    String begun = AFTER_BEGIN.matcher(straight).replaceAll("$1\n");
     return BEFORE_END.matcher(begun).replaceAll("\n$1") + "\n";
   }
 

@@ -43,7 +43,7 @@ public final class Board implements AutoCloseable {
   private final Time time;
   private final Notices notices;
   private final long lease;
-  private final Thread keeper = new Thread(this::holdOn, "board");
+  private final Thread keeper = new Thread(this::keepAlive, "board");
   private volatile long renewedNs;
 
   private Board(Calls calls, String name, Time time) throws ClusterException {
@@ -58,7 +58,7 @@ public final class Board implements AutoCloseable {
             .any(
                 "acquire a lease",
                 channel ->
-                    Calls.within(Calls.SMALL, LeaseGrpc.newBlockingStub(channel))
+                    Calls.within(Calls.SHORT_TIMEOUT, LeaseGrpc.newBlockingStub(channel))
                         .leaseGrant(request))
             .getID();
     this.renewedNs = time.nanoTime();
@@ -83,7 +83,7 @@ public final class Board implements AutoCloseable {
     }
   }
 
-  private void holdOn() {
+  private void keepAlive() {
     while (!Thread.currentThread().isInterrupted()) {
       try {
         time.sleep(TTL.dividedBy(5));
@@ -171,7 +171,7 @@ public final class Board implements AutoCloseable {
               kv.deleteRange(
                   DeleteRangeRequest.newBuilder()
                       .setKey(from)
-                      .setRangeEnd(KeyRange.behind(from))
+                      .setRangeEnd(KeyRange.prefixEnd(from))
                       .build()));
     }
   }
@@ -187,7 +187,7 @@ public final class Board implements AutoCloseable {
   private <T> T ask(Function<KVGrpc.KVBlockingStub, T> call) throws ClusterException {
     return calls.any(
         "reach the other workers",
-        channel -> call.apply(Calls.within(Calls.SMALL, KVGrpc.newBlockingStub(channel))));
+        channel -> call.apply(Calls.within(Calls.SHORT_TIMEOUT, KVGrpc.newBlockingStub(channel))));
   }
 
   /** Revokes the lease, even if the calling thread is interrupted. */

@@ -12,10 +12,10 @@ import java.util.Optional;
  * the previous batch and widens only if it finds nothing.
  */
 final class BoundedDeletion {
-  static final int MOST_KEYS = 1_000;
+  static final int MAX_KEYS = 1_000;
 
   /** Limits the key bytes per batch, because each deletion writes a tombstone with the key. */
-  static final int MOST_BYTES = 1 << 20;
+  static final int MAX_BYTES = 1 << 20;
 
   private final KeyStore store;
   private final int prefixBytes;
@@ -47,7 +47,7 @@ final class BoundedDeletion {
     int shared = near;
     int step = 1;
     while (true) {
-      KeyRange range = new KeyRange(from, KeyRange.behind(last.substring(0, shared)));
+      KeyRange range = new KeyRange(from, KeyRange.prefixEnd(last.substring(0, shared)));
       Optional<KeyStore.First> first = range.empty() ? Optional.empty() : store.first(range);
       if (first.isPresent()) {
         return Optional.of(part(first.get(), shared));
@@ -67,26 +67,26 @@ final class BoundedDeletion {
    */
   private KeyRange part(KeyStore.First first, int shared) throws ClusterException {
     ByteString key = first.key();
-    long most = Math.max(1, Math.min(MOST_KEYS, MOST_BYTES / key.size()));
-    int bytes = first.count() <= most ? shared : fewest(key, shared, most);
+    long maxKeys = Math.max(1, Math.min(MAX_KEYS, MAX_BYTES / key.size()));
+    int bytes = first.count() <= maxKeys ? shared : shortestPrefix(key, shared, maxKeys);
     last = key;
     boolean alone = bytes > key.size();
     near = alone ? key.size() : Math.max(prefixBytes, bytes - 1);
     return new KeyRange(
-        key, alone ? KeyRange.after(key) : KeyRange.behind(key.substring(0, bytes)));
+        key, alone ? KeyRange.after(key) : KeyRange.prefixEnd(key.substring(0, bytes)));
   }
 
   /**
    * Returns the shortest prefix length that matches few enough keys, or the key's length plus one
    * if the key must be deleted alone.
    */
-  private int fewest(ByteString key, int tooFew, long most) throws ClusterException {
+  private int shortestPrefix(ByteString key, int tooFew, long maxKeys) throws ClusterException {
     int low = tooFew;
     int high = key.size() + 1;
     while (high - low > 1) {
       int middle = (low + high) >>> 1;
-      KeyRange range = new KeyRange(key, KeyRange.behind(key.substring(0, middle)));
-      if (store.count(range) <= most) {
+      KeyRange range = new KeyRange(key, KeyRange.prefixEnd(key.substring(0, middle)));
+      if (store.count(range) <= maxKeys) {
         high = middle;
       } else {
         low = middle;

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** Makes blocking calls to any available member, authenticating if needed. Thread-safe. */
 final class Calls implements AutoCloseable {
   /** The timeout for ordinary calls; the same as etcdctl's. */
-  static final Duration SMALL = MemberLink.ASKED;
+  static final Duration SHORT_TIMEOUT = MemberLink.ASKED;
 
   /** The timeout for expensive calls and those that must not be repeated on another member. */
-  static final Duration LARGE = Duration.ofSeconds(30);
+  static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
 
   private final @Nullable TokenKeeper keeper;
   private final MemberLinks members;

@@ -21,7 +21,7 @@ record Compaction(MemberLinks members, Time time, Duration each) {
   private static final Logger log = LoggerFactory.getLogger(Compaction.class);
 
   /** Enough for tens of millions of revisions. */
-  private static final Duration MOST = Duration.ofHours(1);
+  private static final Duration MAX_WAIT = Duration.ofHours(1);
 
   Compaction(MemberLinks members, Time time) {
     this(members, time, Duration.ofSeconds(30));
@@ -36,7 +36,7 @@ record Compaction(MemberLinks members, Time time, Duration each) {
   void upTo(long revision) throws ClusterException, InterruptedException {
     long startedNs = time.nanoTime();
     List<Answer<CompactionResponse>> answers = ask(revision);
-    while (underWay(answers) && time.nanoTime() - startedNs < MOST.toNanos()) {
+    while (inProgress(answers) && time.nanoTime() - startedNs < MAX_WAIT.toNanos()) {
       answers = ask(revision);
     }
     List<String> failures = failures(answers);
@@ -58,7 +58,7 @@ record Compaction(MemberLinks members, Time time, Duration each) {
   }
 
   /** Whether a member timed out on the compaction but still responds to status requests. */
-  private boolean underWay(List<Answer<CompactionResponse>> answers) throws InterruptedException {
+  private boolean inProgress(List<Answer<CompactionResponse>> answers) throws InterruptedException {
     for (int i = 0; i < answers.size(); i++) {
       if (late(answers.get(i)) && !late(MemberLinks.await(members.links().get(i).status()))) {
         return true;

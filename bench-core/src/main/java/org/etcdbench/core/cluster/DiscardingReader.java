@@ -54,7 +54,7 @@ public final class DiscardingReader implements AutoCloseable {
                 RANGE,
                 CallOptions.DEFAULT
                     .withMaxInboundMessageSize(Integer.MAX_VALUE)
-                    .withDeadlineAfter(Calls.LARGE.toMillis(), TimeUnit.MILLISECONDS),
+                    .withDeadlineAfter(Calls.LONG_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS),
                 request));
   }
 

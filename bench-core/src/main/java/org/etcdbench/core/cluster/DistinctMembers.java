@@ -27,19 +27,19 @@ final class DistinctMembers {
     DistinctMembers seen = new DistinctMembers();
     List<Answer<T>> distinct = new ArrayList<>();
     for (int i = 0; i < answers.size(); i++) {
-      distinct.add(seen.judge(links.get(i), answers.get(i)));
+      distinct.add(seen.check(links.get(i), answers.get(i)));
     }
     return distinct;
   }
 
-  private <T> Answer<T> judge(MemberLink link, Answer<T> answer) {
+  private <T> Answer<T> check(MemberLink link, Answer<T> answer) {
     if (answer instanceof Answer.Refused<T> refused) {
       String advice = refused.elsewhere() ? "; add the member's own URL to the endpoints" : "";
       return new Answer.Refused<>(
           link.subject() + refused.reason() + advice, refused.code(), refused.tookNs());
     }
     return from(answer)
-        .flatMap(from -> objection(link.url(), from))
+        .flatMap(from -> conflict(link.url(), from))
         .<Answer<T>>map(
             why -> new Answer.Refused<>(why, Status.Code.ALREADY_EXISTS, answer.tookNs()))
         .orElse(answer);
@@ -52,7 +52,7 @@ final class DistinctMembers {
   }
 
   /** Returns why the responder conflicts with an earlier one, or empty if it does not. */
-  private Optional<String> objection(String url, Responder from) {
+  private Optional<String> conflict(String url, Responder from) {
     if (clusterId == null) {
       clusterId = from.clusterId();
       firstUrl = url;

@@ -26,7 +26,7 @@ import org.etcdbench.core.time.Time;
 /** A control plane with one gRPC connection per member, separate from the load's. */
 public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   /** A connected member that takes longer than this counts as unresponsive. */
-  private static final Duration REGULAR = Duration.ofMillis(1_500);
+  private static final Duration CONNECTED_TIMEOUT = Duration.ofMillis(1_500);
 
   private final Calls calls;
   private final PrefixKeys keys;
@@ -103,7 +103,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   }
 
   private static AuthGrpc.AuthBlockingStub auth(ManagedChannel channel) {
-    return Calls.within(Calls.LARGE, AuthGrpc.newBlockingStub(channel));
+    return Calls.within(Calls.LONG_TIMEOUT, AuthGrpc.newBlockingStub(channel));
   }
 
   /**
@@ -157,7 +157,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
 
   /** The first request gets longer, because it includes connecting and class loading. */
   private static CompletableFuture<Answer<StatusResponse>> status(MemberLink member) {
-    return member.statusWithin(member.answered() ? REGULAR : MemberLink.ASKED);
+    return member.statusWithin(member.answered() ? CONNECTED_TIMEOUT : MemberLink.ASKED);
   }
 
   @Override
@@ -286,7 +286,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
   private boolean serve() {
     try {
       // etcd checks permissions after reaching quorum, so a denial also shows health
-      return links().ask(member -> member.readWithin(REGULAR)).stream()
+      return links().ask(member -> member.readWithin(CONNECTED_TIMEOUT)).stream()
           .allMatch(read -> read instanceof Answer.Given || read.forbidden());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -10,17 +10,17 @@ import com.google.protobuf.ByteString;
  */
 record KeyRange(ByteString from, ByteString to) {
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
-  private static final byte LARGEST = (byte) 0xFF;
+  private static final byte MAX_BYTE = (byte) 0xFF;
 
   /** Returns the range of all keys with this prefix. */
   static KeyRange under(ByteString prefix) {
-    return new KeyRange(prefix, behind(prefix));
+    return new KeyRange(prefix, prefixEnd(prefix));
   }
 
   /** Returns the exclusive end of a prefix range. In etcd, a zero byte means no upper bound. */
-  static ByteString behind(ByteString prefix) {
+  static ByteString prefixEnd(ByteString prefix) {
     int last = prefix.size() - 1;
-    while (last >= 0 && prefix.byteAt(last) == LARGEST) {
+    while (last >= 0 && prefix.byteAt(last) == MAX_BYTE) {
       last--;
     }
     if (last < 0) {

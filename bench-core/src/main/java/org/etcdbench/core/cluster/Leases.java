@@ -24,7 +24,7 @@ public final class Leases {
   }
 
   private static LeaseGrpc.LeaseBlockingStub lease(ManagedChannel channel) {
-    return Calls.within(Calls.SMALL, LeaseGrpc.newBlockingStub(channel));
+    return Calls.within(Calls.SHORT_TIMEOUT, LeaseGrpc.newBlockingStub(channel));
   }
 
   /** Whether the lease exists and has not expired. */
@@ -69,7 +69,7 @@ public final class Leases {
   private static long keepAlive(ManagedChannel channel, long id) {
     CompletableFuture<Long> ttl = new CompletableFuture<>();
     StreamObserver<LeaseKeepAliveRequest> requests =
-        Calls.within(Calls.SMALL, LeaseGrpc.newStub(channel))
+        Calls.within(Calls.SHORT_TIMEOUT, LeaseGrpc.newStub(channel))
             .leaseKeepAlive(
                 new StreamObserver<>() {
                   @Override

@@ -37,7 +37,7 @@ final class LoopbackServer implements AutoCloseable {
           .build();
 
   /** Kept small, because many responses are in flight in the generator's own memory. */
-  private static final int LARGEST_PAGE_BYTES = 256 << 10;
+  private static final int MAX_PAGE_BYTES = 256 << 10;
 
   private final Server server;
   private volatile ByteString value = ByteString.EMPTY;
@@ -111,8 +111,7 @@ final class LoopbackServer implements AutoCloseable {
               .build();
       int keys =
           (int)
-              Math.max(
-                  1, Math.min(request.getLimit(), LARGEST_PAGE_BYTES / found.getSerializedSize()));
+              Math.max(1, Math.min(request.getLimit(), MAX_PAGE_BYTES / found.getSerializedSize()));
       answer.onNext(response.setCount(keys).addAllKvs(Collections.nCopies(keys, found)).build());
       answer.onCompleted();
     }

@@ -26,7 +26,7 @@ public record MemberAddress(Endpoint endpoint, @Nullable String id) {
   }
 
   /** Whether a response with this member ID is acceptable. */
-  boolean means(String memberId) {
+  boolean accepts(String memberId) {
     return id == null || id.equals(memberId);
   }
 }

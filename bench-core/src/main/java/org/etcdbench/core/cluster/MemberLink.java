@@ -63,10 +63,10 @@ public final class MemberLink implements AutoCloseable {
   public static final Duration ASKED = Duration.ofSeconds(5);
 
   /** The timeout for calls that read the member's entire database. */
-  private static final Duration HASHED = Duration.ofSeconds(60);
+  private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(60);
 
   /** The timeout for calls that copy the database. The member continues after a timeout. */
-  private static final Duration DEFRAGMENTED = Duration.ofMinutes(15);
+  private static final Duration COPY_TIMEOUT = Duration.ofMinutes(15);
 
   /** The key that etcdctl reads as a health check; it need not exist. */
   private static final ByteString HEALTH_KEY = ByteString.copyFromUtf8("health");
@@ -146,7 +146,7 @@ public final class MemberLink implements AutoCloseable {
   /**
    * Asks for a user's token. Checking a password runs bcrypt, which can take a busy member much
    * longer than other calls. A member that responds to a status request therefore gets {@link
-   * Calls#LARGE} for the login, and only a silent one is given up after {@link #ASKED}.
+   * Calls#LONG_TIMEOUT} for the login, and only a silent one is given up after {@link #ASKED}.
    */
   // the login's own result is the one that matters
   @SuppressWarnings("FutureReturnValueIgnored")
@@ -155,7 +155,9 @@ public final class MemberLink implements AutoCloseable {
         AuthenticateRequest.newBuilder().setName(user.user()).setPassword(user.password()).build();
     CompletableFuture<Answer<AuthenticateResponse>> login =
         timed(
-            () -> Calls.within(Calls.LARGE, AuthGrpc.newFutureStub(channel)).authenticate(request),
+            () ->
+                Calls.within(Calls.LONG_TIMEOUT, AuthGrpc.newFutureStub(channel))
+                    .authenticate(request),
             response -> ResponseHeader.getDefaultInstance());
     status()
         .thenAccept(
@@ -181,7 +183,7 @@ public final class MemberLink implements AutoCloseable {
 
   /** A serializable read: it needs nothing but this member's database. */
   public CompletableFuture<Answer<RangeResponse>> readHere() {
-    return readHereWithin(DEFRAGMENTED);
+    return readHereWithin(COPY_TIMEOUT);
   }
 
   CompletableFuture<Answer<RangeResponse>> readHereWithin(Duration limit) {
@@ -228,7 +230,7 @@ public final class MemberLink implements AutoCloseable {
         over -> {
           Iterator<SnapshotResponse> parts =
               MaintenanceGrpc.newBlockingStub(over)
-                  .withDeadlineAfter(DEFRAGMENTED.toMillis(), TimeUnit.MILLISECONDS)
+                  .withDeadlineAfter(COPY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                   .snapshot(SnapshotRequest.getDefaultInstance());
           long bytes = 0;
           while (parts.hasNext()) {
@@ -244,24 +246,26 @@ public final class MemberLink implements AutoCloseable {
    * @param revision a revision that this member has applied, or 0 for a linearizable read of the
    *     latest
    */
-  CompletableFuture<Answer<RangeResponse>> page(KeyRange range, long revision, int most) {
+  CompletableFuture<Answer<RangeResponse>> page(KeyRange range, long revision, int maxKeys) {
     RangeRequest request =
         RangeRequest.newBuilder()
             .setKey(range.from())
             .setRangeEnd(range.to())
             .setRevision(revision)
-            .setLimit(most)
+            .setLimit(maxKeys)
             .setSerializable(revision != 0)
             .build();
     return timed(
-        () -> kv(HASHED).withMaxInboundMessageSize(Integer.MAX_VALUE).range(request),
+        () -> kv(SCAN_TIMEOUT).withMaxInboundMessageSize(Integer.MAX_VALUE).range(request),
         RangeResponse::getHeader);
   }
 
   /** Requests the hash of the member's data at a revision; 0 means the latest. */
   public CompletableFuture<Answer<HashKVResponse>> hash(long revision) {
     return timed(
-        () -> maintenance(HASHED).hashKV(HashKVRequest.newBuilder().setRevision(revision).build()),
+        () ->
+            maintenance(SCAN_TIMEOUT)
+                .hashKV(HashKVRequest.newBuilder().setRevision(revision).build()),
         HashKVResponse::getHeader);
   }
 
@@ -273,7 +277,7 @@ public final class MemberLink implements AutoCloseable {
   /** Defragments the member, which serves no requests meanwhile. */
   public CompletableFuture<Answer<DefragmentResponse>> defragment() {
     return timed(
-        () -> maintenance(DEFRAGMENTED).defragment(DefragmentRequest.getDefaultInstance()),
+        () -> maintenance(COPY_TIMEOUT).defragment(DefragmentRequest.getDefaultInstance()),
         DefragmentResponse::getHeader);
   }
 
@@ -363,7 +367,7 @@ public final class MemberLink implements AutoCloseable {
 
   private <T> Answer<T> given(T value, Optional<Responder> from, long tookNs) {
     answered = true;
-    Optional<Responder> other = from.filter(one -> !address.means(one.memberId()));
+    Optional<Responder> other = from.filter(one -> !address.accepts(one.memberId()));
     return other.isEmpty()
         ? new Answer.Given<>(value, from.orElse(null), tookNs)
         : new Answer.Refused<>(

@@ -88,11 +88,12 @@ public final class Notices {
       return;
     }
     RangeRequest all =
-        RangeRequest.newBuilder().setKey(prefix).setRangeEnd(KeyRange.behind(prefix)).build();
+        RangeRequest.newBuilder().setKey(prefix).setRangeEnd(KeyRange.prefixEnd(prefix)).build();
     RangeResponse now =
         calls.any(
             "look for other workers",
-            channel -> Calls.within(Calls.SMALL, KVGrpc.newBlockingStub(channel)).range(all));
+            channel ->
+                Calls.within(Calls.SHORT_TIMEOUT, KVGrpc.newBlockingStub(channel)).range(all));
     long revision = now.getHeader().getRevision();
     Set<String> there = now.getKvsList().stream().map(this::name).collect(Collectors.toSet());
     now.getKvsList().forEach(this::written);

@@ -14,11 +14,11 @@ import java.util.function.LongFunction;
  * halved whenever one is rejected.
  */
 final class PairWriter {
-  private static final int MOST_PAIRS = 100;
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_PAIRS = 100;
+  private static final int MAX_BYTES = 1 << 20;
 
   private final Transactions transactions;
-  private int mostPairs = MOST_PAIRS;
+  private int maxPairs = MAX_PAIRS;
 
   PairWriter(Transactions transactions) {
     this.transactions = transactions;
@@ -42,7 +42,7 @@ final class PairWriter {
       byte[] key = keys.apply(i);
       byte[] value = values.apply(i);
       int size = key.length + value.length;
-      if (batch.size() >= mostPairs || (bytes + size > MOST_BYTES && !batch.isEmpty())) {
+      if (batch.size() >= maxPairs || (bytes + size > MAX_BYTES && !batch.isEmpty())) {
         commit(batch);
         batch.clear();
         bytes = 0;
@@ -66,11 +66,11 @@ final class PairWriter {
   private void commit(List<RequestOp> batch) throws ClusterException {
     int done = 0;
     while (done < batch.size()) {
-      List<RequestOp> part = batch.subList(done, Math.min(done + mostPairs, batch.size()));
+      List<RequestOp> part = batch.subList(done, Math.min(done + maxPairs, batch.size()));
       if (transactions.commit(part)) {
         done += part.size();
       } else {
-        mostPairs = Math.max(1, part.size() / 2);
+        maxPairs = Math.max(1, part.size() / 2);
       }
     }
   }

@@ -35,7 +35,7 @@ public final class PrefixKeys {
   public static final int DELETIONS_PER_SEC = 5_000;
 
   /** The number of concurrent single puts; enough to share a WAL sync. */
-  private static final int AT_ONCE = 32;
+  private static final int CONCURRENT_PUTS = 32;
 
   private static final Duration READ = Duration.ofMillis(1_500);
   private static final ByteString SLASH = ByteString.copyFromUtf8("/");
@@ -83,9 +83,9 @@ public final class PrefixKeys {
   /** Like {@link #write}, but with one request, and thus one revision, per pair. */
   void writeSingly(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values)
       throws ClusterException {
-    for (long from = 0; from < count; from += AT_ONCE) {
+    for (long from = 0; from < count; from += CONCURRENT_PUTS) {
       List<PutRequest> puts =
-          LongStream.range(from, Math.min(count, from + AT_ONCE))
+          LongStream.range(from, Math.min(count, from + CONCURRENT_PUTS))
               .mapToObj(i -> PairWriter.put(keys.apply(i), values.apply(i)).getRequestPut())
               .toList();
       calls.any("write the history for the watchers", channel -> putAll(channel, puts));
@@ -93,7 +93,7 @@ public final class PrefixKeys {
   }
 
   private List<PutResponse> putAll(ManagedChannel channel, List<PutRequest> puts) {
-    KVGrpc.KVFutureStub kv = Calls.within(Calls.LARGE, KVGrpc.newFutureStub(channel));
+    KVGrpc.KVFutureStub kv = Calls.within(Calls.LONG_TIMEOUT, KVGrpc.newFutureStub(channel));
     try {
       return Objects.requireNonNull(
           Futures.getUnchecked(Futures.allAsList(puts.stream().map(kv::put).toList())));
@@ -124,7 +124,7 @@ public final class PrefixKeys {
 
   private boolean commit(ManagedChannel channel, TxnRequest batch) {
     try {
-      kv(Calls.LARGE, channel).txn(batch);
+      kv(Calls.LONG_TIMEOUT, channel).txn(batch);
       return true;
     } catch (StatusRuntimeException e) {
       if (batch.getSuccessCount() > 1 && tooLarge(GrpcFailures.message(e))) {
@@ -164,16 +164,17 @@ public final class PrefixKeys {
             .addSuccess(
                 RequestOp.newBuilder()
                     .setRequestRange(
-                        RangeRequest.newBuilder().setKey(key).setRangeEnd(KeyRange.behind(key))))
+                        RangeRequest.newBuilder().setKey(key).setRangeEnd(KeyRange.prefixEnd(key))))
             .addSuccess(
                 RequestOp.newBuilder()
                     .setRequestDeleteRange(
                         DeleteRangeRequest.newBuilder()
                             .setKey(KeyRange.after(key))
-                            .setRangeEnd(KeyRange.behind(key))))
+                            .setRangeEnd(KeyRange.prefixEnd(key))))
             .build();
     calls.any(
-        "check the permission to use " + prefix, channel -> kv(Calls.SMALL, channel).txn(never));
+        "check the permission to use " + prefix,
+        channel -> kv(Calls.SHORT_TIMEOUT, channel).txn(never));
   }
 
   /**
@@ -209,7 +210,7 @@ public final class PrefixKeys {
     Optional<KeyStore.First> first = members.first(left);
     while (first.isPresent() && parts.size() < MOST_PARTS) {
       ByteString part = part(first.get().key(), prefix);
-      left = new KeyRange(KeyRange.behind(part), left.to());
+      left = new KeyRange(KeyRange.prefixEnd(part), left.to());
       Optional<KeyStore.First> next = members.first(left);
       // concurrent writes can make the two counts inconsistent
       long behind = next.map(KeyStore.First::count).orElse(0L);
@@ -254,7 +255,7 @@ public final class PrefixKeys {
     private RangeResponse ask(RangeRequest.Builder request, KeyRange range)
         throws ClusterException {
       RangeRequest full = request.setKey(range.from()).setRangeEnd(range.to()).build();
-      return calls.any(what, channel -> kv(Calls.SMALL, channel).range(full));
+      return calls.any(what, channel -> kv(Calls.SHORT_TIMEOUT, channel).range(full));
     }
 
     @Override
@@ -277,7 +278,9 @@ public final class PrefixKeys {
       awaitPause();
       long startNs = time.nanoTime();
       long deleted =
-          calls.any(what, channel -> kv(Calls.SMALL, channel).deleteRange(request)).getDeleted();
+          calls
+              .any(what, channel -> kv(Calls.SHORT_TIMEOUT, channel).deleteRange(request))
+              .getDeleted();
       long forRateNs = Duration.ofSeconds(deleted).toNanos() / DELETIONS_PER_SEC;
       pause = Duration.ofNanos(paced ? Math.max(forRateNs, 2 * (time.nanoTime() - startNs)) : 0);
     }

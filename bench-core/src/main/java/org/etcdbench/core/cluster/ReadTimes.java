@@ -19,9 +19,9 @@ import org.etcdbench.core.time.Time;
  */
 record ReadTimes(MemberLinks links, Time time) {
   /** The shortest time of each kind of read is used. */
-  private static final int FEWEST_ROUNDS = 4;
+  private static final int MIN_ROUNDS = 4;
 
-  private static final int MOST_ROUNDS = 20;
+  private static final int MAX_ROUNDS = 20;
 
   private static final Duration READ_LIMIT = Duration.ofMillis(1_500);
   private static final Duration BUDGET = Duration.ofSeconds(1);
@@ -42,8 +42,8 @@ record ReadTimes(MemberLinks links, Time time) {
       boolean near =
           trips.toLeaderMs().values().stream().allMatch(ms -> ms < RoundTrips.NEGLIGIBLE_MS);
       boolean enough =
-          near || round == MOST_ROUNDS || time.nanoTime() - startedNs > BUDGET.toNanos();
-      if (round >= FEWEST_ROUNDS && enough) {
+          near || round == MAX_ROUNDS || time.nanoTime() - startedNs > BUDGET.toNanos();
+      if (round >= MIN_ROUNDS && enough) {
         return Optional.of(trips);
       }
     }

@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored")
 final class TokenKeeper implements Tokens, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(TokenKeeper.class);
-  private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
-  private static final Duration SOONEST = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration MIN_RENEWAL_DELAY = Duration.ofSeconds(1);
 
   /**
    * The renewal delay for a token that appears expired on arrival, which indicates clock skew. If
    * the token really expires sooner, its rejection triggers a renewal.
    */
-  private static final Duration BY_ANOTHER_CLOCK = Duration.ofSeconds(30);
+  private static final Duration CLOCK_SKEW_DELAY = Duration.ofSeconds(30);
 
   private final Authentication authentication;
   private final Time time;
@@ -115,7 +115,7 @@ final class TokenKeeper implements Tokens, AutoCloseable {
   static Duration pauseBeforeNext(Instant now, Instant expiry) {
     Duration left = Duration.between(now, expiry);
     Duration pause = left.multipliedBy(2).dividedBy(3);
-    Duration soonest = left.isNegative() ? BY_ANOTHER_CLOCK : SOONEST;
+    Duration soonest = left.isNegative() ? CLOCK_SKEW_DELAY : MIN_RENEWAL_DELAY;
     return pause.compareTo(soonest) < 0 ? soonest : pause;
   }
 
@@ -136,7 +136,7 @@ final class TokenKeeper implements Tokens, AutoCloseable {
       renewing.updateAndGet(token -> old.equals(token) ? null : token);
     } catch (ClusterException e) {
       log.warn("cannot renew the authentication token, will retry: {}", e.getMessage());
-      later(old, AFTER_FAILURE);
+      later(old, RETRY_DELAY);
     }
   }
 

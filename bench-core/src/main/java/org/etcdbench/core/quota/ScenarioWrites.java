@@ -24,7 +24,7 @@ public final class ScenarioWrites {
   private static final long PREFIX_BYTES = 100;
 
   /** The overhead factor for partly filled pages and copy-on-write. */
-  private static final double PAGES = 1.5;
+  private static final double PAGE_OVERHEAD = 1.5;
 
   /** The database page size. Large values occupy whole pages, the last only partly filled. */
   private static final long PAGE_BYTES = 4096;
@@ -47,7 +47,7 @@ public final class ScenarioWrites {
   }
 
   private static double perRequest(Scenario scenario, ToDoubleFunction<Data> ofWrite) {
-    if (alike(scenario)) {
+    if (singleKind(scenario)) {
       return scenario.writes() ? ofWrite.applyAsDouble(scenario.data()) : 0;
     }
     Mix mix = scenario.mixed().get();
@@ -57,7 +57,7 @@ public final class ScenarioWrites {
         .sum();
   }
 
-  private static boolean alike(Scenario scenario) {
+  private static boolean singleKind(Scenario scenario) {
     return scenario.mixed().isEmpty() || scenario.partOfMix();
   }
 
@@ -66,7 +66,7 @@ public final class ScenarioWrites {
     long key = data.keySizeBytes() + PREFIX_BYTES + RECORD_BYTES;
     long value = data.valueSizeBytes();
     long pages = value > PAGE_BYTES / 2 ? PAGE_BYTES : 0;
-    return PAGES * (key + value + pages);
+    return PAGE_OVERHEAD * (key + value + pages);
   }
 
   /** Returns the predictable database growth from a run's prefill and load, in bytes. */
@@ -84,7 +84,7 @@ public final class ScenarioWrites {
 
   /** Returns the key sets that are prefilled before the load. */
   public static Stream<Data> prefilled(Scenario scenario) {
-    return alike(scenario)
+    return singleKind(scenario)
         ? Stream.of(scenario).filter(one -> one.operation().needsKeys()).map(Scenario::data)
         : scenario.mixed().stream().flatMap(mix -> mix.prefilled().stream()).map(Call::data);
   }
@@ -92,19 +92,19 @@ public final class ScenarioWrites {
   /** Returns the size in bytes of the tombstones needed to clean up after this many writes. */
   static double deletionBytes(Scenario scenario, long writes) {
     Stream<Data> sets =
-        alike(scenario)
+        singleKind(scenario)
             ? Stream.of(scenario.data())
             : scenario.mixed().stream().flatMap(mix -> mix.keySets().stream()).map(Call::data);
     return sets.mapToDouble(
             data ->
-                PAGES
+                PAGE_OVERHEAD
                     * (data.keySizeBytes() + PREFIX_BYTES + RECORD_BYTES)
                     * Math.min(writes, data.keySpace()))
         .sum();
   }
 
   /** Returns the maximum number of writes in a run; infinite if unpredictable. */
-  static double most(Scenario scenario) {
+  static double maxWrites(Scenario scenario) {
     boolean known = !scenario.writes() || foreseen(scenario);
     return known ? count(scenario) : Double.POSITIVE_INFINITY;
   }
@@ -126,7 +126,7 @@ public final class ScenarioWrites {
     for (int i = 0; i < kinds.size(); i++) {
       Mix mix = scenario.mix();
       double share =
-          mix == null || alike(scenario) || scenario.load() instanceof OpenLoad
+          mix == null || singleKind(scenario) || scenario.load() instanceof OpenLoad
               ? 1
               : mix.share(mix.calls().get(i));
       sum += share * requests(kinds.get(i)) * perRequest.applyAsDouble(kinds.get(i));

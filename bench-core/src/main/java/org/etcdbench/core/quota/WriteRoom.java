@@ -25,7 +25,7 @@ public final class WriteRoom {
   /** etcd's commit interval of 100 ms, plus a margin for late commits. */
   private static final Duration UNCOMMITTED = Duration.ofMillis(250);
 
-  private static final Duration LONGEST_CHECK_INTERVAL = Duration.ofMillis(100);
+  private static final Duration MAX_CHECK_INTERVAL = Duration.ofMillis(100);
 
   /** An upper bound on the writes sent before the first size check. */
   private static final long UNSEEN_WRITES = 1000;
@@ -68,7 +68,7 @@ public final class WriteRoom {
     double first =
         custom
             ? UNSEEN_BYTES
-            : Math.min(unseenWrites(scenario), ScenarioWrites.most(scenario) - keys)
+            : Math.min(unseenWrites(scenario), ScenarioWrites.maxWrites(scenario) - keys)
                 * ScenarioWrites.bytesPerRequest(scenario);
     double before = ScenarioWrites.bytesBefore(scenario) + Math.min(UNSEEN_BYTES, first);
     if (before > freeBytes) {
@@ -119,7 +119,7 @@ public final class WriteRoom {
     if (scenario.operation() == Operation.CALL) {
       growth.record(room);
       return growth.bytesWithin(
-          UNCOMMITTED.plus(LONGEST_CHECK_INTERVAL).plusNanos(time.nanoTime() - room.askedNs()));
+          UNCOMMITTED.plus(MAX_CHECK_INTERVAL).plusNanos(time.nanoTime() - room.askedNs()));
     }
     if (!scenario.writes()) {
       return 0;

@@ -40,7 +40,7 @@ class HostNamesTest {
   }
 
   @Test
-  void takesAnAddressForNoName() {
+  void doesNotMatchAnAddressAgainstDnsNames() {
     HostNames names = new HostNames(List.of("10.0.0.1", "*.0.0.1"), List.of());
 
     assertThat(names.include("10.0.0.1")).isFalse();
@@ -48,7 +48,7 @@ class HostNamesTest {
 
   @Test
   @SystemTest
-  void countsNoCommonName(@TempDir Path dir) throws Exception {
+  void ignoresTheCommonName(@TempDir Path dir) throws Exception {
     OpenSsl.selfSigned(dir, "localhost", "-newkey", "rsa:2048");
     HostNames names =
         HostNames.of(PemFile.certificates("cacert", dir.resolve("localhost.crt")).get(0));

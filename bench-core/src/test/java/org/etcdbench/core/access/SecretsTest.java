@@ -72,7 +72,7 @@ class SecretsTest {
         "--endpoints http://host:2379?password=hunter2",
         "--metrics-urls m1=http://root:hunter2@host:2381"
       })
-  void findsWhatACommandWasGivenWhereverItIsRepeated(String line) {
+  void redactsEveryOccurrenceOfASecretArgument(String line) {
     Secrets secrets = Secrets.in(List.of(line.split(" ")));
 
     assertThat(secrets.hiddenIfKnown("Unmatched argument: 'hunter2'"))
@@ -102,7 +102,7 @@ class SecretsTest {
         "run quick --password-file quick --key quick",
         "cluster up --etcd-arg --auth-token=simple"
       })
-  void findsNothingWhereThereIsNothing(String line) {
+  void findsNoSecretsInOrdinaryArguments(String line) {
     String text = "quick root simple 2379 2380 http 127.0.0.1";
 
     assertThat(Secrets.in(List.of(line.split(" "))).hiddenIfKnown(text)).isEqualTo(text);

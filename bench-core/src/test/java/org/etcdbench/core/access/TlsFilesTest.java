@@ -144,7 +144,7 @@ class TlsFilesTest {
         "rsa-pkcs1.key | expected a certificate, but the file contains a private key",
         "expired.csr | the file contains no certificate"
       })
-  void refusesWhatHoldsNoAuthority(String file, String why) {
+  void rejectsAFileWithoutACaCertificate(String file, String why) {
     assertThatThrownBy(() -> TlsFiles.read(authority(file)))
         .isInstanceOf(AccessException.class)
         .hasMessageStartingWith("cacert " + dir.resolve(file) + ": " + why);
@@ -163,14 +163,14 @@ class TlsFilesTest {
         "rsa.crt | other.key | the key does not match the certificate in ",
         "rsa.crt | ec.key | the key does not match the certificate in "
       })
-  void refusesWhatIsNotTheKey(String cert, String key, String why) {
+  void rejectsAnInvalidOrMismatchedKey(String cert, String key, String why) {
     assertThatThrownBy(() -> TlsFiles.read(own(cert, key)))
         .isInstanceOf(AccessException.class)
         .hasMessageStartingWith("key " + dir.resolve(key) + ": " + why);
   }
 
   @Test
-  void refusesACertificateOfOursThatHasExpired() {
+  void rejectsAnExpiredClientCertificate() {
     assertThatThrownBy(() -> TlsFiles.read(own("expired.crt", "expired.key")))
         .isInstanceOf(AccessException.class)
         .hasMessage(
@@ -186,7 +186,7 @@ class TlsFilesTest {
   }
 
   @Test
-  void refusesOptionsThatDoNotFitEachOther() {
+  void rejectsConflictingOptions() {
     Path file = dir.resolve("rsa.crt");
 
     assertThatThrownBy(() -> new Tls(null, file, null, false, null))

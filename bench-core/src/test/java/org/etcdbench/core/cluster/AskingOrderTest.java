@@ -19,7 +19,7 @@ class AskingOrderTest {
   }
 
   @Test
-  void refusesWhatIsNoMember() {
+  void rejectsAnInvalidMemberIndex() {
     assertThatThrownBy(() -> new AskingOrder(0)).hasMessage("members must be >= 1, got: 0");
     assertThatThrownBy(() -> new AskingOrder(2).answered(2))
         .hasMessage("index must be >= 0 and < 2, got: 2");

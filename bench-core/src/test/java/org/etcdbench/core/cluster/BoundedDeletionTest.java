@@ -99,7 +99,7 @@ class BoundedDeletionTest {
   }
 
   @Test
-  void doesNotHaveMembersWalkThroughAllKeysForEachPart() throws Exception {
+  void doesNotScanAllKeysForEachBatch() throws Exception {
     int count = 100_000;
     IntStream.range(0, count).forEach(i -> add(String.format("%09d", i)));
 
@@ -131,7 +131,7 @@ class BoundedDeletionTest {
   }
 
   @Test
-  void asksOnceWhereThereIsNothing() throws Exception {
+  void sendsOneRequestForAnEmptyPrefix() throws Exception {
     deleteAll();
 
     assertThat(store.questions).isEqualTo(1);

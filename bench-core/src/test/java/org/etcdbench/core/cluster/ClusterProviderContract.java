@@ -65,7 +65,7 @@ public abstract class ClusterProviderContract {
   }
 
   @Test
-  void saysWhatItsClustersAre(@TempDir Path directory) throws Exception {
+  void describesItsClusters(@TempDir Path directory) throws Exception {
     Path logs = directory.resolve("logs/of/a/run");
     try (ClusterProvider clusters = provider();
         Cluster cluster = clusters.open(1, "said")) {

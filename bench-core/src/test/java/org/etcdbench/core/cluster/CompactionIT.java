@@ -90,7 +90,7 @@ class CompactionIT {
 
   /** Without a live key, etcd's hash includes revisions that are pending removal. */
   @Test
-  void findsDataEqualWhileMembersRemoveHistoryAndNoKeyLives() throws Exception {
+  void findsEqualHashesDuringACompactionWithoutLiveKeys() throws Exception {
     writeHistory();
     raw.deleteAll();
     long revision = raw.revision();

@@ -25,13 +25,13 @@ class JwtExpiryTest {
   }
 
   @Test
-  void knowsNothingOfATokenThatDoesNotSayIt() {
+  void isEmptyWithoutAnExpiryClaim() {
     assertThat(JwtExpiry.of(jwt("{\"username\":\"root\"}"))).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"kHGsvDmlRVUmXbUo.15", "", "a.!!.c"})
-  void knowsNothingOfOtherTokens(String token) {
+  void isEmptyForOtherTokens(String token) {
     assertThat(JwtExpiry.of(token)).isEmpty();
   }
 }

@@ -68,7 +68,7 @@ class LoopbackClusterIT {
   }
 
   @Test
-  void standsForMembersOfTheseNamesAndForNobodysData() throws Exception {
+  void usesTheGivenMemberNamesAndHoldsNoData() throws Exception {
     try (LoopbackCluster cluster = LoopbackCluster.start(NAMES)) {
       assertThat(cluster.endpoints()).extracting(Endpoint::member).isEqualTo(NAMES);
       assertThat(cluster.endpoints())

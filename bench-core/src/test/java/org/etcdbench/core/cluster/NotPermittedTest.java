@@ -42,7 +42,7 @@ class NotPermittedTest {
   void start() throws Exception {
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .addService(new ForRootAlone())
+            .addService(new RootOnly())
             .addService(new Empty())
             .build()
             .start();
@@ -57,7 +57,7 @@ class NotPermittedTest {
     observer.onError(refusal.asRuntimeException());
   }
 
-  private final class ForRootAlone extends MaintenanceGrpc.MaintenanceImplBase {
+  private final class RootOnly extends MaintenanceGrpc.MaintenanceImplBase {
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> observer) {
       refuse(observer);
@@ -82,7 +82,7 @@ class NotPermittedTest {
   }
 
   @Test
-  void isRefusedWithWhatWouldHelp() {
+  void isRefusedWithAdvice() {
     ExistingClusters existing =
         new ExistingClusters(
             ExistingSettings.of(urls(), "it"), Access.OPEN, MemberFacts.NONE, Time.SYSTEM);

@@ -15,9 +15,9 @@ class PairWriterTest {
   private int refused;
 
   /** Simulates a member with these transaction limits. */
-  private boolean commit(List<RequestOp> puts, int mostOps, int mostBytes) {
+  private boolean commit(List<RequestOp> puts, int maxOps, int maxBytes) {
     int bytes = puts.stream().mapToInt(RequestOp::getSerializedSize).sum();
-    if (puts.size() > 1 && (puts.size() > mostOps || bytes > mostBytes)) {
+    if (puts.size() > 1 && (puts.size() > maxOps || bytes > maxBytes)) {
       refused++;
       return false;
     }
@@ -33,9 +33,9 @@ class PairWriterTest {
     "128, 30000, 1000, 2",
     "128, 500, 1000, 6"
   })
-  void writesAllPairsInOrderWhateverMembersTakeAtOnce(
-      int mostOps, int mostBytes, int valueBytes, int refusals) throws Exception {
-    new PairWriter(puts -> commit(puts, mostOps, mostBytes))
+  void writesAllPairsInOrderUnderAnyBatchLimit(
+      int maxOps, int maxBytes, int valueBytes, int refusals) throws Exception {
+    new PairWriter(puts -> commit(puts, maxOps, maxBytes))
         .write(
             1_001,
             number -> Long.toString(number).getBytes(StandardCharsets.UTF_8),

@@ -13,7 +13,7 @@ class PatienceTest {
   private final AtomicInteger tries = new AtomicInteger();
 
   @Test
-  void isContentWithAFirstGoodAnswer() throws Exception {
+  void returnsTheFirstAcceptableResult() throws Exception {
     assertThat(Patience.ask(time, tries::incrementAndGet, answer -> true)).isEqualTo(1);
     assertThat(time.passed()).isZero();
   }
@@ -25,7 +25,7 @@ class PatienceTest {
   }
 
   @Test
-  void forgivesTwoFailuresAndNotAThird() throws Exception {
+  void retriesTwiceAndThenFails() throws Exception {
     assertThat(Patience.ask(time, () -> failUntil(3))).isEqualTo(3);
 
     tries.set(0);
@@ -41,7 +41,7 @@ class PatienceTest {
   }
 
   @Test
-  void doesNotAskAgainWhatTheUserMayNotAsk() {
+  void doesNotRetryAPermissionError() {
     assertThatThrownBy(
             () ->
                 Patience.ask(

@@ -88,7 +88,7 @@ class PrefillIT {
   }
 
   @Test
-  void saysInEtcdsWordsWhyItCannotWrite() {
+  void reportsEtcdsErrorForAFailedWrite() {
     assertThatThrownBy(
             () -> cluster.control().prefill(1, number -> new byte[1], n -> new byte[1_700_000]))
         .isExactlyInstanceOf(ClusterException.class)

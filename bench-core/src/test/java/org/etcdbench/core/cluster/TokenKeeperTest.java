@@ -56,7 +56,7 @@ class TokenKeeperTest {
   }
 
   @Test
-  void saysThatThereIsNoFirstToken() {
+  void failsIfTheFirstLoginFails() {
     try (TokenKeeper keeper = keeper(FAILURE)) {
       assertThatThrownBy(keeper::begin)
           .isInstanceOf(ClusterException.class)
@@ -65,7 +65,7 @@ class TokenKeeperTest {
   }
 
   @Test
-  void replacesARefusedTokenOnceHoweverManyTellOfIt() throws Exception {
+  void replacesARepeatedlyRejectedTokenOnce() throws Exception {
     try (TokenKeeper keeper = keeper("a.1", "b.2", "c.3")) {
       keeper.begin();
       for (int i = 0; i < 100; i++) {
@@ -99,7 +99,7 @@ class TokenKeeperTest {
   }
 
   @Test
-  void doesNotAskEverySecondBecauseMembersHaveAnotherClock() {
+  void doesNotRenewEverySecondUnderClockSkew() {
     assertThat(TokenKeeper.pauseBeforeNext(NOW, NOW.minusSeconds(300)))
         .isEqualTo(Duration.ofSeconds(30));
   }

@@ -41,7 +41,7 @@ class WriteRoomTest {
   }
 
   @Test
-  void endsALoadWhenWhatMembersDoNotShowYetMayFillTheRest() {
+  void stopsALoadWhenUnreportedWritesMayFillTheDatabase() {
     cluster.grow(3 * MIB);
     try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB))) {
       time.awaitAnotherThreadsSleep();
@@ -65,7 +65,7 @@ class WriteRoomTest {
   }
 
   @Test
-  void forgetsWhatMembersMustHaveCommittedWhenTheyWereAsked() throws Exception {
+  void ignoresWritesCommittedBeforeTheLastReading() throws Exception {
     cluster.grow(3 * MIB);
     try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB))) {
       time.awaitAnotherThreadsSleep();
@@ -83,7 +83,7 @@ class WriteRoomTest {
   }
 
   @Test
-  void saysNothingOfReadsAndOfMembersWhoseQuotaIsNotKnown() {
+  void ignoresReadsAndUnknownQuotas() {
     cluster.grow(4 * MIB - 1);
     try (ClusterWatch watch = ClusterWatch.start(cluster, time, Map.of("m2", 4 * MIB));
         ClusterWatch unknown = ClusterWatch.start(cluster, time, Map.of())) {
@@ -100,7 +100,7 @@ class WriteRoomTest {
   }
 
   @Test
-  void refusesALoadThatMayFillADatabaseBeforeAnybodyLooks() throws Exception {
+  void refusesALoadThatMayFillADatabaseBeforeTheFirstCheck() throws Exception {
     WriteRoom.require(putsForSeconds(), 408_000);
     assertThatThrownBy(() -> WriteRoom.require(putsForSeconds(), 407_999))
         .isInstanceOf(ClusterException.class)

@@ -80,13 +80,13 @@ final class Commands {
       builder.environment().put("LC_ALL", "C");
       Optional<Integer> exit = await(builder.start(), limit);
       Output output = new Output(read(stdout.toPath()), read(stderr.toPath()));
-      return judge(name, limit, exit, output);
+      return requireSuccess(name, limit, exit, output);
     } catch (IOException e) {
       throw new UnavailableException(name + " cannot be run: " + e.getMessage(), e);
     }
   }
 
-  private Output judge(String name, Duration limit, Optional<Integer> exit, Output output)
+  private Output requireSuccess(String name, Duration limit, Optional<Integer> exit, Output output)
       throws UnavailableException {
     if (exit.isEmpty()) {
       throw new UnavailableException(name + " did not finish within " + limit.toSeconds() + " s");

@@ -12,18 +12,18 @@ final class DefaultSearch {
   private static final VersionPrefix WANTED = new VersionPrefix(EtcdBinaries.DEFAULT_VERSION);
 
   private final Sources here;
-  private final Sources elsewhere;
+  private final Sources remote;
   private final FailedFetch failed;
 
   /**
    * Creates a search.
    *
    * @param here local sources
-   * @param elsewhere sources that download
+   * @param remote sources that download
    */
-  DefaultSearch(Sources here, Sources elsewhere, FailedFetch failed) {
+  DefaultSearch(Sources here, Sources remote, FailedFetch failed) {
     this.here = here;
-    this.elsewhere = elsewhere;
+    this.remote = remote;
     this.failed = failed;
   }
 
@@ -46,7 +46,7 @@ final class DefaultSearch {
       return instead(other, failure.get());
     }
     List<String> fetching = new ArrayList<>();
-    Optional<EtcdBinary> fetched = elsewhere.first(WANTED, fetching);
+    Optional<EtcdBinary> fetched = remote.first(WANTED, fetching);
     if (fetched.isPresent()) {
       failed.forget();
       return fetched;
@@ -59,11 +59,11 @@ final class DefaultSearch {
   /** Prefers downloading a maintained version, then the old local binary, then any download. */
   private Optional<EtcdBinary> fetchOther(Optional<EtcdBinary> old)
       throws EtcdNotFoundException, InterruptedException {
-    Optional<EtcdBinary> fetched = elsewhere.first(VersionPrefix.MAINTAINED, new ArrayList<>());
+    Optional<EtcdBinary> fetched = remote.first(VersionPrefix.MAINTAINED, new ArrayList<>());
     if (fetched.isPresent() || old.isPresent()) {
       return fetched.isPresent() ? fetched : old;
     }
-    return elsewhere.first(VersionPrefix.ANY, new ArrayList<>());
+    return remote.first(VersionPrefix.ANY, new ArrayList<>());
   }
 
   private static Optional<EtcdBinary> instead(Optional<EtcdBinary> other, String why) {

@@ -28,7 +28,7 @@ public final class EtcdBinaries {
   private final BinaryCache cache;
   private final EtcdSource variable;
   private final Sources here;
-  private final Sources elsewhere;
+  private final Sources remote;
   private final LatestSearch latest;
   private final Time time;
 
@@ -38,7 +38,7 @@ public final class EtcdBinaries {
     this.cache = cache;
     this.variable = variable;
     this.here = latest.here();
-    this.elsewhere = new Sources(List.of(latest.packages(), latest.upstream()));
+    this.remote = new Sources(List.of(latest.packages(), latest.upstream()));
     this.latest = latest;
     this.time = time;
   }
@@ -161,10 +161,10 @@ public final class EtcdBinaries {
   private Optional<EtcdBinary> search(VersionPrefix wanted, List<String> reasons)
       throws EtcdNotFoundException, InterruptedException {
     Optional<EtcdBinary> found = here.first(wanted, reasons);
-    return found.isPresent() ? found : elsewhere.first(wanted, reasons);
+    return found.isPresent() ? found : remote.first(wanted, reasons);
   }
 
   private DefaultSearch defaultSearch() {
-    return new DefaultSearch(here, elsewhere, new FailedFetch(cache.root(), DEFAULT_VERSION, time));
+    return new DefaultSearch(here, remote, new FailedFetch(cache.root(), DEFAULT_VERSION, time));
   }
 }

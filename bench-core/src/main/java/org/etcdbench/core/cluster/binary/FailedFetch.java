@@ -11,7 +11,7 @@ import org.etcdbench.core.time.Time;
 
 /** Records a failed download in the cache, so that later invocations do not wait for it again. */
 final class FailedFetch {
-  private static final Duration KEPT = Duration.ofHours(1);
+  private static final Duration MAX_AGE = Duration.ofHours(1);
   private static final int MAX_CHARS = 300;
 
   private final Path file;
@@ -28,14 +28,14 @@ final class FailedFetch {
       String[] parts = Files.readString(file).split("\n", 2);
       Duration passed = Duration.between(Instant.parse(parts[0]), time.now());
       // a clock that was set back must not postpone the next attempt
-      if (parts.length < 2 || passed.isNegative() || passed.compareTo(KEPT) >= 0) {
+      if (parts.length < 2 || passed.isNegative() || passed.compareTo(MAX_AGE) >= 0) {
         return Optional.empty();
       }
       return Optional.of(
           "could not be fetched "
               + passed.toMinutes()
               + " min ago (next attempt in "
-              + KEPT.minus(passed).toMinutes()
+              + MAX_AGE.minus(passed).toMinutes()
               + " min): "
               + parts[1]);
     } catch (IOException | DateTimeException e) {

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 record LatestSearch(
     Sources here, ReleaseSource upstream, DistributionSource packages, Path stamp, Time time) {
   private static final Logger log = LoggerFactory.getLogger(LatestSearch.class);
-  private static final Duration KEPT = Duration.ofDays(1);
+  private static final Duration MAX_AGE = Duration.ofDays(1);
 
   /**
    * The newest binary; empty if there is none at all.
@@ -72,7 +72,7 @@ record LatestSearch(
   private boolean searchedRecently() {
     Duration passed =
         Duration.between(Instant.ofEpochMilli(stamp.toFile().lastModified()), time.now());
-    return !passed.isNegative() && passed.compareTo(KEPT) < 0;
+    return !passed.isNegative() && passed.compareTo(MAX_AGE) < 0;
   }
 
   private Optional<EtcdBinary> remembered(Optional<EtcdBinary> found) {

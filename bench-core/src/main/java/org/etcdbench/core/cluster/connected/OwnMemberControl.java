@@ -9,12 +9,12 @@ record OwnMemberControl(List<? extends OwnMember> members) implements MemberCont
 
   @Override
   public void pause(String member) throws ClusterException, InterruptedException {
-    there(member).pause();
+    running(member).pause();
   }
 
   @Override
   public void resume(String member) throws ClusterException, InterruptedException {
-    there(member).resume();
+    running(member).resume();
   }
 
   @Override
@@ -22,7 +22,7 @@ record OwnMemberControl(List<? extends OwnMember> members) implements MemberCont
     named(member).end();
   }
 
-  private OwnMember there(String name) throws ClusterException {
+  private OwnMember running(String name) throws ClusterException {
     OwnMember member = named(name);
     String gone = member.gone().orElse("");
     if (!gone.isEmpty()) {

@@ -24,7 +24,7 @@ final class SystemFailure {
           "cannot allocate memory");
 
   /** Markers of fatal log lines. The member may have recovered from other errors. */
-  private static final List<String> GRAVE =
+  private static final List<String> SEVERE =
       List.of("\"level\":\"fatal\"", "\"level\":\"panic\"", "panic: ", "fatal error: ");
 
   private SystemFailure() {}
@@ -37,7 +37,7 @@ final class SystemFailure {
       file.readFully(last);
       return new String(last, StandardCharsets.UTF_8)
           .lines()
-          .filter(line -> GRAVE.stream().anyMatch(line::contains))
+          .filter(line -> SEVERE.stream().anyMatch(line::contains))
           .flatMap(line -> FAILURES.stream().filter(line::contains))
           .findFirst();
     } catch (IOException e) {

@@ -28,7 +28,7 @@ final class ControlGroups implements CpuLimits {
   /** A cgroup stays busy for about 100 ms after its last process exits. */
   private static final Duration RETRY = Duration.ofMillis(10);
 
-  private static final int MOST_TRIES = 200;
+  private static final int MAX_TRIES = 200;
 
   private final Path parent;
   private final boolean unified;
@@ -68,7 +68,7 @@ final class ControlGroups implements CpuLimits {
         CpuController.enableInHome(above);
         CpuController.enable(parent);
       }
-      Trial.require(
+      CpuLimitProbe.require(
           groups,
           process -> machine.of(process).filter(quota -> quota.isOf(share.cpus())).isPresent(),
           "a control group");
@@ -116,11 +116,11 @@ final class ControlGroups implements CpuLimits {
   private void limit(Path group) throws IOException {
     if (unified) {
       write(group, "cpu.max", share.quotaUs() + " " + share.periodUs());
-      writeIfThere(group, "cpu.max.burst", share.quotaUs());
+      writeIfExists(group, "cpu.max.burst", share.quotaUs());
     } else {
       write(group, "cpu.cfs_period_us", Long.toString(share.periodUs()));
       write(group, "cpu.cfs_quota_us", Long.toString(share.quotaUs()));
-      writeIfThere(group, "cpu.cfs_burst_us", share.quotaUs());
+      writeIfExists(group, "cpu.cfs_burst_us", share.quotaUs());
     }
   }
 
@@ -142,7 +142,7 @@ final class ControlGroups implements CpuLimits {
   }
 
   /** Writes an optional setting, such as the CPU burst that Linux 5.14 added. */
-  static void writeIfThere(Path group, String file, long value) throws IOException {
+  static void writeIfExists(Path group, String file, long value) throws IOException {
     if (Files.exists(group.resolve(file))) {
       write(group, file, Long.toString(value));
     }
@@ -172,7 +172,7 @@ final class ControlGroups implements CpuLimits {
         Files.deleteIfExists(group);
         return;
       } catch (IOException e) {
-        if (tries == MOST_TRIES) {
+        if (tries == MAX_TRIES) {
           log.warn("cannot remove the control group {}: {}", group, e.getMessage());
           return;
         }

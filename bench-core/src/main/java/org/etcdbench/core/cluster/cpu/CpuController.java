@@ -23,10 +23,10 @@ final class CpuController {
   static final String MOVED = "etcd-bench-moved";
 
   private static final String PROCESSES = "cgroup.procs";
-  private static final String PASSED_ON = "cgroup.subtree_control";
+  private static final String SUBTREE_CONTROL = "cgroup.subtree_control";
 
   /** Processes may fork while they are being moved. */
-  private static final int MOST_ROUNDS = 10;
+  private static final int MAX_ROUNDS = 10;
 
   private static final Logger log = LoggerFactory.getLogger(CpuController.class);
 
@@ -65,12 +65,12 @@ final class CpuController {
    * Enables the controller below our {@link #home} in version 2; a {@link GroupGuard} undoes it.
    */
   static void enableInHome(Path home) throws IOException {
-    if (words(home, PASSED_ON).contains("cpu")) {
+    if (words(home, SUBTREE_CONTROL).contains("cpu")) {
       return;
     }
     Path moved = Files.createDirectories(home.resolve(MOVED));
     for (int round = 0; !isRoot(home) && !words(home, PROCESSES).isEmpty(); round++) {
-      if (round == MOST_ROUNDS) {
+      if (round == MAX_ROUNDS) {
         throw new IOException("cannot move all processes out of the control group " + home);
       }
       for (String process : words(home, PROCESSES)) {
@@ -86,7 +86,7 @@ final class CpuController {
 
   /** Enables the controller below a version 2 group that contains no processes. */
   static void enable(Path group) throws IOException {
-    Files.writeString(group.resolve(PASSED_ON), "+cpu");
+    Files.writeString(group.resolve(SUBTREE_CONTROL), "+cpu");
   }
 
   /** The root of a container has a type, and the root of the machine does not. */

@@ -55,6 +55,6 @@ public interface CpuLimits extends AutoCloseable {
   static CpuLimits prepare(CpuDemand demand, Time time) throws InterruptedException {
     return demand.asked() == CpuShare.Rule.SHARED
         ? NONE
-        : new Means(CpuQuotas.here(), time).best(ShareOfMachine.here(), demand);
+        : new CpuLimiterSelector(CpuQuotas.here(), time).best(ShareOfMachine.here(), demand);
   }
 }

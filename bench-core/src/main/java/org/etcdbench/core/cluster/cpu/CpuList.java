@@ -22,7 +22,7 @@ public final class CpuList {
 
   private static final String ALLOWED = "Cpus_allowed_list:";
 
-  /** Read when this class loads, which is before {@link OwnCpus} can narrow the affinity. */
+  /** Read when this class loads, which is before {@link DedicatedCpus} can narrow the affinity. */
   private static final Optional<CpuTopology> AT_START = HERE.topology();
 
   private final Path root;

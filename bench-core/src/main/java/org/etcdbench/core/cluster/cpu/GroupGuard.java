@@ -66,8 +66,8 @@ final class GroupGuard implements AutoCloseable {
 
   /** A directory name that no other benchmark uses, in this process or another. */
   static String newName() {
-    ProcessHandle us = ProcessHandle.current();
-    return "etcd-bench-" + us.pid() + "-" + mark(us).orElse(0L) + "-" + NAMES.incrementAndGet();
+    ProcessHandle self = ProcessHandle.current();
+    return "etcd-bench-" + self.pid() + "-" + mark(self).orElse(0L) + "-" + NAMES.incrementAndGet();
   }
 
   /** Returns the start time, which distinguishes processes with a reused ID. */
@@ -80,14 +80,14 @@ final class GroupGuard implements AutoCloseable {
     try (DirectoryStream<Path> found = Files.newDirectoryStream(above, "etcd-bench-*")) {
       for (Path directory : found) {
         Matcher name = NAME.matcher(String.valueOf(directory.getFileName()));
-        if (name.matches() && !lives(name.group(1), name.group(2))) {
+        if (name.matches() && !isAlive(name.group(1), name.group(2))) {
           remove(directory);
         }
       }
     }
   }
 
-  private static boolean lives(String pid, String mark) {
+  private static boolean isAlive(String pid, String mark) {
     return ProcessHandle.of(Long.parseLong(pid))
         .flatMap(GroupGuard::mark)
         .filter(started -> started == Long.parseLong(mark))

@@ -21,7 +21,7 @@ record Share(double cpus, int largest, MemberCpus.Method method) {
   private static final long QUOTA_US = 4_000;
 
   /** The longest period that the kernel allows. */
-  private static final long LONGEST_PERIOD_US = 1_000_000;
+  private static final long MAX_PERIOD_US = 1_000_000;
 
   /** Returns a member's CPU time per period, in microseconds. */
   long quotaUs() {
@@ -30,7 +30,7 @@ record Share(double cpus, int largest, MemberCpus.Method method) {
 
   /** Returns the period in microseconds, which bounds how long a throttled member waits. */
   long periodUs() {
-    return Math.min(LONGEST_PERIOD_US, Math.max(QUOTA_US, Math.round(QUOTA_US / cpus)));
+    return Math.min(MAX_PERIOD_US, Math.max(QUOTA_US, Math.round(QUOTA_US / cpus)));
   }
 
   /** Formats the quota for display. */

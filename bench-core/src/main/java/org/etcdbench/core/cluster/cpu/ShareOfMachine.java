@@ -41,7 +41,7 @@ record ShareOfMachine(double usable, CpuTopology topology) {
    * The largest equal share, which is a medium machine in etcd's hardware recommendations. With
    * more, the shared disk or the number of clients limits throughput at every size.
    */
-  private static final int MOST_EQUAL_CPUS = 4;
+  private static final int MAX_EQUAL_CPUS = 4;
 
   /** Assumes one hardware thread per core. */
   ShareOfMachine(double usable) {
@@ -82,7 +82,7 @@ record ShareOfMachine(double usable, CpuTopology topology) {
     // the threads of a core slow each other down, so a core counts as one CPU
     double cores = Math.min(usable, topology.cores());
     double generator = GENERATOR_SHARE * cores;
-    double exact = Math.min(MOST_EQUAL_CPUS, (cores - generator) / largest);
+    double exact = Math.min(MAX_EQUAL_CPUS, (cores - generator) / largest);
     double steps = exact >= WHOLE ? 1 : STEPS_PER_CPU;
     // 0.15 x 20 is a little less than 3
     double rounded = Math.floor(exact * steps + 1e-9) / steps;
@@ -99,7 +99,7 @@ record ShareOfMachine(double usable, CpuTopology topology) {
     int forMembers =
         cores * MEMBER_CORES_PER_GENERATOR_CORE / (MEMBER_CORES_PER_GENERATOR_CORE + 1);
     int coresEach =
-        Math.min(forMembers / demand.largest(), Math.max(1, MOST_EQUAL_CPUS / threadsPerCore));
+        Math.min(forMembers / demand.largest(), Math.max(1, MAX_EQUAL_CPUS / threadsPerCore));
     return coresEach == 0
         ? Optional.empty()
         : Optional.of(new Share(coresEach * threadsPerCore, demand.largest(), Method.DEDICATED));
@@ -116,7 +116,7 @@ record ShareOfMachine(double usable, CpuTopology topology) {
     double cores = Math.min(usable, topology.cores());
     double cpus =
         Math.min(
-            MOST_EQUAL_CPUS,
+            MAX_EQUAL_CPUS,
             Math.floor(100 * SIMULTANEOUS_SHARE * cores / demand.total() + 1e-9) / 100);
     return demand.pairing() == Pairing.SIMULTANEOUS && cpus >= CpuShare.Cpus.LEAST
         ? Optional.of(new Share(cpus, demand.largest(), Method.SIMULTANEOUS_QUOTA))

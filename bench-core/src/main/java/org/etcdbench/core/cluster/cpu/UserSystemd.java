@@ -63,7 +63,7 @@ final class UserSystemd implements CpuLimits {
               + " it)");
     }
     UserSystemd systemd = new UserSystemd(share, runtime, manager);
-    Trial.require(
+    CpuLimitProbe.require(
         systemd,
         process -> machine.of(process).filter(quota -> quota.isOf(share.cpus())).isPresent(),
         "the systemd user instance");
@@ -107,7 +107,7 @@ final class UserSystemd implements CpuLimits {
       } catch (IOException e) {
         throw new IOException("cannot set the CPU quota of " + scope + ": " + e.getMessage(), e);
       }
-      ControlGroups.writeIfThere(slice.resolve(scope), BURST, share.quotaUs());
+      ControlGroups.writeIfExists(slice.resolve(scope), BURST, share.quotaUs());
     }
     starting.remove(cluster);
   }

@@ -23,7 +23,7 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
   private final ExistingSettings settings;
   private final RunLease lease;
   private final KeyCleanup cleanup;
-  private final Aftercare aftercare;
+  private final SpaceReclaimer reclaimer;
   private final Map<String, Long> limitsWithoutQuota;
   private List<String> down = List.of();
 
@@ -35,13 +35,13 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
       Snapshots snapshots,
       RunLease lease,
       KeyCleanup cleanup,
-      Aftercare aftercare,
+      SpaceReclaimer reclaimer,
       Map<String, Long> limitsWithoutQuota) {
     super(endpoints, access, control, snapshots);
     this.settings = settings;
     this.lease = lease;
     this.cleanup = cleanup;
-    this.aftercare = aftercare;
+    this.reclaimer = reclaimer;
     this.limitsWithoutQuota = Map.copyOf(limitsWithoutQuota);
   }
 
@@ -97,7 +97,7 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
   @Override
   public List<String> tidy(boolean hurry) throws ClusterException, InterruptedException {
     if (settings.keepData()) {
-      return aftercare.run(control()::compact);
+      return reclaimer.run(control()::compact);
     }
     try {
       // after Ctrl-C the command has 60 s, and leaving keys behind is worse than a burst of
@@ -107,18 +107,18 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
         cleanup.runWithout(down);
         return List.of();
       }
-      cleanup.run(hurry ? KeyCleanup.HURRY : KeyCleanup.PATIENCE);
+      cleanup.run(hurry ? KeyCleanup.MAX_WAIT_AFTER_INTERRUPT : KeyCleanup.MAX_WAIT);
     } catch (ClusterException e) {
       throw new LeftBehindException(
-          leftBehind(e), e, down.isEmpty() ? aftercareAnyway() : List.of());
+          leftBehind(e), e, down.isEmpty() ? tryReclaimSpace() : List.of());
     }
-    return aftercare.run(control()::compact);
+    return reclaimer.run(control()::compact);
   }
 
   /** Reclaims space even after a failed deletion, when a full database needs it most. */
-  private List<String> aftercareAnyway() throws InterruptedException {
+  private List<String> tryReclaimSpace() throws InterruptedException {
     try {
-      return aftercare.run(control()::compact);
+      return reclaimer.run(control()::compact);
     } catch (ClusterException e) {
       return List.of(String.valueOf(e.getMessage()));
     }

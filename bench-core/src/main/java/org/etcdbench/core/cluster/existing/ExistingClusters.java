@@ -44,7 +44,7 @@ public final class ExistingClusters implements ClusterProvider {
   private final Time time;
   private final @Nullable LeftoverCheck leftovers;
   private final Map<String, Long> limitsWithoutQuota = new HashMap<>();
-  private boolean prefixIsOurs;
+  private boolean prefixClaimed;
 
   /** Creates a provider that does not check for keys left by other runs. */
   public ExistingClusters(ExistingSettings settings, Access access, MemberFacts facts, Time time) {
@@ -170,10 +170,10 @@ public final class ExistingClusters implements ClusterProvider {
           new KeyCleanup(
               new RunKeys(control.keys(), prefix.text()),
               control.keys().lateWrites(),
-              new SilentMembers(endpoints, control.keys(), snapshots, facts, settings.allowed()),
+              new StalledMembers(endpoints, control.keys(), snapshots, facts, settings.allowed()),
               time,
-              this::tell),
-          new Aftercare(snapshots, settings.urls(), access, time, settings.allowed()),
+              this::report),
+          new SpaceReclaimer(snapshots, settings.urls(), access, time, settings.allowed()),
           limitsWithoutQuota);
     } finally {
       if (!fit) {
@@ -210,7 +210,7 @@ public final class ExistingClusters implements ClusterProvider {
   }
 
   private void requireNoForeignKeys(GrpcControlPlane control) throws ClusterException {
-    long keys = prefixIsOurs ? 0 : control.keys().count(settings.prefix());
+    long keys = prefixClaimed ? 0 : control.keys().count(settings.prefix());
     if (keys > 0) {
       throw new ClusterException(
           "the prefix "
@@ -219,15 +219,15 @@ public final class ExistingClusters implements ClusterProvider {
               + keys
               + " keys that this run did not create; nothing was written");
     }
-    if (leftovers != null && !prefixIsOurs) {
+    if (leftovers != null && !prefixClaimed) {
       leftovers.beforeRun(control.keys(), settings.urls());
     }
-    prefixIsOurs = true;
+    prefixClaimed = true;
   }
 
-  private void tell(String sentence) {
+  private void report(String sentence) {
     if (leftovers != null) {
-      leftovers.tell(sentence);
+      leftovers.report(sentence);
     }
   }
 
@@ -310,7 +310,7 @@ public final class ExistingClusters implements ClusterProvider {
             taken -> taken.members().stream().allMatch(MemberStatus::answered));
     Fitness fitness = Fitness.of(cluster, endpoints, facts, settings.allowed());
     // after the first run, the database size already includes part of the estimated growth
-    require(fitness.refusals(prefixIsOurs ? 0 : settings.growthBytes(), settings.version()));
+    require(fitness.refusals(prefixClaimed ? 0 : settings.growthBytes(), settings.version()));
     cluster.members().stream()
         .filter(member -> member.answered() && member.quota().isEmpty())
         .forEach(

@@ -20,10 +20,10 @@ import org.etcdbench.core.result.member.MemberEntry;
 /** Checks whether an existing cluster is safe to put under load. Immutable. */
 public final class Fitness {
   private final ClusterSnapshot cluster;
-  private final PeerViews views;
+  private final PeerConnectivity views;
   private final Set<Allowance> allowed;
 
-  Fitness(ClusterSnapshot cluster, PeerViews views, Set<Allowance> allowed) {
+  Fitness(ClusterSnapshot cluster, PeerConnectivity views, Set<Allowance> allowed) {
     this.cluster = cluster;
     this.views = views;
     this.allowed = allowed;
@@ -38,7 +38,7 @@ public final class Fitness {
   public static Fitness of(
       ClusterSnapshot cluster, List<Endpoint> endpoints, MemberFacts facts, Set<Allowance> allowed)
       throws InterruptedException {
-    PeerViews views = new PeerViews();
+    PeerConnectivity views = new PeerConnectivity();
     if (!cluster.others().stream().allMatch(MemberStatus::answered)) {
       for (Endpoint endpoint : endpoints) {
         facts.of(endpoint).ifPresent(told -> views.add(endpoint.member(), told.peers()));
@@ -57,7 +57,7 @@ public final class Fitness {
     List<String> refusals = new ArrayList<>();
     alarms().ifPresent(refusals::add);
     listed().forEach(member -> missing(member).ifPresent(refusals::add));
-    cluster.members().forEach(member -> elsewhere(member).ifPresent(refusals::add));
+    cluster.members().forEach(member -> loadBalanced(member).ifPresent(refusals::add));
     otherVersion(cluster.answered(), wanted).or(this::versions).ifPresent(refusals::add);
     for (MemberStatus member : cluster.answered()) {
       full(member).or(() -> tooSmall(member, growthBytes)).ifPresent(refusals::add);
@@ -147,7 +147,7 @@ public final class Fitness {
    * Returns an error message if an endpoint now leads to a different member, as with a load
    * balancer. Load could then not target a specific member.
    */
-  private Optional<String> elsewhere(MemberStatus member) {
+  private Optional<String> loadBalanced(MemberStatus member) {
     return listed().stream()
         .filter(entry -> entry.id().equals(member.id()) && entry.started())
         .filter(entry -> !entry.name().equals(member.name()))

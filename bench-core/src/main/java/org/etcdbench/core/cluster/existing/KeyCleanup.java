@@ -16,38 +16,39 @@ import org.etcdbench.core.time.Time;
  */
 final class KeyCleanup {
   /** The maximum wait for unresponsive members, which may never return. */
-  static final Duration PATIENCE = Duration.ofSeconds(40);
+  static final Duration MAX_WAIT = Duration.ofSeconds(40);
 
   /** The maximum wait after Ctrl-C, when the whole command has 60 s to exit. */
-  static final Duration HURRY = Duration.ofSeconds(10);
+  static final Duration MAX_WAIT_AFTER_INTERRUPT = Duration.ofSeconds(10);
 
   /** The required time without new keys. A resumed member drains its sockets much faster. */
   static final Duration QUIET = Duration.ofSeconds(2);
 
   /** The longest time that a load continues while a member is unresponsive. */
-  private static final Duration BEFORE = Duration.ofSeconds(15);
+  private static final Duration MAX_STALL_UNDER_LOAD = Duration.ofSeconds(15);
 
-  private static final int MOST_DELETIONS = 5;
+  private static final int MAX_DELETIONS = 5;
 
   private static final Duration POLL = Duration.ofMillis(500);
 
   private final Keys keys;
   private final LateWrites lateWrites;
-  private final Silence silence;
+  private final StallDetector stalls;
   private final Time time;
-  private final Consumer<String> tell;
+  private final Consumer<String> report;
 
   /**
    * Creates a cleanup.
    *
-   * @param tell receives a message if the cleanup has to wait
+   * @param report receives a message if the cleanup has to wait
    */
-  KeyCleanup(Keys keys, LateWrites lateWrites, Silence silence, Time time, Consumer<String> tell) {
+  KeyCleanup(
+      Keys keys, LateWrites lateWrites, StallDetector stalls, Time time, Consumer<String> report) {
     this.keys = keys;
     this.lateWrites = lateWrites;
-    this.silence = silence;
+    this.stalls = stalls;
     this.time = time;
-    this.tell = tell;
+    this.report = report;
   }
 
   /** The keys of the run. */
@@ -58,7 +59,7 @@ final class KeyCleanup {
   }
 
   /** Detects members that may still hold buffered writes. */
-  interface Silence {
+  interface StallDetector {
     /** Returns a message for each currently unresponsive member. */
     List<String> now() throws InterruptedException;
 
@@ -74,13 +75,13 @@ final class KeyCleanup {
    */
   void run(Duration patience) throws ClusterException, InterruptedException {
     long startedNs = time.nanoTime();
-    if (deleted() && !lateWrites.expected()) {
+    if (tryDelete() && !lateWrites.expected()) {
       return;
     }
     awaitAll(startedNs, patience);
     long untilNs = time.nanoTime() + quiet(time.nanoTime() - startedNs).toNanos();
     int deletions = 0;
-    while (deletions < MOST_DELETIONS) {
+    while (deletions < MAX_DELETIONS) {
       time.sleep(QUIET);
       awaitAll(startedNs, patience);
       if (keys.count() > 0) {
@@ -100,7 +101,7 @@ final class KeyCleanup {
    */
   void runWithout(List<String> down) throws ClusterException {
     String cause = String.join(", ", down) + " could not serve requests, so ";
-    if (!deleted()) {
+    if (!tryDelete()) {
       throw new ClusterException(cause + "the keys were not deleted");
     }
     if (lateWrites.expected()) {
@@ -109,7 +110,7 @@ final class KeyCleanup {
   }
 
   /** Tries to delete the keys; returns false on a possibly transient failure. */
-  private boolean deleted() throws NotPermittedException {
+  private boolean tryDelete() throws NotPermittedException {
     try {
       keys.delete();
       return true;
@@ -125,14 +126,14 @@ final class KeyCleanup {
    * the outage lasted.
    */
   private Duration quiet(long silentNs) {
-    return silence.packetsLost() ? Duration.ofNanos(silentNs).plus(BEFORE) : QUIET;
+    return stalls.packetsLost() ? Duration.ofNanos(silentNs).plus(MAX_STALL_UNDER_LOAD) : QUIET;
   }
 
   private void awaitAll(long startedNs, Duration patience)
       throws ClusterException, InterruptedException {
-    List<String> silent = silence.now();
+    List<String> silent = stalls.now();
     if (!silent.isEmpty()) {
-      tell.accept(
+      report.accept(
           String.join("; ", silent)
               + "; waiting up to "
               + patience.toSeconds()
@@ -148,7 +149,7 @@ final class KeyCleanup {
                 + " s after the load ended, so writes sent earlier may still be applied");
       }
       time.sleep(POLL);
-      silent = silence.now();
+      silent = stalls.now();
     }
   }
 }

@@ -18,17 +18,17 @@ import org.etcdbench.core.cluster.internal.LeaseMarker;
  */
 public final class LeftoverCheck {
   private final boolean remove;
-  private final Consumer<String> tell;
+  private final Consumer<String> report;
 
   /**
    * Creates a check.
    *
    * @param remove whether to remove the keys of finished runs
-   * @param tell receives a message for each prefix that has keys
+   * @param report receives a message for each prefix that has keys
    */
-  public LeftoverCheck(boolean remove, Consumer<String> tell) {
+  public LeftoverCheck(boolean remove, Consumer<String> report) {
     this.remove = remove;
-    this.tell = tell;
+    this.report = report;
   }
 
   /**
@@ -49,18 +49,20 @@ public final class LeftoverCheck {
       RunPrefix prefix = new RunPrefix(part.getKey());
       Leftover leftover = new Leftover(prefix, part.getValue(), origin(keys, prefix));
       if (leftover.origin() == Origin.OVER || leftover.origin() == Origin.RUNNING) {
-        LeaseMarker.read(keys, prefix.text()).map(ttl -> leaseNotice(prefix, ttl)).ifPresent(tell);
+        LeaseMarker.read(keys, prefix.text())
+            .map(ttl -> leaseNotice(prefix, ttl))
+            .ifPresent(report);
       }
       if (remove && leftover.origin() == Origin.OVER) {
         keys.delete(prefix.text());
-        tell.accept("removed " + leftover.text());
+        report.accept("removed " + leftover.text());
       } else {
         left.add(leftover);
-        tell.accept(leftover.advice(urls));
+        report.accept(leftover.advice(urls));
       }
     }
     if (left.size() == PrefixKeys.MOST_PARTS) {
-      tell.accept(
+      report.accept(
           "more prefixes may contain leftover keys: only the first "
               + PrefixKeys.MOST_PARTS
               + " were checked");
@@ -76,12 +78,12 @@ public final class LeftoverCheck {
       if (remove) {
         throw e;
       }
-      tell.accept("cannot check for keys left by earlier runs: " + e.getMessage());
+      report.accept("cannot check for keys left by earlier runs: " + e.getMessage());
     }
   }
 
-  void tell(String sentence) {
-    tell.accept(sentence);
+  void report(String sentence) {
+    report.accept(sentence);
   }
 
   private static Origin origin(PrefixKeys keys, RunPrefix prefix) throws ClusterException {

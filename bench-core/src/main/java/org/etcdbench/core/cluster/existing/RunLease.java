@@ -18,7 +18,7 @@ final class RunLease implements AutoCloseable {
   private final Leases leases;
   private final long id;
   private final Time time;
-  private final Thread thread = new Thread(this::holdOn, "run-lease");
+  private final Thread thread = new Thread(this::keepAlive, "run-lease");
 
   private RunLease(Leases leases, long id, Time time) {
     this.leases = leases;
@@ -35,7 +35,7 @@ final class RunLease implements AutoCloseable {
     return lease;
   }
 
-  private void holdOn() {
+  private void keepAlive() {
     while (!Thread.currentThread().isInterrupted()) {
       try {
         time.sleep(PERIOD);

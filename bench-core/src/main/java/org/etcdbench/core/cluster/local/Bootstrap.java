@@ -25,7 +25,7 @@ record Bootstrap(MemberLauncher launcher, Path etcd, Time time) {
   private static final Duration POLL = Duration.ofMillis(10);
 
   /** Waiting only saves time, so it ends early if members are slow or keep their WAL elsewhere. */
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
   /**
    * Returns when the members listen, because gRPC waits 1 s after a refused connection.
@@ -53,7 +53,7 @@ record Bootstrap(MemberLauncher launcher, Path etcd, Time time) {
     long startedNs = time.nanoTime();
     while (!places.stream().allMatch(this::hasWal)
         && started.stream().allMatch(member -> member.gone().isEmpty())
-        && time.nanoTime() - startedNs < LONGEST_WAIT.toNanos()) {
+        && time.nanoTime() - startedNs < MAX_WAIT.toNanos()) {
       time.sleep(POLL);
     }
   }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Ensures that a member exits even if this process is killed. */
-enum DeathGuard implements Tie {
+enum DeathGuard implements ProcessLifetime {
   /**
    * The kernel kills the member when its parent thread exits (Linux, {@code prctl(2)}
    * PR_SET_PDEATHSIG). A separate session shields it from Ctrl-C, so that the run can shut down

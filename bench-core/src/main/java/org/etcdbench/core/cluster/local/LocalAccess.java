@@ -91,7 +91,7 @@ public final class LocalAccess {
   }
 
   /** Returns client access for use before authentication is enabled. */
-  Access beforeUsers() {
+  Access withoutCredentials() {
     return new Access(access.tls(), null);
   }
 
@@ -102,10 +102,10 @@ public final class LocalAccess {
 
   /** The scheme of members' URLs. */
   public String scheme() {
-    return speaksTls() ? "https" : "http";
+    return usesTls() ? "https" : "http";
   }
 
-  private boolean speaksTls() {
+  private boolean usesTls() {
     return security != null && security.tls();
   }
 
@@ -120,7 +120,7 @@ public final class LocalAccess {
    * @param directory the location of {@link #memberFiles} as the member sees it
    */
   public List<String> memberArgs(Path directory) {
-    if (!speaksTls()) {
+    if (!usesTls()) {
       return List.of();
     }
     String ca = directory.resolve(CA).toString();

@@ -104,9 +104,9 @@ final class LocalCertificates {
     builder.environment().put("PASSWORD", password);
     Process keytool = builder.start();
     keytool.getOutputStream().close();
-    String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (keytool.onExit().join().exitValue() != 0) {
-      throw new IOException("keytool cannot generate certificates: " + said.strip());
+      throw new IOException("keytool cannot generate certificates: " + output.strip());
     }
   }
 }

@@ -100,7 +100,7 @@ final class LocalCluster extends OwnCluster<MemberProcess> {
   }
 
   /** Disconnects and leaves the members running. */
-  void leave() {
+  void disconnect() {
     control().close();
   }
 

@@ -33,16 +33,15 @@ public final class LocalClusters implements ClusterProvider {
   private static final Logger log = LoggerFactory.getLogger(LocalClusters.class);
 
   /** The delay between nearby members when the relay is needed only for distant ones. */
-  private static final PeerDelay LEAST_DELAY =
-      new PeerDelay(Duration.ofNanos(2_000), Duration.ZERO);
+  private static final PeerDelay MIN_DELAY = new PeerDelay(Duration.ofNanos(2_000), Duration.ZERO);
 
   private final LocalSettings settings;
   private final WorkDirectory work;
   private final LocalAccess access;
-  private final Starter starter;
+  private final ClusterStarter starter;
 
   private LocalClusters(
-      LocalSettings settings, WorkDirectory work, LocalAccess access, Starter starter) {
+      LocalSettings settings, WorkDirectory work, LocalAccess access, ClusterStarter starter) {
     this.settings = settings;
     this.work = work;
     this.access = access;
@@ -92,9 +91,12 @@ public final class LocalClusters implements ClusterProvider {
       PeerDelay delay = settings.machine().peerDelay();
       boolean distant = !settings.machine().whatIf().distance().none();
       Relay relay =
-          delay.none() && !distant ? null : Relay.start(delay.none() ? LEAST_DELAY : delay, time);
+          delay.none() && !distant ? null : Relay.start(delay.none() ? MIN_DELAY : delay, time);
       return new LocalClusters(
-          settings, work, access, new Starter(settings, access, time, ports, guard, limits, relay));
+          settings,
+          work,
+          access,
+          new ClusterStarter(settings, access, time, ports, guard, limits, relay));
     } catch (IOException e) {
       throw new ClusterException(
           "cannot use the work directory "

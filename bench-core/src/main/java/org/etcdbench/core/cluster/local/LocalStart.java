@@ -39,7 +39,7 @@ final class LocalStart {
    *     member if there is a relay
    */
   LocalStart(
-      Starter starter,
+      ClusterStarter starter,
       Path directory,
       int members,
       List<Integer> ports,

@@ -17,7 +17,7 @@ import org.etcdbench.core.scenario.WhatIf;
  * @param directory the cluster's directory
  * @param bootstrapArgs extra arguments for the initial start only
  */
-record MemberLauncher(Starter common, Path directory, List<String> bootstrapArgs) {
+record MemberLauncher(ClusterStarter common, Path directory, List<String> bootstrapArgs) {
 
   /**
    * A member's position and ports.
@@ -88,6 +88,6 @@ record MemberLauncher(Starter common, Path directory, List<String> bootstrapArgs
     List<String> slowed = new SlowSyncs(whatIf().syncDelay().of(place.index() + 1)).wrap(command);
     List<String> limited = common.limits().within(clusterName(), place.cpuSlot(), slowed);
     return MemberProcess.start(
-        endpoint(place), common.tie().wrap(limited), directory.resolve(place.name() + ".log"));
+        endpoint(place), common.lifetime().wrap(limited), directory.resolve(place.name() + ".log"));
   }
 }

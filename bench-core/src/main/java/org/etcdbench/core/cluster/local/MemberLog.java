@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
  * @param file the member's stderr
  */
 public record MemberLog(Path file) {
-  private static final Pattern GRAVE = Pattern.compile("\"level\":\"(error|d?panic|fatal)\"");
-  private static final int GRAVE_LINES = 3;
+  private static final Pattern SEVERE = Pattern.compile("\"level\":\"(error|d?panic|fatal)\"");
+  private static final int SEVERE_LINES = 3;
   private static final int LAST_LINES = 8;
-  private static final int LONGEST_LINE = 300;
+  private static final int MAX_LINE_CHARS = 300;
 
   /**
    * Returns the last error lines, without the stack trace. If there are none, returns the first and
@@ -26,11 +26,11 @@ public record MemberLog(Path file) {
   public String telltaleLines() {
     try {
       List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8);
-      List<String> grave = lines.stream().filter(line -> GRAVE.matcher(line).find()).toList();
+      List<String> severe = lines.stream().filter(line -> SEVERE.matcher(line).find()).toList();
       List<String> telltale =
-          grave.isEmpty()
+          severe.isEmpty()
               ? firstAndLast(lines)
-              : grave.subList(Math.max(0, grave.size() - GRAVE_LINES), grave.size());
+              : severe.subList(Math.max(0, severe.size() - SEVERE_LINES), severe.size());
       return String.join(
           System.lineSeparator(), telltale.stream().map(MemberLog::shortened).toList());
     } catch (IOException e) {
@@ -51,6 +51,6 @@ public record MemberLog(Path file) {
   }
 
   private static String shortened(String line) {
-    return line.substring(0, Math.min(LONGEST_LINE, line.length()));
+    return line.substring(0, Math.min(MAX_LINE_CHARS, line.length()));
   }
 }

@@ -56,9 +56,10 @@ public record Readiness(List<Endpoint> endpoints, LocalAccess access, Time time,
       throws ClusterException, IOException, InterruptedException {
     Optional<Credentials> root = access.root();
     if (root.isPresent()) {
-      try (GrpcControlPlane nobody = new GrpcControlPlane(endpoints, access.beforeUsers(), time)) {
-        awaitHealthy(nobody, watch, healthy);
-        nobody.enableAuth(root.get());
+      try (GrpcControlPlane unauthenticated =
+          new GrpcControlPlane(endpoints, access.withoutCredentials(), time)) {
+        awaitHealthy(unauthenticated, watch, healthy);
+        unauthenticated.enableAuth(root.get());
       }
       control.authenticate();
     }

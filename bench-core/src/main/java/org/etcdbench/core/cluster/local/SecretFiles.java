@@ -19,7 +19,7 @@ import java.util.Set;
 final class SecretFiles {
   private static final Base64.Encoder LINES =
       Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
-  private static final FileAttribute<Set<PosixFilePermission>> OWNER_ALONE =
+  private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   private SecretFiles() {}
@@ -40,7 +40,7 @@ final class SecretFiles {
   static void writeSecret(Path file, String text) throws IOException {
     Files.deleteIfExists(file);
     if (FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
-      Files.createFile(file, OWNER_ALONE);
+      Files.createFile(file, OWNER_ONLY);
     } else {
       Files.createFile(file);
     }

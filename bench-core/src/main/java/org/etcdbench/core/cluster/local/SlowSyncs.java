@@ -16,7 +16,7 @@ import org.etcdbench.core.cluster.ClusterException;
  * Slows a member's disk down with strace, which delays the return of each {@code fdatasync}. That
  * is how etcd syncs both its WAL and its database. A seccomp filter spares all other system calls.
  */
-record SlowSyncs(Duration delay) implements Tie {
+record SlowSyncs(Duration delay) implements ProcessLifetime {
   private static final long NS_PER_US = 1_000;
 
   /** With {@code -D}, the member stays our own child and keeps its process id. */
@@ -60,11 +60,11 @@ record SlowSyncs(Duration delay) implements Tie {
           new ProcessBuilder(new SlowSyncs(Duration.ofMillis(1)).wrap(List.of("true")))
               .redirectErrorStream(true)
               .start();
-      String said =
+      String output =
           new String(probe.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
       // without seccomp, strace only warns, and then stops the member at every system call
-      if (probe.waitFor() != 0 || !said.isEmpty()) {
-        throw new IOException(said.lines().findFirst().orElse("it failed"));
+      if (probe.waitFor() != 0 || !output.isEmpty()) {
+        throw new IOException(output.lines().findFirst().orElse("it failed"));
       }
     } catch (IOException e) {
       throw new ClusterException(

@@ -84,15 +84,15 @@ public final class StandingClusters {
   /** Like {@link #up(String, int, LocalSettings, Life)}, with a custom way to start members. */
   public StandingCluster up(String name, LocalSettings settings, Life life, Elsewhere starter)
       throws ClusterException, InterruptedException {
-    try (StandingFile file = StandingFile.lock(directory, checked(name))) {
-      Optional<StandingCluster> there = StandingFile.read(directory, name);
+    try (ClusterStateFile file = ClusterStateFile.lock(directory, checked(name))) {
+      Optional<StandingCluster> there = ClusterStateFile.read(directory, name);
       if (there.isPresent() && !there.get().members().isEmpty()) {
         throw new ClusterException(
             "a cluster named " + name + " already exists, with " + running(there.get()));
       }
       if (there.isPresent()) {
         // an earlier start was killed, or it would still hold the lock
-        requireOurs(there.get());
+        requireManagedDirectory(there.get());
         remove(file, there.get());
       }
       return start(file, name, settings, life, starter);
@@ -109,17 +109,18 @@ public final class StandingClusters {
   private List<StandingMember> startHere(
       String name, int members, LocalSettings settings, Path data, Life life)
       throws ClusterException, InterruptedException {
-    Tie tie = life == Life.OUTLIVES_US ? Outliving.best() : DeathGuard.best();
+    ProcessLifetime lifetime =
+        life == Life.OUTLIVES_US ? DetachedLifetime.best() : DeathGuard.best();
     LocalAccess access = LocalAccess.of(settings.secured(), List.of(), time);
     LocalCluster cluster =
-        new Starter(settings, access, time, Ports.FREE, tie, CpuLimits.NONE, null)
+        new ClusterStarter(settings, access, time, Ports.FREE, lifetime, CpuLimits.NONE, null)
             .start(data, members, name);
-    cluster.leave();
+    cluster.disconnect();
     return cluster.members().stream().map(StandingMember::of).toList();
   }
 
   private StandingCluster start(
-      StandingFile file, String name, LocalSettings settings, Life life, Elsewhere starter)
+      ClusterStateFile file, String name, LocalSettings settings, Life life, Elsewhere starter)
       throws ClusterException, IOException, InterruptedException {
     Path root = Files.createDirectories(settings.workRoot()).toRealPath();
     Path data = Files.createTempDirectory(root, PREFIX + name + "-");
@@ -141,7 +142,7 @@ public final class StandingClusters {
     }
   }
 
-  private void remove(StandingFile file, StandingCluster cluster)
+  private void remove(ClusterStateFile file, StandingCluster cluster)
       throws ClusterException, IOException, InterruptedException {
     remover.remove(cluster.directory());
     Processes.kill(cluster.processes());
@@ -156,7 +157,7 @@ public final class StandingClusters {
    */
   public Optional<StandingCluster> find(String name) throws ClusterException {
     try {
-      return StandingFile.read(directory, checked(name)).filter(c -> !c.members().isEmpty());
+      return ClusterStateFile.read(directory, checked(name)).filter(c -> !c.members().isEmpty());
     } catch (IOException e) {
       throw new ClusterException(
           "cannot read the state file of the cluster " + name + ": " + LocalClusters.describe(e),
@@ -185,10 +186,10 @@ public final class StandingClusters {
    * @throws ClusterException if the data cannot be deleted; the call can be retried
    */
   public Optional<StandingCluster> down(String name) throws ClusterException, InterruptedException {
-    try (StandingFile file = StandingFile.lock(directory, checked(name))) {
-      Optional<StandingCluster> there = StandingFile.read(directory, name);
+    try (ClusterStateFile file = ClusterStateFile.lock(directory, checked(name))) {
+      Optional<StandingCluster> there = ClusterStateFile.read(directory, name);
       if (there.isPresent()) {
-        requireOurs(there.get());
+        requireManagedDirectory(there.get());
         remove(file, there.get());
       }
       return there;
@@ -199,7 +200,7 @@ public final class StandingClusters {
   }
 
   /** Prevents an edited state file from causing the deletion of an unrelated directory. */
-  private static void requireOurs(StandingCluster cluster) throws ClusterException {
+  private static void requireManagedDirectory(StandingCluster cluster) throws ClusterException {
     String directory = String.valueOf(cluster.directory().getFileName());
     if (!directory.startsWith(PREFIX + cluster.name() + "-")) {
       throw new ClusterException(

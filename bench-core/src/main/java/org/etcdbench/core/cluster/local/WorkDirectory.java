@@ -31,7 +31,7 @@ public final class WorkDirectory implements AutoCloseable {
    * This process's directories, which must not be probed: POSIX releases a process's locks on a
    * file when it closes any descriptor for that file.
    */
-  private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
+  private static final Set<Path> HELD_BY_THIS_PROCESS = ConcurrentHashMap.newKeySet();
 
   private final Path path;
   private final FileChannel lockFile;
@@ -79,7 +79,7 @@ public final class WorkDirectory implements AutoCloseable {
       if (lockFile.tryLock() == null) {
         throw new IOException("another process holds the lock on " + path);
       }
-      OURS.add(path);
+      HELD_BY_THIS_PROCESS.add(path);
       return new WorkDirectory(path, lockFile);
     }
   }
@@ -95,7 +95,7 @@ public final class WorkDirectory implements AutoCloseable {
           children.filter(path -> path.getFileName().toString().startsWith(PREFIX)).toList();
     }
     for (Path directory : directories) {
-      if (!OURS.contains(directory) && abandoned(directory)) {
+      if (!HELD_BY_THIS_PROCESS.contains(directory) && abandoned(directory)) {
         remove(directory, estate);
       }
     }
@@ -164,7 +164,7 @@ public final class WorkDirectory implements AutoCloseable {
     try {
       delete(path);
       lockFile.close();
-      OURS.remove(path);
+      HELD_BY_THIS_PROCESS.remove(path);
     } catch (IOException e) {
       // a later invocation will remove the directory
       log.warn("cannot remove {}: {}", path, e.getMessage());

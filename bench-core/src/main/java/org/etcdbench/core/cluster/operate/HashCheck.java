@@ -31,20 +31,20 @@ record HashCheck(MemberLinks members, Time time) {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /** Hashes that are unchanged after this many pauses show that no compaction is running. */
-  private static final int CALM_PAUSES = 2;
+  private static final int STABLE_PAUSES = 2;
 
-  private static final int MOST_PAUSES = 60;
+  private static final int MAX_PAUSES = 60;
 
   /** The revision value that selects a member's latest revision. */
   private static final long LATEST = 0;
 
-  private record Asked(MemberLink link, Answer<StatusResponse> status) {
+  private record QueriedMember(MemberLink link, Answer<StatusResponse> status) {
     boolean leads() {
       return status instanceof Answer.Given<StatusResponse> given
           && given.value().getLeader() == given.value().getHeader().getMemberId();
     }
 
-    boolean learns() {
+    boolean isLearner() {
       return status instanceof Answer.Given<StatusResponse> given && given.value().getIsLearner();
     }
 
@@ -67,17 +67,17 @@ record HashCheck(MemberLinks members, Time time) {
    */
   private DataHashes confirm(DataHashes different) throws InterruptedException {
     DataHashes last = different;
-    int calm = 0;
-    for (int i = 0; i < MOST_PAUSES && calm < CALM_PAUSES; i++) {
+    int stable = 0;
+    for (int i = 0; i < MAX_PAUSES && stable < STABLE_PAUSES; i++) {
       time.sleep(PAUSE);
       DataHashes next = again(last);
       if (next.verdict() != DataHashes.Verdict.DIFFERENT) {
         return next;
       }
-      calm = next.equals(last) ? calm + 1 : 0;
+      stable = next.equals(last) ? stable + 1 : 0;
       last = next;
     }
-    return calm < CALM_PAUSES ? unsettled(last) : last;
+    return stable < STABLE_PAUSES ? unsettled(last) : last;
   }
 
   /** Compares again at the same revision, unless it has been compacted. */
@@ -99,7 +99,7 @@ record HashCheck(MemberLinks members, Time time) {
   }
 
   private DataHashes compare() throws InterruptedException {
-    List<Asked> asked = statuses();
+    List<QueriedMember> asked = statuses();
     DataHashes hashes = hashes(asked, reached(asked), false);
     for (int i = 1; i < TRIES && hashes.verdict() == DataHashes.Verdict.UNKNOWN; i++) {
       asked = statuses();
@@ -137,31 +137,31 @@ record HashCheck(MemberLinks members, Time time) {
    * Compares at the latest revision, which etcd 3.4 hashes even if compacted. Only a match is
    * conclusive, because a member that is still compacting may hold extra history.
    */
-  private Optional<DataHashes> latest(List<Asked> asked) throws InterruptedException {
+  private Optional<DataHashes> latest(List<QueriedMember> asked) throws InterruptedException {
     return Optional.of(hashes(asked, reached(asked), true))
         .filter(hashes -> hashes.verdict() == DataHashes.Verdict.EQUAL);
   }
 
   /** Omits learners, which reject hash requests. */
-  private List<Asked> statuses() throws InterruptedException {
-    return members.all(MemberLink::status, Asked::new).stream()
-        .filter(Predicate.not(Asked::learns))
+  private List<QueriedMember> statuses() throws InterruptedException {
+    return members.all(MemberLink::status, QueriedMember::new).stream()
+        .filter(Predicate.not(QueriedMember::isLearner))
         .toList();
   }
 
-  private static OptionalLong reached(List<Asked> asked) {
+  private static OptionalLong reached(List<QueriedMember> asked) {
     return asked.stream()
         .flatMap(member -> member.revision().stream())
         .mapToLong(Long::longValue)
         .min();
   }
 
-  private DataHashes hashes(List<Asked> asked, OptionalLong reached, boolean latest)
+  private DataHashes hashes(List<QueriedMember> asked, OptionalLong reached, boolean latest)
       throws InterruptedException {
-    List<Asked> inTurn = new ArrayList<>(asked);
-    inTurn.sort(Comparator.comparing(Asked::leads));
+    List<QueriedMember> inTurn = new ArrayList<>(asked);
+    inTurn.sort(Comparator.comparing(QueriedMember::leads));
     Map<MemberLink, MemberHash> hashes = new HashMap<>();
-    for (Asked member : inTurn) {
+    for (QueriedMember member : inTurn) {
       hashes.put(member.link(), hash(member, reached, latest));
     }
     return new DataHashes(
@@ -169,7 +169,7 @@ record HashCheck(MemberLinks members, Time time) {
         asked.stream().map(member -> Objects.requireNonNull(hashes.get(member.link()))).toList());
   }
 
-  private static MemberHash hash(Asked member, OptionalLong reached, boolean latest)
+  private static MemberHash hash(QueriedMember member, OptionalLong reached, boolean latest)
       throws InterruptedException {
     MemberLink link = member.link();
     if (member.revision().isEmpty() || reached.isEmpty()) {

@@ -20,10 +20,10 @@ import org.etcdbench.core.result.member.MemberEntry;
  *
  * @param given the user's URLs, all of which have been probed
  * @param answered the responding member's ID by URL; unresponsive URLs are absent
- * @param plainToo whether URLs without TLS may be used
+ * @param allowPlaintext whether URLs without TLS may be used
  */
 record MemberSearch(
-    List<MemberEntry> listed, List<URI> given, Map<URI, String> answered, boolean plainToo) {
+    List<MemberEntry> listed, List<URI> given, Map<URI, String> answered, boolean allowPlaintext) {
   MemberSearch {
     listed = List.copyOf(listed);
     given = List.copyOf(given);
@@ -45,7 +45,7 @@ record MemberSearch(
   private List<URI> advertised(MemberEntry member) {
     return member.clientUrls().stream()
         .flatMap(url -> usable(url).stream())
-        .filter(url -> plainToo || url.getScheme().equals("https"))
+        .filter(url -> allowPlaintext || url.getScheme().equals("https"))
         .toList();
   }
 

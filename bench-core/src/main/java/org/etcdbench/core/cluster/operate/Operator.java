@@ -157,7 +157,8 @@ public final class Operator implements AutoCloseable {
   public MemberAddresses allMembers() throws ClusterException, InterruptedException {
     List<MemberEntry> listed = members();
     refuseProxy(listed);
-    MemberSearch search = new MemberSearch(listed, urls(), whoAnswers(members), plainToo());
+    MemberSearch search =
+        new MemberSearch(listed, urls(), memberIdsByUrl(members), allowPlaintext());
     Set<URI> open = search.open();
     if (open.isEmpty()) {
       return search.result(Map.of());
@@ -165,7 +166,7 @@ public final class Operator implements AutoCloseable {
     try (MemberLinks further =
         MemberLinks.open(
             open.stream().map(MemberAddress::of).toList(), access, control.tokens(), time)) {
-      return search.result(whoAnswers(further));
+      return search.result(memberIdsByUrl(further));
     }
   }
 
@@ -176,7 +177,7 @@ public final class Operator implements AutoCloseable {
   }
 
   /** Returns the responding member's ID by URL, omitting unresponsive URLs. */
-  private static Map<URI, String> whoAnswers(MemberLinks asked) throws InterruptedException {
+  private static Map<URI, String> memberIdsByUrl(MemberLinks asked) throws InterruptedException {
     List<Answer<MemberListResponse>> answers = asked.ask(MemberLink::members);
     Map<URI, String> found = new HashMap<>();
     for (int i = 0; i < answers.size(); i++) {
@@ -189,7 +190,7 @@ public final class Operator implements AutoCloseable {
   }
 
   /** Whether discovered members may be contacted without TLS. */
-  private boolean plainToo() {
+  private boolean allowPlaintext() {
     return access.user().isEmpty()
         || !members.links().stream().allMatch(link -> link.endpoint().secured());
   }
@@ -200,7 +201,7 @@ public final class Operator implements AutoCloseable {
    */
   MemberStatus statusAt(MemberAddress address) throws InterruptedException {
     boolean proven = address.endpoint().secured() && access.tls().verifies();
-    boolean asUser = proven || plainToo();
+    boolean asUser = proven || allowPlaintext();
     Access known = asUser ? access : new Access(access.tls(), null);
     Tokens tokens = asUser ? control.tokens() : Tokens.NONE;
     try (MemberLinks one = MemberLinks.open(List.of(address), known, tokens, time)) {

@@ -69,11 +69,11 @@ public final class Snapshots {
           hashes,
           notHashed);
     } catch (ClusterException e) {
-      return nobodyLetsUsIn(String.valueOf(e.getMessage()));
+      return loginFailed(String.valueOf(e.getMessage()));
     }
   }
 
-  private ClusterSnapshot nobodyLetsUsIn(String reason) {
+  private ClusterSnapshot loginFailed(String reason) {
     return ClusterSnapshot.of(
         endpoints.stream()
             .map(e -> MemberStatus.silent(e.member(), e.uri().toString(), reason))

@@ -29,19 +29,19 @@ public final class DataWatch implements AutoCloseable {
   private static final int FRAGMENT = 8;
 
   /** Enables fragmentation, because a lagging watch receives up to 1,000 revisions at once. */
-  private static final UnknownFieldSet IN_PARTS =
+  private static final UnknownFieldSet FRAGMENTED =
       UnknownFieldSet.newBuilder()
           .addField(FRAGMENT, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
           .build();
 
   /** Large enough for any value that a member accepts. */
-  private static final int MOST_BYTES = 256 << 20;
+  private static final int MAX_BYTES = 256 << 20;
 
   private final BiConsumer<byte[], KeyChange> listener;
   private final Function<Throwable, String> reasons;
-  private final CompletableFuture<Optional<String>> begun = new CompletableFuture<>();
+  private final CompletableFuture<Optional<String>> established = new CompletableFuture<>();
   private final ClientCallStreamObserver<WatchRequest> requests;
-  private int toBegin;
+  private int pendingWatches;
   private long bytes;
   private long answers;
   private long revisions;
@@ -62,10 +62,10 @@ public final class DataWatch implements AutoCloseable {
       Function<Throwable, String> reasons) {
     this.listener = listener;
     this.reasons = reasons;
-    this.toBegin = spans.size();
+    this.pendingWatches = spans.size();
     this.requests =
         (ClientCallStreamObserver<WatchRequest>)
-            WatchGrpc.newStub(channel).withMaxInboundMessageSize(MOST_BYTES).watch(new Answers());
+            WatchGrpc.newStub(channel).withMaxInboundMessageSize(MAX_BYTES).watch(new Answers());
     for (KeySpan span : spans) {
       requests.onNext(
           WatchRequest.newBuilder()
@@ -73,7 +73,7 @@ public final class DataWatch implements AutoCloseable {
                   WatchCreateRequest.newBuilder()
                       .setKey(span.from())
                       .setRangeEnd(span.to())
-                      .setUnknownFields(IN_PARTS))
+                      .setUnknownFields(FRAGMENTED))
               .build());
     }
   }
@@ -104,9 +104,9 @@ public final class DataWatch implements AutoCloseable {
     if (answer.getCanceled()) {
       end(answer.getCancelReason().isEmpty() ? ENDED : answer.getCancelReason());
     } else if (answer.getCreated()) {
-      toBegin--;
-      if (toBegin == 0) {
-        begun.complete(Optional.empty());
+      pendingWatches--;
+      if (pendingWatches == 0) {
+        established.complete(Optional.empty());
       }
     }
     answer.getEventsList().forEach(this::take);
@@ -134,12 +134,12 @@ public final class DataWatch implements AutoCloseable {
     if (ended == null) {
       ended = reason;
     }
-    begun.complete(Optional.of(reason));
+    established.complete(Optional.of(reason));
   }
 
   /** Completes empty once the watch is established, or with the reason it failed. */
-  CompletableFuture<Optional<String>> begun() {
-    return begun;
+  CompletableFuture<Optional<String>> established() {
+    return established;
   }
 
   /** Returns the number of bytes received. */

@@ -20,15 +20,15 @@ final class KeyListing {
 
   private static final long MANY_KEYS = 1_000_000;
 
-  private final Asking member;
+  private final BlockingMemberCall member;
   private final Time time;
   private final Consumer<byte[]> reader;
-  private int most = PAGE;
+  private int maxKeys = PAGE;
   private long revision;
   private int revisions;
 
   /** Creates a listing that passes each key to the reader. */
-  KeyListing(Asking member, Time time, Consumer<byte[]> reader) {
+  KeyListing(BlockingMemberCall member, Time time, Consumer<byte[]> reader) {
     this.member = member;
     this.time = time;
     this.reader = reader;
@@ -52,7 +52,7 @@ final class KeyListing {
       throws ClusterException, InterruptedException {
     try {
       return Optional.of(
-          member.ask("read keys", channel -> Ranges.keys(channel, range, revision, most)));
+          member.ask("read keys", channel -> Ranges.keys(channel, range, revision, maxKeys)));
     } catch (ClusterException e) {
       if (revision != 0 && Answer.ofCompacted(String.valueOf(e.getMessage()))) {
         return Optional.empty();
@@ -67,10 +67,10 @@ final class KeyListing {
       revision = page.getHeader().getRevision();
       revisions++;
     }
-    most = page.getCount() > MANY_KEYS ? LARGE_PAGE : most;
+    maxKeys = page.getCount() > MANY_KEYS ? LARGE_PAGE : maxKeys;
     page.getKvsList().forEach(pair -> reader.accept(pair.getKey().toByteArray()));
     return page.getMore()
-        ? Optional.of(range.behind(page.getKvs(page.getKvsCount() - 1).getKey()))
+        ? Optional.of(range.after(page.getKvs(page.getKvsCount() - 1).getKey()))
         : Optional.empty();
   }
 

@@ -28,20 +28,20 @@ record KeySpan(ByteString from, ByteString to) {
   }
 
   /** Returns the part of this range after the key. */
-  KeySpan behind(ByteString key) {
+  KeySpan after(ByteString key) {
     return new KeySpan(key.concat(ZERO), to);
   }
 
-  private boolean endless() {
+  private boolean unbounded() {
     return to.equals(ZERO);
   }
 
   private boolean reaches(KeySpan next) {
-    return endless() || ORDER.compare(to, next.from) >= 0;
+    return unbounded() || ORDER.compare(to, next.from) >= 0;
   }
 
   private KeySpan with(KeySpan next) {
-    boolean longer = endless() || (!next.endless() && ORDER.compare(to, next.to) >= 0);
+    boolean longer = unbounded() || (!next.unbounded() && ORDER.compare(to, next.to) >= 0);
     return longer ? this : new KeySpan(from, next.to);
   }
 

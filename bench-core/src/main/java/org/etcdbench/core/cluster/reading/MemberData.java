@@ -21,13 +21,13 @@ import org.etcdbench.core.time.Time;
  * they put no load on other members. Not thread-safe.
  */
 public final class MemberData implements AutoCloseable {
-  private static final Duration BEGINS = MemberLink.ASKED;
+  private static final Duration WATCH_TIMEOUT = MemberLink.ASKED;
 
   private final Endpoint endpoint;
   private final Access access;
   private final Time time;
   private final GrpcControlPlane control;
-  private final Asking member;
+  private final BlockingMemberCall member;
   private final List<KeySpan> readable;
 
   private MemberData(Endpoint endpoint, Access access, Time time, GrpcControlPlane control)
@@ -36,7 +36,7 @@ public final class MemberData implements AutoCloseable {
     this.access = access;
     this.time = time;
     this.control = control;
-    this.member = new Asking(control.links());
+    this.member = new BlockingMemberCall(control.links());
     this.readable = readable();
   }
 
@@ -71,7 +71,7 @@ public final class MemberData implements AutoCloseable {
       if (user.isEmpty()) {
         throw e;
       }
-      List<KeySpan> permitted = Permitted.to(user.get(), member);
+      List<KeySpan> permitted = ReadableKeyRanges.to(user.get(), member);
       if (permitted.isEmpty()) {
         throw new NotPermittedException(
             access.describeUser()
@@ -123,10 +123,11 @@ public final class MemberData implements AutoCloseable {
                     readable,
                     listener,
                     failure -> AccessFailures.reason(endpoint, access, failure)));
-    CompletableFuture<Optional<String>> begun = watch.begun();
+    CompletableFuture<Optional<String>> established = watch.established();
     Optional<String> failure =
-        begun
-            .completeOnTimeout(Optional.of("no response"), BEGINS.toMillis(), TimeUnit.MILLISECONDS)
+        established
+            .completeOnTimeout(
+                Optional.of("no response"), WATCH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
             .join();
     if (failure.isPresent()) {
       watch.close();

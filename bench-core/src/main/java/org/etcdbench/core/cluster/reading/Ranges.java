@@ -18,23 +18,23 @@ final class Ranges {
   private static final long LIMIT_SECONDS = 60;
 
   /** Large enough for any page of keys or any value that a member accepts. */
-  private static final int MOST_BYTES = 256 << 20;
+  private static final int MAX_BYTES = 256 << 20;
 
   private Ranges() {}
 
   private static KVGrpc.KVFutureStub kv(ManagedChannel channel) {
     return KVGrpc.newFutureStub(channel)
         .withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS)
-        .withMaxInboundMessageSize(MOST_BYTES);
+        .withMaxInboundMessageSize(MAX_BYTES);
   }
 
   /**
    * Reads keys without their values.
    *
    * @param revision 0 for the member's latest
-   * @param most the maximum number of keys
+   * @param maxKeys the maximum number of keys
    */
-  static RangeResponse keys(ManagedChannel channel, KeySpan span, long revision, int most) {
+  static RangeResponse keys(ManagedChannel channel, KeySpan span, long revision, int maxKeys) {
     return answer(
         kv(channel)
             .range(
@@ -42,7 +42,7 @@ final class Ranges {
                     .setKey(span.from())
                     .setRangeEnd(span.to())
                     .setRevision(revision)
-                    .setLimit(most)
+                    .setLimit(maxKeys)
                     .setKeysOnly(true)
                     .setSerializable(true)
                     .build()));

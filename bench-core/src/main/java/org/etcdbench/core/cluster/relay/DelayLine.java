@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the payload type
  */
 final class DelayLine<T> {
-  private final Holding holding;
-  private final Queue<Piece<T>> pieces = new ArrayDeque<>();
+  private final DelayCalculator calculator;
+  private final Queue<Chunk<T>> chunks = new ArrayDeque<>();
   private long heldBytes;
   private long lastDueNs;
   private boolean begun;
 
-  DelayLine(Holding holding) {
-    this.holding = holding;
+  DelayLine(DelayCalculator calculator) {
+    this.calculator = calculator;
   }
 
   /**
@@ -29,11 +29,11 @@ final class DelayLine<T> {
    * @param readNs when the chunk was read
    * @param wakeNs when to release it
    */
-  record Piece<T>(T what, long readNs, long wakeNs) {}
+  record Chunk<T>(T what, long readNs, long wakeNs) {}
 
   /** Queues a chunk that has just been read. */
   void add(T what, int bytes, long nowNs) {
-    long dueNs = holding.dueNs(nowNs);
+    long dueNs = calculator.dueNs(nowNs);
     // jitter must not reorder chunks
     if (begun && dueNs - lastDueNs < 0) {
       dueNs = lastDueNs;
@@ -41,18 +41,18 @@ final class DelayLine<T> {
     begun = true;
     lastDueNs = dueNs;
     heldBytes += bytes;
-    pieces.add(new Piece<>(what, nowNs, dueNs - holding.earlyNs()));
+    chunks.add(new Chunk<>(what, nowNs, dueNs - calculator.earlyNs()));
   }
 
   /** Removes and returns the first chunk if it is due; otherwise returns null. */
-  @Nullable Piece<T> take(long nowNs) {
-    Piece<T> first = pieces.peek();
-    return first == null || first.wakeNs() - nowNs > 0 ? null : pieces.remove();
+  @Nullable Chunk<T> take(long nowNs) {
+    Chunk<T> first = chunks.peek();
+    return first == null || first.wakeNs() - nowNs > 0 ? null : chunks.remove();
   }
 
   /** Returns the non-negative time until the next chunk is due, or −1 if the queue is empty. */
   long nextInNs(long nowNs) {
-    Piece<T> first = pieces.peek();
+    Chunk<T> first = chunks.peek();
     return first == null ? -1 : Math.max(0, first.wakeNs() - nowNs);
   }
 
@@ -63,12 +63,12 @@ final class DelayLine<T> {
 
   /** Whether the bytes in flight have reached the limit. */
   boolean full() {
-    return heldBytes >= holding.mostBytes();
+    return heldBytes >= calculator.maxBytes();
   }
 
   /** Discards all chunks, passing each to the consumer for release. */
   void clear(Consumer<T> each) {
-    pieces.forEach(piece -> each.accept(piece.what()));
-    pieces.clear();
+    chunks.forEach(chunk -> each.accept(chunk.what()));
+    chunks.clear();
   }
 }

@@ -25,8 +25,8 @@ final class Direction extends ChannelInboundHandlerAdapter {
   private final Channel from;
   private final Channel to;
   private final Time time;
-  private final Holding holding;
-  private final Reached reached;
+  private final DelayCalculator calculator;
+  private final MeasuredDelay measured;
 
   /** The delayed chunks. An empty element marks the end of the stream. */
   private final DelayLine<Optional<ByteBuf>> line;
@@ -35,22 +35,23 @@ final class Direction extends ChannelInboundHandlerAdapter {
   private boolean waiting;
   private boolean paused;
 
-  private Direction(Channel from, Channel to, Time time, Holding holding, Reached reached) {
+  private Direction(
+      Channel from, Channel to, Time time, DelayCalculator calculator, MeasuredDelay measured) {
     this.from = from;
     this.to = to;
     this.time = time;
-    this.holding = holding;
-    this.reached = reached;
-    this.line = new DelayLine<>(holding);
+    this.calculator = calculator;
+    this.measured = measured;
+    this.line = new DelayLine<>(calculator);
   }
 
   /** The delay to apply in one direction, and the recorder of the actual delay. */
-  record Timing(Holding holding, Reached reached) {}
+  record Timing(DelayCalculator calculator, MeasuredDelay measured) {}
 
   /** Bridges two established channels that have not been read from yet. */
   static void join(Channel one, Channel other, Time time, Timing toOther, Timing toOne) {
-    Direction there = new Direction(one, other, time, toOther.holding(), toOther.reached());
-    Direction back = new Direction(other, one, time, toOne.holding(), toOne.reached());
+    Direction there = new Direction(one, other, time, toOther.calculator(), toOther.measured());
+    Direction back = new Direction(other, one, time, toOne.calculator(), toOne.measured());
     there.opposite = back;
     back.opposite = there;
     one.pipeline().addLast(there);
@@ -105,24 +106,24 @@ final class Direction extends ChannelInboundHandlerAdapter {
     long inNs = line.nextInNs(time.nanoTime());
     if (!waiting && inNs >= 0) {
       waiting = true;
-      from.eventLoop().schedule(this::passOn, inNs, TimeUnit.NANOSECONDS);
+      from.eventLoop().schedule(this::forward, inNs, TimeUnit.NANOSECONDS);
     }
   }
 
-  private void passOn() {
+  private void forward() {
     waiting = false;
-    List<DelayLine.Piece<Optional<ByteBuf>>> gone = new ArrayList<>();
+    List<DelayLine.Chunk<Optional<ByteBuf>>> gone = new ArrayList<>();
     long nowNs = time.nanoTime();
-    for (var piece = line.take(nowNs); piece != null; piece = line.take(nowNs)) {
-      piece.what().ifPresentOrElse(this::write, this::end);
-      gone.add(piece);
+    for (var chunk = line.take(nowNs); chunk != null; chunk = line.take(nowNs)) {
+      chunk.what().ifPresentOrElse(this::write, this::end);
+      gone.add(chunk);
     }
     to.flush();
     // the time spent writing is part of the delay
     long doneNs = time.nanoTime();
-    for (DelayLine.Piece<Optional<ByteBuf>> piece : gone) {
-      holding.wasLate(doneNs - piece.wakeNs());
-      reached.add(doneNs - piece.readNs());
+    for (DelayLine.Chunk<Optional<ByteBuf>> chunk : gone) {
+      calculator.recordLateness(doneNs - chunk.wakeNs());
+      measured.add(doneNs - chunk.readNs());
     }
     await();
   }
@@ -136,8 +137,8 @@ final class Direction extends ChannelInboundHandlerAdapter {
     to.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
   }
 
-  private static void release(Optional<ByteBuf> piece) {
-    piece.ifPresent(ReferenceCountUtil::release);
+  private static void release(Optional<ByteBuf> chunk) {
+    chunk.ifPresent(ReferenceCountUtil::release);
   }
 
   private void arrived(int size) {

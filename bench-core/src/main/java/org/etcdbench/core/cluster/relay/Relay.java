@@ -51,15 +51,15 @@ public final class Relay implements AutoCloseable {
 
   private final Time time;
   private final PeerDelay delay;
-  private final Holding holding;
-  private final Reached reached;
+  private final DelayCalculator calculator;
+  private final MeasuredDelay measured;
   private final EventLoopGroup loop;
   private final long thread;
   private final long startedNs;
   private final Set<Caller> callers = ConcurrentHashMap.newKeySet();
 
   /** Runs gate checks, which may be slow and must not delay other traffic. */
-  private final Executor doorkeeper =
+  private final Executor gateExecutor =
       new ThreadPoolExecutor(
           0,
           1,
@@ -73,8 +73,8 @@ public final class Relay implements AutoCloseable {
   private Relay(PeerDelay delay, Time time) {
     this.time = time;
     this.delay = delay;
-    this.holding = new Holding(delay);
-    this.reached = new Reached(delay);
+    this.calculator = new DelayCalculator(delay);
+    this.measured = new MeasuredDelay(delay);
     this.loop =
         new MultiThreadIoEventLoopGroup(
             1,
@@ -177,11 +177,13 @@ public final class Relay implements AutoCloseable {
   }
 
   private ChannelFuture listen(Way way, ChannelGroup channels) {
-    Direction.Timing there = new Direction.Timing(holding, reached);
+    Direction.Timing there = new Direction.Timing(calculator, measured);
     PeerDelay far =
         new PeerDelay(delay.roundTrip().plus(way.distance().multipliedBy(2)), delay.jitter());
     Direction.Timing back =
-        way.distance().isZero() ? there : new Direction.Timing(new Holding(far), new Reached(far));
+        way.distance().isZero()
+            ? there
+            : new Direction.Timing(new DelayCalculator(far), new MeasuredDelay(far));
     return new ServerBootstrap()
         .group(loop)
         .channel(
@@ -193,20 +195,20 @@ public final class Relay implements AutoCloseable {
               @Override
               protected void initChannel(Channel caller) {
                 channels.add(caller);
-                caller.pipeline().addLast(new Arrival(way, channels, there, back));
+                caller.pipeline().addLast(new InboundHandler(way, channels, there, back));
               }
             })
         .bind(LOOPBACK, way.port());
   }
 
   /** Checks an inbound connection against the gate and connects it to the member. */
-  private final class Arrival extends ChannelInboundHandlerAdapter {
+  private final class InboundHandler extends ChannelInboundHandlerAdapter {
     private final Way way;
     private final ChannelGroup channels;
     private final Direction.Timing there;
     private final Direction.Timing back;
 
-    Arrival(Way way, ChannelGroup channels, Direction.Timing there, Direction.Timing back) {
+    InboundHandler(Way way, ChannelGroup channels, Direction.Timing there, Direction.Timing back) {
       this.there = there;
       this.back = back;
       this.way = way;
@@ -221,37 +223,37 @@ public final class Relay implements AutoCloseable {
       caller.closeFuture().addListener(closed -> callers.remove(who));
       Gate asked = gate;
       if (asked == Gate.OPEN) {
-        reach(caller);
+        connectToMember(caller);
         return;
       }
-      doorkeeper.execute(
+      gateExecutor.execute(
           () -> {
             boolean passes = who.passes(asked);
             try {
-              loop.execute(() -> judged(caller, asked, passes));
+              loop.execute(() -> onGateDecision(caller, asked, passes));
             } catch (RejectedExecutionException e) {
               // the relay has closed, which also closed this connection
             }
           });
     }
 
-    private void judged(Channel caller, Gate by, boolean passes) {
+    private void onGateDecision(Channel caller, Gate by, boolean passes) {
       if (gate != by) {
         // the gate changed during the check; the caller will reconnect
         caller.close();
         return;
       }
       if (passes) {
-        reach(caller);
+        connectToMember(caller);
         return;
       }
       caller.attr(UNANSWERED).set(true);
       caller.pipeline().remove(this);
-      caller.pipeline().addLast(new Unanswered());
+      caller.pipeline().addLast(new DiscardHandler());
       caller.config().setAutoRead(true);
     }
 
-    private void reach(Channel caller) {
+    private void connectToMember(Channel caller) {
       new Bootstrap()
           .group(loop)
           .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
@@ -259,10 +261,10 @@ public final class Relay implements AutoCloseable {
           .option(ChannelOption.AUTO_READ, false)
           .handler(new ChannelInboundHandlerAdapter())
           .connect(new InetSocketAddress(LOOPBACK, way.memberPort()))
-          .addListener((ChannelFuture connected) -> met(caller, connected));
+          .addListener((ChannelFuture connected) -> onConnected(caller, connected));
     }
 
-    private void met(Channel caller, ChannelFuture connected) {
+    private void onConnected(Channel caller, ChannelFuture connected) {
       if (!connected.isSuccess()) {
         // fail immediately, as a direct connection to a stopped member would
         caller.close();
@@ -279,7 +281,7 @@ public final class Relay implements AutoCloseable {
   }
 
   /** Discards all data from a blocked connection. */
-  private static final class Unanswered extends ChannelInboundHandlerAdapter {
+  private static final class DiscardHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object read) {
       ReferenceCountUtil.release(read);
@@ -293,7 +295,7 @@ public final class Relay implements AutoCloseable {
 
   /** Returns the median round-trip delay actually added; empty if no data has passed. */
   public OptionalDouble reachedNs() {
-    return reached.roundTripNs();
+    return measured.roundTripNs();
   }
 
   /** Returns the relay's mean CPU usage since it started, as a percentage of one CPU. */

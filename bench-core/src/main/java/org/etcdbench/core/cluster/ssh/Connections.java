@@ -25,7 +25,7 @@ final class Connections implements AutoCloseable {
   private static final Duration CLEANUP = Duration.ofSeconds(10);
 
   /** A socket's path has at most 103 bytes on macOS, and ssh appends 17 to it while it binds. */
-  private static final int LONGEST_DIRECTORY_BYTES = 80;
+  private static final int MAX_DIRECTORY_BYTES = 80;
 
   private static final int RUN_ID_BYTES = 6;
 
@@ -59,7 +59,7 @@ final class Connections implements AutoCloseable {
     try {
       WorkDirectory work = WorkDirectory.create(root, WorkDirectory.Estate.NOTHING);
       boolean fits =
-          work.path().toString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_DIRECTORY_BYTES;
+          work.path().toString().getBytes(StandardCharsets.UTF_8).length <= MAX_DIRECTORY_BYTES;
       Path sockets =
           fits ? work.path() : Files.createTempDirectory(Path.of("/tmp"), "etcd-bench-ssh-");
       Connections connections = new Connections(client, time, work, sockets);

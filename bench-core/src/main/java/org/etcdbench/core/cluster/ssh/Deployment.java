@@ -19,7 +19,7 @@ import org.etcdbench.core.time.Time;
 /** The binaries and certificates of one configuration of members, as installed on the hosts. */
 final class Deployment {
   /** The limit per host, because a Kubernetes node can have an address for every service. */
-  private static final int MOST_ADDRESSES = 32;
+  private static final int MAX_ADDRESSES = 32;
 
   private final SshMembers members;
   private final LocalAccess access;
@@ -66,7 +66,7 @@ final class Deployment {
                     Stream.of(host.address()),
                     host.facts().addresses().stream()
                         .filter(other -> other.getClass() == host.address().getClass())
-                        .limit(MOST_ADDRESSES)))
+                        .limit(MAX_ADDRESSES)))
         .map(InetAddresses::toAddrString)
         .distinct()
         .toList();

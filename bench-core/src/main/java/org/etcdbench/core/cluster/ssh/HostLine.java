@@ -13,7 +13,7 @@ import java.util.Map;
  * @param words at least one
  */
 record HostLine(String place, List<String> words) {
-  private static final int LONGEST_SHOWN = 60;
+  private static final int MAX_SHOWN_CHARS = 60;
 
   /**
    * Splits a line into words like Ansible: quotes group, and {@code #} starts a comment.
@@ -99,7 +99,8 @@ record HostLine(String place, List<String> words) {
 
   /** The user's text, quoted and safe to print. */
   static String shown(String text) {
-    String start = text.length() > LONGEST_SHOWN ? text.substring(0, LONGEST_SHOWN) + "..." : text;
+    String start =
+        text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "..." : text;
     return "'" + start.replaceAll("\\p{Cntrl}", "?") + "'";
   }
 }

@@ -24,9 +24,9 @@ import org.etcdbench.core.text.TextFile;
  */
 public record HostList(List<SshHost> hosts, List<String> warnings) {
   /** The preflight connects every pair of hosts. */
-  static final int MOST_HOSTS = 32;
+  static final int MAX_HOSTS = 32;
 
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final Pattern WITH_GROUP = Pattern.compile("(.+):([\\w.-]+)");
   private static final Pattern YAML =
       Pattern.compile("(?m)^(---|[ \\t]*(all|hosts|children):)[ \\t]*$");
@@ -70,7 +70,7 @@ public record HostList(List<SshHost> hosts, List<String> warnings) {
    */
   public static HostList read(Path file, String group) {
     try {
-      return parse(file.toString(), TextFile.read(file, MOST_BYTES), group);
+      return parse(file.toString(), TextFile.read(file, MAX_BYTES), group);
     } catch (NoSuchFileException e) {
       throw new IllegalArgumentException(file + ": no such file", e);
     } catch (AccessDeniedException e) {
@@ -137,9 +137,9 @@ public record HostList(List<SshHost> hosts, List<String> warnings) {
   }
 
   private static void requireFew(String source, int count, String advice) {
-    if (count > MOST_HOSTS) {
+    if (count > MAX_HOSTS) {
       throw new IllegalArgumentException(
-          source + " lists more than the limit of " + MOST_HOSTS + " hosts" + advice);
+          source + " lists more than the limit of " + MAX_HOSTS + " hosts" + advice);
     }
   }
 

@@ -16,7 +16,7 @@ final class HostSampler {
   private static final Logger log = LoggerFactory.getLogger(HostSampler.class);
 
   /** The timeout per line. The response competes with the load for the host's link. */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final Host host;
   private final Set<Integer> ports;
@@ -40,15 +40,15 @@ final class HostSampler {
     try {
       if (open == null) {
         open = host.ssh().start(List.of("observe", host.facts().device(), pattern()));
-        if (open.line(PATIENCE).isEmpty()) {
+        if (open.line(TIMEOUT).isEmpty()) {
           return Optional.empty();
         }
       }
       open.send("\n");
       List<String> lines = new ArrayList<>();
-      for (Optional<String> line = open.line(PATIENCE);
+      for (Optional<String> line = open.line(TIMEOUT);
           line.isPresent();
-          line = open.line(PATIENCE)) {
+          line = open.line(TIMEOUT)) {
         if (line.get().equals("end")) {
           session = open;
           return HostSample.parse(lines);

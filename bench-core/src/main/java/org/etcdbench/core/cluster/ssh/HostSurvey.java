@@ -24,7 +24,7 @@ record HostSurvey(SshSettings settings, HostNeeds needs, Time time, HostProblems
   private static final List<Integer> ETCD_PORTS = List.of(2379, 2380);
 
   /** The certificates are valid from five minutes before they are made. */
-  private static final Duration MOST_BEHIND = Duration.ofMinutes(4);
+  private static final Duration MAX_CLOCK_LAG = Duration.ofMinutes(4);
 
   private record Login(SshConnection ssh, HostFacts facts, Instant askedAt) {}
 
@@ -140,7 +140,7 @@ record HostSurvey(SshSettings settings, HostNeeds needs, Time time, HostProblems
     facts
         .now()
         .map(now -> Duration.between(now, login.askedAt()))
-        .filter(behind -> behind.compareTo(MOST_BEHIND) > 0)
+        .filter(behind -> behind.compareTo(MAX_CLOCK_LAG) > 0)
         .ifPresent(
             behind ->
                 found.add(

@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
  */
 final class Inventory {
   private static final String ALL = "all";
-  private static final int MOST_HOSTS = 10_000;
-  private static final int MOST_GROUPS = 1_000;
+  private static final int MAX_HOSTS = 10_000;
+  private static final int MAX_GROUPS = 1_000;
   private static final Pattern SECTION =
       Pattern.compile("\\s*\\[([\\w.-]+)(?::(vars|children))?\\]\\s*(?:[#;].*)?");
   private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1\\s*(?:#.*)?");
@@ -67,9 +67,9 @@ final class Inventory {
           }
         }
       }
-      if (groups.size() > MOST_GROUPS) {
+      if (groups.size() > MAX_GROUPS) {
         throw new IllegalArgumentException(
-            place + ": an inventory can have at most " + MOST_GROUPS + " groups");
+            place + ": an inventory can have at most " + MAX_GROUPS + " groups");
       }
     }
   }
@@ -114,8 +114,8 @@ final class Inventory {
   private List<String> expanded(HostLine line) {
     List<String> names = expand(line);
     listed += names.size();
-    if (listed > MOST_HOSTS) {
-      throw line.error("an inventory can list at most " + MOST_HOSTS + " hosts");
+    if (listed > MAX_HOSTS) {
+      throw line.error("an inventory can list at most " + MAX_HOSTS + " hosts");
     }
     return names;
   }
@@ -129,9 +129,9 @@ final class Inventory {
     }
     int first = Integer.parseInt(range.group(1));
     int last = Integer.parseInt(range.group(2));
-    if (last < first || last - first >= MOST_HOSTS) {
+    if (last < first || last - first >= MAX_HOSTS) {
       throw line.error(
-          "a range must ascend and have at most " + MOST_HOSTS + " hosts, got: " + range.group());
+          "a range must ascend and have at most " + MAX_HOSTS + " hosts, got: " + range.group());
     }
     String form = "%0" + range.group(1).length() + "d";
     return IntStream.rangeClosed(first, last)

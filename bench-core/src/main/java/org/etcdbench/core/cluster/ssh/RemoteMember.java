@@ -38,14 +38,14 @@ final class RemoteMember implements OwnMember {
     SshSession session = host.ssh().start(call, logFile);
     session.endInput();
     Optional<String> pid =
-        session.line(SshConnection.PATIENCE).filter(line -> line.matches("[1-9]\\d{0,9}"));
+        session.line(SshConnection.TIMEOUT).filter(line -> line.matches("[1-9]\\d{0,9}"));
     if (pid.isEmpty()) {
       session.kill();
       throw host.problem(
           "cannot start member "
               + endpoint.member()
               + ": "
-              + host.ssh().lostAfterFailure().orElseGet(session::complaint));
+              + host.ssh().lostAfterFailure().orElseGet(session::errorText));
     }
     return new RemoteMember(host, endpoint, session, Long.parseLong(pid.get()), logFile);
   }

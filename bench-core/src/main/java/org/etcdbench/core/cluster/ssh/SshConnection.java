@@ -27,7 +27,7 @@ final class SshConnection {
   static final Duration LEASE = Duration.ofSeconds(30);
 
   /** For a login, and for a command that may wait for a busy disk. */
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration EXIT = Duration.ofSeconds(2);
   private static final Duration UPLOAD = Duration.ofMinutes(10);
@@ -91,21 +91,21 @@ final class SshConnection {
 
   /** Waits for the login. */
   void await() throws HostException, InterruptedException {
-    if (lease.line(PATIENCE).isPresent()) {
+    if (lease.line(TIMEOUT).isPresent()) {
       leased = true;
       return;
     }
     boolean ended = lease.await(EXIT);
-    String said = lease.complaint();
+    String message = lease.errorText();
     if (lease.started()) {
-      throw new HostException(host, said);
+      throw new HostException(host, message);
     }
     String reason =
-        !said.isEmpty()
-            ? said
+        !message.isEmpty()
+            ? message
             : ended
                 ? "the host's shell exited"
-                : "no response within " + PATIENCE.toSeconds() + " s";
+                : "no response within " + TIMEOUT.toSeconds() + " s";
     throw new HostException(
         host,
         "cannot log in ("
@@ -125,8 +125,9 @@ final class SshConnection {
     if (lease.exitCode().isEmpty()) {
       return Optional.empty();
     }
-    String said = lease.complaint();
-    return Optional.of("the SSH connection was lost" + (said.isEmpty() ? "" : " (" + said + ")"));
+    String message = lease.errorText();
+    return Optional.of(
+        "the SSH connection was lost" + (message.isEmpty() ? "" : " (" + message + ")"));
   }
 
   /**
@@ -185,7 +186,7 @@ final class SshConnection {
   List<String> run(String purpose, List<String> call, Duration extra)
       throws HostException, InterruptedException {
     Path errors = errorFile();
-    return finish(purpose, start(call, errors), errors, PATIENCE.plus(extra));
+    return finish(purpose, start(call, errors), errors, TIMEOUT.plus(extra));
   }
 
   /** Copies a file to an absolute path on the host. */
@@ -211,11 +212,14 @@ final class SshConnection {
       }
       int code = session.exitCode().orElseThrow();
       if (code != 0) {
-        String said = session.complaint();
+        String message = session.errorText();
         Optional<String> lost = code == SSH_FAILED ? lostAfterFailure() : Optional.empty();
         throw new HostException(
             host,
-            "cannot " + purpose + ": " + lost.orElse(said.isEmpty() ? "exit code " + code : said));
+            "cannot "
+                + purpose
+                + ": "
+                + lost.orElse(message.isEmpty() ? "exit code " + code : message));
       }
       List<String> output = new ArrayList<>();
       for (Optional<String> line = session.line(EXIT);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class SshSession {
   private static final Logger log = LoggerFactory.getLogger(SshSession.class);
   private static final int KEPT_LINES = 3;
-  private static final int LONGEST_MESSAGE = 400;
+  private static final int MAX_MESSAGE_CHARS = 400;
 
   private final Process process;
   private final Path errors;
@@ -123,23 +123,24 @@ final class SshSession {
   }
 
   /** The last lines of stderr, or else what a shell printed instead of running the script. */
-  String complaint() {
-    List<String> said;
+  String errorText() {
+    List<String> message;
     try {
-      said =
+      message =
           new String(Files.readAllBytes(errors), StandardCharsets.UTF_8)
               .lines()
               .map(String::strip)
               .filter(line -> !line.isEmpty())
               .toList();
     } catch (IOException e) {
-      said = List.of();
+      message = List.of();
     }
     String text =
-        said.isEmpty() && !started
+        message.isEmpty() && !started
             ? lastBeforeStart
-            : String.join(" ", said.subList(Math.max(0, said.size() - KEPT_LINES), said.size()));
-    return text.substring(Math.max(0, text.length() - LONGEST_MESSAGE))
+            : String.join(
+                " ", message.subList(Math.max(0, message.size() - KEPT_LINES), message.size()));
+    return text.substring(Math.max(0, text.length() - MAX_MESSAGE_CHARS))
         .replaceAll("\\p{Cntrl}", " ")
         .replaceFirst("[.]$", "");
   }

@@ -77,7 +77,7 @@ class AptMachineTest {
   }
 
   @Test
-  void tellsThatThereIsNoMirrorToUse(@TempDir Path root) throws Exception {
+  void reportsAMissingMirror(@TempDir Path root) throws Exception {
     write(root, "etc/os-release", DEBIAN);
     write(root, "etc/apt/sources.list.d/old.list.disabled", "deb http://example.org bookworm main");
 

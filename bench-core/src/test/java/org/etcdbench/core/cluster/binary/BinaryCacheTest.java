@@ -36,7 +36,7 @@ class BinaryCacheTest {
   }
 
   @Test
-  void keepsNothingOfAnotherVersionThanWanted(@TempDir Path dir) throws Exception {
+  void discardsAnUnexpectedVersion(@TempDir Path dir) throws Exception {
     assertThatThrownBy(
             () ->
                 cache(dir)
@@ -51,7 +51,7 @@ class BinaryCacheTest {
   }
 
   @Test
-  void tellsThatTheCacheCannotBeWritten(@TempDir Path dir) throws Exception {
+  void reportsAnUnwritableCache(@TempDir Path dir) throws Exception {
     Path file = Files.writeString(dir.resolve("file"), "");
 
     assertThatThrownBy(() -> cache(file).install("a test", ANY, into -> into))
@@ -60,7 +60,7 @@ class BinaryCacheTest {
   }
 
   @Test
-  void tellsThatABrokenEntryIsInTheWay(@TempDir Path dir) {
+  void reportsABrokenExistingEntry(@TempDir Path dir) {
     Scripts.script(dir.resolve("etcd/3.5.16/etcd"), "exit 1");
 
     assertThatThrownBy(

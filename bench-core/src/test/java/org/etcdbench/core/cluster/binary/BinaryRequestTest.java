@@ -28,7 +28,7 @@ class BinaryRequestTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"newest", "v3.5", "3.", ".5", "3..5", "3.5.16.1", " 3.5", "3.5.x", "-1"})
-  void rejectsWhatIsNoVersion(String asked) {
+  void rejectsAMalformedVersion(String asked) {
     assertThatThrownBy(() -> new BinaryRequest(null, asked))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(

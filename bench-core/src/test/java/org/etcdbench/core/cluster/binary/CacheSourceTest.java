@@ -30,7 +30,7 @@ class CacheSourceTest {
   }
 
   @Test
-  void passesOverABrokenEntry(@TempDir Path cache) throws Exception {
+  void skipsABrokenEntry(@TempDir Path cache) throws Exception {
     put(cache, "3.4.23");
     Scripts.script(cache.resolve("etcd/3.5.16/etcd"), "exit 1");
 
@@ -38,7 +38,7 @@ class CacheSourceTest {
   }
 
   @Test
-  void tellsWhatItHasInstead(@TempDir Path cache) {
+  void listsTheCachedVersionsIfNoneMatches(@TempDir Path cache) {
     put(cache, "3.4.23");
     Scripts.etcd(cache.resolve("etcd/3.5.16/etcd"), "3.5.17");
 

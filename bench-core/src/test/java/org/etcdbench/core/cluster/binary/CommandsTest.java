@@ -26,7 +26,7 @@ class CommandsTest {
   }
 
   @Test
-  void tellsTheErrorThatAFailingProgramMarksAsSuch(@TempDir Path dir) {
+  void reportsTheErrorLineOfAFailingProgram(@TempDir Path dir) {
     Path script = Scripts.script(dir.resolve("apt"), "echo W: old >&2; echo E: gone >&2; exit 7");
 
     assertThatThrownBy(
@@ -36,7 +36,7 @@ class CommandsTest {
   }
 
   @Test
-  void tellsWhyAProgramDoesNotStart(@TempDir Path dir) {
+  void reportsWhyAProgramDoesNotStart(@TempDir Path dir) {
     String missing = dir.resolve("missing").toString();
 
     assertThatThrownBy(() -> new Commands(Map.of()).run(LIMIT, dir, List.of(missing)))
@@ -47,7 +47,7 @@ class CommandsTest {
 
   @Test
   @Timeout(30)
-  void killsAProgramAndItsChildrenWhenItsTimeIsOver(@TempDir Path dir) throws Exception {
+  void killsAProgramAndItsChildrenOnTimeout(@TempDir Path dir) throws Exception {
     Path pid = dir.resolve("pid");
     Path script =
         Scripts.script(dir.resolve("slow"), "/bin/sleep 600 & echo $! > " + pid + "; wait");

@@ -60,7 +60,7 @@ class DistributionSourceTest {
   }
 
   @Test
-  void tellsWhatEachReleaseHasInstead(@TempDir Path dir) throws Exception {
+  void listsEachReleasesVersionsIfNoneMatches(@TempDir Path dir) throws Exception {
     apt(dir, "echo 'etcd-server | 3.4.23-4 | http://example.org bookworm/main Packages'");
 
     assertThatThrownBy(() -> source(dir).find(VersionPrefix.parse("3.6")))
@@ -71,7 +71,7 @@ class DistributionSourceTest {
   }
 
   @Test
-  void tellsWhichProgramIsMissing(@TempDir Path dir) throws Exception {
+  void namesTheMissingProgram(@TempDir Path dir) throws Exception {
     apt(dir, "exit 0");
     Files.delete(dir.resolve("bin/dpkg-deb"));
 
@@ -81,7 +81,7 @@ class DistributionSourceTest {
   }
 
   @Test
-  void tellsWhyTheListsCannotBeFetched(@TempDir Path dir) throws Exception {
+  void reportsWhyTheListsCannotBeFetched(@TempDir Path dir) throws Exception {
     apt(dir, "exit 0");
     Scripts.script(dir.resolve("bin/apt-get"), "echo 'E: no network' >&2; exit 100");
 

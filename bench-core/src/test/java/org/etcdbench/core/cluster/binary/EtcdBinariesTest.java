@@ -62,7 +62,7 @@ class EtcdBinariesTest {
   }
 
   @Test
-  void saysWhyItTakesTheNewestOther(@TempDir Path dir) throws Exception {
+  void explainsAFallbackToTheNewestVersion(@TempDir Path dir) throws Exception {
     Scripts.etcd(dir.resolve("bin/etcd"), "3.5.9");
     Scripts.etcd(dir.resolve("cache/etcd/3.4.23/etcd"), "3.4.23");
     Path newest = Scripts.etcd(dir.resolve("cache/etcd/3.5.10/etcd"), "3.5.10");
@@ -80,7 +80,7 @@ class EtcdBinariesTest {
   }
 
   @Test
-  void fetchesAnotherBeforeItTakesOneThatIsNotMaintained(@TempDir Path dir) throws Exception {
+  void prefersADownloadToAnUnmaintainedVersion(@TempDir Path dir) throws Exception {
     Scripts.etcd(dir.resolve("bin/etcd"), "3.4.23");
     DistributionSourceTest.apt(
         dir, "echo 'etcd-server | 3.5.30-1 | http://example.org trixie/main Packages'");
@@ -93,7 +93,7 @@ class EtcdBinariesTest {
   }
 
   @Test
-  void takesOneThatIsNotMaintainedWhereThereIsNoOther(@TempDir Path dir) throws Exception {
+  void usesAnUnmaintainedVersionAsALastResort(@TempDir Path dir) throws Exception {
     Path old = Scripts.etcd(dir.resolve("bin/etcd"), "3.4.23");
 
     EtcdBinary found = binaries(path(dir), dir).resolve(BinaryRequest.any());
@@ -143,7 +143,7 @@ class EtcdBinariesTest {
   }
 
   @Test
-  void passesOverAnotherVersionOnThePath(@TempDir Path dir) throws Exception {
+  void skipsAnotherVersionOnThePath(@TempDir Path dir) throws Exception {
     Scripts.etcd(dir.resolve("bin/etcd"), "3.4.23");
     Path cached = Scripts.etcd(dir.resolve("cache/etcd/3.5.16/etcd"), "3.5.16");
     Map<String, String> environment = Map.of("PATH", dir.resolve("bin").toString());

@@ -36,7 +36,7 @@ class ExplicitSourceTest {
   }
 
   @Test
-  void refusesAProgramThatIsNoEtcd(@TempDir Path dir) {
+  void refusesAProgramThatIsNotEtcd(@TempDir Path dir) {
     Path other = Scripts.script(dir.resolve("other"), "echo 'other 1.0'");
     refuses(other, ANY, "is not an etcd binary: --version printed 'other 1.0'");
   }
@@ -61,7 +61,7 @@ class ExplicitSourceTest {
   }
 
   @Test
-  void leavesTheTurnToOthersWhenNothingIsNamed() {
+  void defersToOtherSourcesIfNoPathIsSet() {
     VersionProbe probe = new VersionProbe(new Commands(Map.of()));
 
     assertThatThrownBy(() -> new ExplicitSource("--etcd", null, probe).find(ANY))

@@ -42,7 +42,7 @@ class FailedFetchTest {
   }
 
   @Test
-  void isNotBelievedWhenItIsOfTheFutureOrBroken() throws Exception {
+  void ignoresAFutureOrCorruptRecord() throws Exception {
     failed.now("no network");
     Path file = directory.resolve("cache/.not-fetched-3.5.16");
 

@@ -107,7 +107,7 @@ class ReleaseSourceTest {
   }
 
   @Test
-  void tellsThatNoChecksumIsPublished(@TempDir Path dir) {
+  void reportsAMissingChecksum(@TempDir Path dir) {
     files.put(SUMS, "00  another-file\n".getBytes(StandardCharsets.UTF_8));
 
     assertThatThrownBy(() -> source(dir).find(WANTED))
@@ -116,14 +116,14 @@ class ReleaseSourceTest {
   }
 
   @Test
-  void tellsThatThereIsNoSuchRelease(@TempDir Path dir) {
+  void reportsAnUnknownRelease(@TempDir Path dir) {
     assertThatThrownBy(() -> source(dir).find(WANTED))
         .isInstanceOf(UnavailableException.class)
         .hasMessage("%s returned HTTP 404", base().resolve("v9.9.9/SHA256SUMS"));
   }
 
   @Test
-  void tellsThatTheServerCannotBeReached(@TempDir Path dir) {
+  void reportsAnUnreachableServer(@TempDir Path dir) {
     ReleaseSource source = source(dir);
     server.stop(0);
 
@@ -133,7 +133,7 @@ class ReleaseSourceTest {
   }
 
   @Test
-  void keepsNothingWhoseVersionIsAnother(@TempDir Path dir) throws Exception {
+  void discardsABinaryWithTheWrongVersion(@TempDir Path dir) throws Exception {
     byte[] release = release(dir, "9.9.8");
     publish(release, sha256(release));
 

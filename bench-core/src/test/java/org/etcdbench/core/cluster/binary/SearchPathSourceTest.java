@@ -20,7 +20,7 @@ class SearchPathSourceTest {
   }
 
   @Test
-  void tellsWhatWasWrongWithEach(@TempDir Path dir) {
+  void reportsWhyEachCandidateWasRejected(@TempDir Path dir) {
     Scripts.etcd(dir.resolve("a/etcd"), "3.4.23");
     Scripts.script(dir.resolve("b/etcd"), "echo hello");
 
@@ -32,7 +32,7 @@ class SearchPathSourceTest {
   }
 
   @Test
-  void tellsThatThereIsNone(@TempDir Path dir) {
+  void reportsThatNoBinaryWasFound(@TempDir Path dir) {
     assertThatThrownBy(() -> source(dir).find(VersionPrefix.parse("")))
         .isInstanceOf(UnavailableException.class)
         .hasMessage("not found");

@@ -20,7 +20,7 @@ class SystemFailureTest {
   }
 
   @Test
-  void findsWhyAMemberCouldNotGoOn() throws IOException {
+  void findsTheFatalSystemError() throws IOException {
     assertThat(SystemFailure.in(log(FATAL + "goroutine 1 [running]:\n")))
         .contains("no space left on device");
     assertThat(SystemFailure.in(log("panic: open db: too many open files\n")))
@@ -28,7 +28,7 @@ class SystemFailureTest {
   }
 
   @Test
-  void takesNothingForTheReasonThatWasGotOver() throws IOException {
+  void ignoresNonFatalErrors() throws IOException {
     assertThat(SystemFailure.in(log(FATAL.replace("fatal", "warn")))).isEmpty();
     assertThat(SystemFailure.in(log("{\"level\":\"fatal\",\"msg\":\"bad flag\"}\n"))).isEmpty();
     assertThat(SystemFailure.in(directory.resolve("none"))).isEmpty();

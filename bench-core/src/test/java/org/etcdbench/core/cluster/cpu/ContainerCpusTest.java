@@ -11,7 +11,7 @@ class ContainerCpusTest {
   private static final CpuShare TENTH = new CpuShare.Cpus(0.1);
 
   @Test
-  void tellsTheEngineWhatEachMemberMayUse() {
+  void computesEachMembersQuota() {
     ContainerCpus cpus = ContainerCpus.of(TENTH, 3, true);
 
     assertThat(cpus.quota()).contains(new ContainerCpus.Quota(4000, 40_000, 1));
@@ -36,7 +36,7 @@ class ContainerCpusTest {
   }
 
   @Test
-  void setsNoLimitThatNobodyAskedFor() {
+  void setsNoLimitUnlessRequested() {
     assertThat(ContainerCpus.of(CpuShare.Rule.SHARED, 7, true).quota()).isEmpty();
   }
 }

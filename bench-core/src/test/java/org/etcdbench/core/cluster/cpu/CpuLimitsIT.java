@@ -107,7 +107,7 @@ class CpuLimitsIT {
     int cpus = Runtime.getRuntime().availableProcessors();
     List<Integer> allowed = CpuList.HERE.allowed("self");
     try (CpuLimits limits = CpuLimits.prepare(new CpuShare.Cpus(1), 1, Time.SYSTEM)) {
-      Assumptions.assumeTrue(limits instanceof OwnCpus, "too few cores to dedicate one");
+      Assumptions.assumeTrue(limits instanceof DedicatedCpus, "too few cores to dedicate one");
 
       assertThat(CpuList.HERE.allowed("self")).hasSizeLessThan(allowed.size());
       assertThat(HostProbe.cpus()).isEqualTo(cpus);

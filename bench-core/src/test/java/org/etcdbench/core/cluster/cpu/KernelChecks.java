@@ -49,10 +49,10 @@ final class KernelChecks {
     }
   }
 
-  private static void twoClustersAtOnce(String means) throws Exception {
+  private static void twoClustersAtOnce(String mechanism) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try (CpuLimits limits = CpuLimits.prepare(TENTH, 3, Time.SYSTEM)) {
-      expect("means", limits.memberCpus().how(), "limited to 4 ms per 40 ms by " + means);
+      expect("means", limits.memberCpus().how(), "limited to 4 ms per 40 ms by " + mechanism);
       List<Callable<String>> clusters = List.of(() -> held(limits, "a"), () -> held(limits, "b"));
       for (Future<String> cluster : threads.invokeAll(clusters)) {
         expect(

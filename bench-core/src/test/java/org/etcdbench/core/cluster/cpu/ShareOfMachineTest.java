@@ -67,7 +67,7 @@ class ShareOfMachineTest {
   }
 
   @Test
-  void givesNoShareThatIsTooSmallToLiveOn() {
+  void givesNoShareBelowTheMinimum() {
     assertThat(new ShareOfMachine(1).of(CpuShare.Rule.EQUAL, 15)).hasValue(0.05);
     assertThat(new ShareOfMachine(1).of(CpuShare.Rule.EQUAL, 16)).isEmpty();
   }
@@ -90,7 +90,7 @@ class ShareOfMachineTest {
     "1.6, 6400, 4000, 2",
     "9, 36000, 4000, 9"
   })
-  void allowsFourMillisecondsInOnePiece(double cpus, long quotaUs, long periodUs, int threads) {
+  void allowsFourMillisecondsPerPeriod(double cpus, long quotaUs, long periodUs, int threads) {
     Share share = new Share(cpus, 7, MemberCpus.Method.REQUESTED_QUOTA);
 
     assertThat(share.quotaUs()).isEqualTo(quotaUs);
@@ -100,7 +100,7 @@ class ShareOfMachineTest {
   }
 
   @Test
-  void saysTheQuotaInMilliseconds() {
+  void formatsTheQuotaInMilliseconds() {
     assertThat(new Share(0.2, 7, MemberCpus.Method.REQUESTED_QUOTA).text())
         .isEqualTo("4 ms per 20 ms");
   }

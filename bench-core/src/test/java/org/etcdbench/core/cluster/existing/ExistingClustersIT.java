@@ -103,7 +103,7 @@ class ExistingClustersIT {
   }
 
   @Test
-  void countsMembersThatItWasNotTold() throws Exception {
+  void countsMembersWithoutAnEndpoint() throws Exception {
     ExistingClusters clusters = existing(urls(cluster).subList(1, 2));
 
     assertThat(clusters.size()).isEqualTo(3);
@@ -152,7 +152,7 @@ class ExistingClustersIT {
   }
 
   @Test
-  void keepsItsKeysIfToldSoAndWritesOnAmongThem() throws Exception {
+  void keepsItsKeysOnRequestAndReusesThePrefix() throws Exception {
     ExistingClusters keeping =
         existing(new ExistingSettings(urls(cluster), runId, true, Set.of(), 0, 0));
     try (Cluster opened = keeping.open(3, "r1")) {
@@ -200,7 +200,7 @@ class ExistingClustersIT {
   }
 
   @Test
-  void namesAnEndpointWhereNobodyListens() throws Exception {
+  void namesAnEndpointThatRefusesConnections() throws Exception {
     List<URI> urls = new ArrayList<>(urls(cluster));
     urls.add(URI.create("http://127.0.0.1:" + FreePorts.next()));
     ExistingClusters clusters = existing(urls);
@@ -210,7 +210,7 @@ class ExistingClustersIT {
 
   @Test
   @SystemTest
-  void namesAnEndpointThatAcceptsAndSaysNothing() throws Exception {
+  void namesAnEndpointThatAcceptsButNeverResponds() throws Exception {
     try (ServerSocket socket = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       URI silent = URI.create("http://127.0.0.1:" + socket.getLocalPort());
 
@@ -355,7 +355,7 @@ class ExistingClustersIT {
 
   @Test
   @SystemTest
-  void takesAMembersPeersWordWhereItsUrlsLeadNowhere(
+  void usesPeerConnectivityForAnUnreachableMember(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     try (LocalClusters clusters =
             secondCluster(
@@ -447,7 +447,7 @@ class ExistingClustersIT {
   /** The worst case for cleanup: the first member tried is connected but stalled. */
   @Test
   @SystemTest
-  void removesItsKeysSoonThoughTheLeaderStandsStill(
+  void removesItsKeysPromptlyWhileTheLeaderIsPaused(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
     try (LocalClusters clusters = secondCluster(workRoot, EtcdForTests.any().path());
         Cluster theirs = clusters.open(3, "stalled")) {
@@ -474,7 +474,7 @@ class ExistingClustersIT {
   }
 
   @Test
-  void asksNoDatabaseForItsHashThatIsTooLargeForIt() throws Exception {
+  void doesNotHashADatabaseAboveTheLimit() throws Exception {
     ExistingSettings small = new ExistingSettings(urls(cluster), runId, false, Set.of(), 1, 0);
     try (Cluster opened = existing(small).open(3, "r1")) {
       ClusterSnapshot snapshot = opened.snapshot(true);

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FitnessTest {
   private static final long MIB = 1 << 20;
 
-  private final PeerViews views = new PeerViews();
+  private final PeerConnectivity views = new PeerConnectivity();
 
   private static MemberStatus member(String name, String version, long mib, long quotaMib) {
     MemberStatus status =
@@ -67,7 +67,7 @@ class FitnessTest {
   }
 
   @Test
-  void hasNothingAgainstAHealthyCluster() {
+  void acceptsAHealthyCluster() {
     ClusterSnapshot cluster =
         cluster(
             List.of(member("m1", "3.5.16", 80, 100)),
@@ -78,7 +78,7 @@ class FitnessTest {
   }
 
   @Test
-  void refusesAMemberThatNobodyTellsOfUnlessThatIsAllowed() {
+  void refusesAMemberOfUnknownStateUnlessAllowed() {
     assertThat(refusals(withoutM2()))
         .containsExactly(
             "member m2 (id-m2) is unreachable, and no other member reports whether it is running"
@@ -87,7 +87,7 @@ class FitnessTest {
   }
 
   @Test
-  void takesAMemberForHealthyThatOthersAreConnectedTo() {
+  void acceptsAMemberThatItsPeersAreConnectedTo() {
     views.add("m1", Map.of("id-m2", true));
 
     assertThat(refusals(withoutM2())).isEmpty();
@@ -106,11 +106,11 @@ class FitnessTest {
 
   @Test
   void refusesAnEndpointThatLeadsToAnotherMemberThanBefore() {
-    MemberStatus elsewhere = member("m2", "3.5.16", 1, 100).named("m1");
+    MemberStatus loadBalanced = member("m2", "3.5.16", 1, 100).named("m1");
 
     assertThat(
             refusals(
-                cluster(List.of(elsewhere), List.of(), List.of(entry("m1"), entry("m2"))),
+                cluster(List.of(loadBalanced), List.of(), List.of(entry("m1"), entry("m2"))),
                 Allowance.UNREACHABLE))
         .containsExactly(
             "http://m2:2379 was served first by member m1 and then by m2, which suggests a load"

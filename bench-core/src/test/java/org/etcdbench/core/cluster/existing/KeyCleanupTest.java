@@ -12,7 +12,7 @@ import org.etcdbench.core.time.SimulatedTime;
 import org.junit.jupiter.api.Test;
 
 class KeyCleanupTest {
-  private static final Duration AT_ONCE = Duration.ofMillis(200);
+  private static final Duration CONCURRENT_PUTS = Duration.ofMillis(200);
 
   private final SimulatedTime time = new SimulatedTime();
   private final LateWrites lateWrites = new LateWrites();
@@ -41,12 +41,12 @@ class KeyCleanupTest {
   }
 
   private void cleanUp() throws ClusterException, InterruptedException {
-    cleanup().run(KeyCleanup.PATIENCE);
+    cleanup().run(KeyCleanup.MAX_WAIT);
   }
 
   private KeyCleanup cleanup() {
-    KeyCleanup.Silence silence =
-        new KeyCleanup.Silence() {
+    KeyCleanup.StallDetector silence =
+        new KeyCleanup.StallDetector() {
           @Override
           public List<String> now() {
             return silent;
@@ -72,8 +72,8 @@ class KeyCleanupTest {
   }
 
   @Test
-  void waitsForNobodyIfAllWritesWereAnswered() throws Exception {
-    silence(Duration.ofSeconds(10), AT_ONCE);
+  void doesNotWaitIfAllWritesWereAcknowledged() throws Exception {
+    silence(Duration.ofSeconds(10), CONCURRENT_PUTS);
 
     cleanUp();
 
@@ -82,9 +82,9 @@ class KeyCleanupTest {
   }
 
   @Test
-  void deletesWhatAMemberWritesWhenItGoesOn() throws Exception {
+  void deletesKeysWrittenAfterAMemberResumes() throws Exception {
     lateWrites.expect();
-    silence(KeyCleanup.PATIENCE.minusMillis(200), AT_ONCE);
+    silence(KeyCleanup.MAX_WAIT.minusMillis(200), CONCURRENT_PUTS);
 
     cleanUp();
 
@@ -111,7 +111,7 @@ class KeyCleanupTest {
   }
 
   @Test
-  void waitsForPacketsThatAreSentAgainLongAfterAMachineGoesOn() throws Exception {
+  void waitsForRetransmissionsAfterAHostResumes() throws Exception {
     lateWrites.expect();
     packetsLost = true;
     silence(Duration.ofSeconds(20), Duration.ofSeconds(30));
@@ -123,7 +123,7 @@ class KeyCleanupTest {
   }
 
   @Test
-  void looksOnceMoreIfAllMembersServe() throws Exception {
+  void checksOnceMoreIfAllMembersRespond() throws Exception {
     lateWrites.expect();
 
     cleanUp();
@@ -132,9 +132,9 @@ class KeyCleanupTest {
   }
 
   @Test
-  void saysWhoMayStillWriteWhenItHasWaitedLongEnough() {
+  void namesStalledMembersOnTimeout() {
     lateWrites.expect();
-    silence(Duration.ofMinutes(10), AT_ONCE);
+    silence(Duration.ofMinutes(10), CONCURRENT_PUTS);
 
     assertThatThrownBy(this::cleanUp)
         .isInstanceOf(ClusterException.class)
@@ -142,11 +142,11 @@ class KeyCleanupTest {
             "member m2 did not respond; still no response 40 s after the load ended, so writes"
                 + " sent earlier may still be applied");
     assertThat(keys.count).isZero();
-    assertThat(time.passed()).isEqualTo(KeyCleanup.PATIENCE);
+    assertThat(time.passed()).isEqualTo(KeyCleanup.MAX_WAIT);
   }
 
   @Test
-  void givesUpWhereKeysComeAgainAndAgain() {
+  void givesUpIfKeysKeepReappearing() {
     lateWrites.expect();
     for (int second = 0; second < 60; second++) {
       time.after(Duration.ofSeconds(second), () -> keys.count = 1);
@@ -159,7 +159,7 @@ class KeyCleanupTest {
   @Test
   void deletesTheKeysWithoutWaitingForAMemberThatIsKnownToBeDown() {
     lateWrites.expect();
-    silence(Duration.ofMinutes(10), AT_ONCE);
+    silence(Duration.ofMinutes(10), CONCURRENT_PUTS);
 
     assertThatThrownBy(() -> cleanup().runWithout(List.of("m2"))).hasMessageContaining("m2");
     assertThat(keys.count).isZero();

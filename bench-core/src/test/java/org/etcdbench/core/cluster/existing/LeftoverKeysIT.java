@@ -82,7 +82,7 @@ class LeftoverKeysIT {
 
   @ParameterizedTest
   @EnumSource(names = {"LEAN", "JETCD"})
-  void deletesWhatAPausedMemberWritesWhenItGoesOn(DriverKind kind) throws Exception {
+  void deletesKeysWrittenAfterAPausedMemberResumes(DriverKind kind) throws Exception {
     Endpoint follower = follower();
     ProcessHandle process = EtcdProcesses.member(EtcdForTests.workRoot(NAME), follower.member());
     try (Cluster opened = open(cluster, "20260101T000000Z-it-r1");
@@ -122,12 +122,12 @@ class LeftoverKeysIT {
     for (int i = 0; i < WRITES; i++) {
       Request request = workload.newRequest();
       workload.fill(request, i);
-      connection.loop().execute(() -> connection.submit(request, new Unheeded()));
+      connection.loop().execute(() -> connection.submit(request, new IgnoredCompletion()));
     }
   }
 
   /** Ignores a request's outcome. */
-  private static final class Unheeded implements Completion {
+  private static final class IgnoredCompletion implements Completion {
     @Override
     public void succeeded() {
       // the outcome is irrelevant
@@ -220,7 +220,7 @@ class LeftoverKeysIT {
   }
 
   @Test
-  void writesNoMoreAtOnceThanMembersTake() throws Exception {
+  void respectsTheMembersRequestLimits() throws Exception {
     try (LocalClusters small =
             LocalClusters.prepare(
                 EtcdForTests.settings(

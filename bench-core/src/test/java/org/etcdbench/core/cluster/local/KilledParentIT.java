@@ -25,7 +25,8 @@ class KilledParentIT {
   void leavesNoMemberBehind(
       DeathGuard guard, @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot)
       throws Exception {
-    try (HoldingProcess holder = HoldingProcess.start(workRoot, guard, 3, Map.of()).awaitReady()) {
+    try (ClusterOwnerProcess holder =
+        ClusterOwnerProcess.start(workRoot, guard, 3, Map.of()).awaitReady()) {
       List<ProcessHandle> members = EtcdProcesses.all(workRoot);
       assertThat(EtcdProcesses.etcds(workRoot)).hasSize(3);
 
@@ -41,7 +42,8 @@ class KilledParentIT {
   void endsGracefullyWithoutATrace(
       DeathGuard guard, @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot)
       throws Exception {
-    try (HoldingProcess holder = HoldingProcess.start(workRoot, guard, 1, Map.of()).awaitReady()) {
+    try (ClusterOwnerProcess holder =
+        ClusterOwnerProcess.start(workRoot, guard, 1, Map.of()).awaitReady()) {
       List<ProcessHandle> members = EtcdProcesses.all(workRoot);
       assertThat(EtcdProcesses.etcds(workRoot)).hasSize(1);
 
@@ -54,10 +56,12 @@ class KilledParentIT {
   }
 
   @Test
-  void leavesDataThatTheNextOneRemovesUnlessSomebodyHoldsIt(
+  void leavesDataThatTheNextProcessRemovesUnlessLocked(
       @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot) throws Exception {
-    try (HoldingProcess killed = HoldingProcess.start(workRoot, DeathGuard.PIPE, 1, Map.of());
-        HoldingProcess living = HoldingProcess.start(workRoot, DeathGuard.PIPE, 1, Map.of())) {
+    try (ClusterOwnerProcess killed =
+            ClusterOwnerProcess.start(workRoot, DeathGuard.PIPE, 1, Map.of());
+        ClusterOwnerProcess living =
+            ClusterOwnerProcess.start(workRoot, DeathGuard.PIPE, 1, Map.of())) {
       killed.awaitReady();
       living.awaitReady();
       assertThat(runs(workRoot)).hasSize(2);
@@ -78,7 +82,7 @@ class KilledParentIT {
     }
   }
 
-  private static boolean heldBy(HoldingProcess living, ProcessHandle member) {
+  private static boolean heldBy(ClusterOwnerProcess living, ProcessHandle member) {
     return living.descendants().anyMatch(member::equals);
   }
 
@@ -88,8 +92,8 @@ class KilledParentIT {
     LocalSettings settings = EtcdForTests.settings(EtcdForTests.any(), workRoot);
     try (LocalClusters first = LocalClusters.prepare(settings, Time.SYSTEM);
         LocalClusters second = LocalClusters.prepare(settings, Time.SYSTEM);
-        HoldingProcess other =
-            HoldingProcess.start(workRoot, DeathGuard.PIPE, 1, Map.of()).awaitReady()) {
+        ClusterOwnerProcess other =
+            ClusterOwnerProcess.start(workRoot, DeathGuard.PIPE, 1, Map.of()).awaitReady()) {
       assertThat(runs(workRoot)).hasSize(3);
       assertThat(first.dataFileSystem()).isEqualTo(second.dataFileSystem()).isNotEqualTo("unknown");
       assertThat(other.end()).isZero();
@@ -102,8 +106,8 @@ class KilledParentIT {
     // with any of these etcd would refuse to start
     Map<String, String> environment =
         Map.of("ETCD_MAX_TXN_OPS", "many", "ETCD_ELECTION_TIMEOUT", "soon");
-    try (HoldingProcess holder =
-        HoldingProcess.start(workRoot, DeathGuard.PIPE, 1, environment).awaitReady()) {
+    try (ClusterOwnerProcess holder =
+        ClusterOwnerProcess.start(workRoot, DeathGuard.PIPE, 1, environment).awaitReady()) {
       assertThat(EtcdProcesses.etcds(workRoot)).hasSize(1);
       assertThat(holder.end()).isZero();
     }

@@ -42,7 +42,7 @@ class LocalChangesIT {
   }
 
   @Test
-  void stopsAndStartsAMemberHandsOverAndTakesOneOut() throws Exception {
+  void restartsAMemberMovesTheLeaderAndRemovesAMember() throws Exception {
     try (LocalClusters clusters =
             LocalClusters.prepare(
                 EtcdForTests.settings(EtcdForTests.any(), workRoot), Time.SYSTEM);

@@ -190,7 +190,7 @@ class LocalClustersIT {
 
   @Test
   @SystemTest
-  void keepsSecuredMembersApartAtPortsOfTheirOwn() throws Exception {
+  void relaysSecuredMembersThroughSeparatePorts() throws Exception {
     LocalSecurity security = new LocalSecurity(true, false, workRoot.resolve("tls"));
     LocalSettings near = EtcdForTests.secured(EtcdForTests.any(), workRoot, security);
     PeerDelay delay = new PeerDelay(Duration.ofMillis(2), Duration.ofMillis(1));
@@ -250,7 +250,7 @@ class LocalClustersIT {
 
   @ParameterizedTest
   @EnumSource
-  void repeatsTheLastWordsOfABinaryThatFails(
+  void quotesTheOutputOfAFailingBinary(
       DeathGuard guard, @TempDir(factory = EtcdForTests.TempDirs.class) Path dir) throws Exception {
     Path script =
         Files.writeString(dir.resolve("etcd"), "#!/bin/sh\necho 'no disk today' >&2\nexit 7\n");
@@ -302,7 +302,7 @@ class LocalClustersIT {
     "--heartbeat-interval=never,invalid value \"never\" for flag -heartbeat-interval",
     "--election-timeout=99,--election-timeout[99ms] should be at least",
   })
-  void repeatsEtcdsWordsAboutAnArgument(String argument, String words) throws Exception {
+  void quotesEtcdsErrorForABadArgument(String argument, String words) throws Exception {
     try (LocalClusters clusters = clusters(argument)) {
       assertThatThrownBy(() -> clusters.open(1, "argument"))
           .isExactlyInstanceOf(ClusterException.class)

@@ -29,7 +29,7 @@ class LocalSettingsTest {
   }
 
   @Test
-  void knowsNoQuotaThatIsSaidInAnotherForm() {
+  void hasNoQuotaForAnUnsupportedFormat() {
     assertThat(quota("--quota-backend-bytes=0x10")).isEmpty();
     assertThat(quota("--quota-backend-bytes=0")).isEmpty();
     assertThat(quota("--quota-backend-bytes=")).isEmpty();

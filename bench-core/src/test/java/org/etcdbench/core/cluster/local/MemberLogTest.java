@@ -32,7 +32,7 @@ class MemberLogTest {
   }
 
   @Test
-  void tellsTheFirstLineAndTheEndIfNothingIsGrave() throws IOException {
+  void returnsTheFirstAndLastLinesWithoutErrors() throws IOException {
     assertThat(telltaleLines(numbered(20)).lines())
         .startsWith("line 1", "(11 lines omitted)", "line 13")
         .endsWith("line 20")
@@ -40,7 +40,7 @@ class MemberLogTest {
   }
 
   @Test
-  void tellsAShortLogAsItIs() throws IOException {
+  void returnsAShortLogUnchanged() throws IOException {
     assertThat(telltaleLines(numbered(9)).lines()).containsExactlyElementsOf(numbered(9));
   }
 

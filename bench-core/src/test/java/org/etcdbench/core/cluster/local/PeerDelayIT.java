@@ -32,7 +32,7 @@ class PeerDelayIT {
   @Test
   void delaysEveryRequestThatNeedsAMajority() throws Exception {
     // the relay compensates for timer lateness by up to half the delay
-    long leastNs = (long) TEN_MS / 2;
+    long minNs = (long) TEN_MS / 2;
     PeerDelay delay = new PeerDelay(Duration.ofMillis(10), Duration.ZERO);
     LocalSettings settings =
         EtcdForTests.apart(EtcdForTests.settings(EtcdForTests.any(), workRoot), delay);
@@ -41,8 +41,8 @@ class PeerDelayIT {
         RawEtcd leader = new RawEtcd(leader(apart))) {
       for (int i = 0; i < 20; i++) {
         assertThat(timeNs(leader, member -> member.put("key", "value")))
-            .isGreaterThanOrEqualTo(leastNs);
-        assertThat(timeNs(leader, member -> member.get("key"))).isGreaterThanOrEqualTo(leastNs);
+            .isGreaterThanOrEqualTo(minNs);
+        assertThat(timeNs(leader, member -> member.get("key"))).isGreaterThanOrEqualTo(minNs);
       }
     }
   }

@@ -76,7 +76,7 @@ class StandingClustersIT {
   }
 
   @Test
-  void keepsItsFileForItsOwner() throws Exception {
+  void makesItsStateFilePrivate() throws Exception {
     clusters().up("mine", 1, settings(), Life.OUTLIVES_US);
 
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file("mine"))))
@@ -172,7 +172,7 @@ class StandingClustersIT {
   }
 
   private void write(StandingMember... members) throws Exception {
-    try (StandingFile file = StandingFile.lock(files, "mine")) {
+    try (ClusterStateFile file = ClusterStateFile.lock(files, "mine")) {
       file.write(
           new StandingCluster(
               "mine",
@@ -185,9 +185,9 @@ class StandingClustersIT {
   }
 
   @Test
-  void endsWhatAStartLeftThatWasKilled() throws Exception {
+  void cleansUpAfterAKilledStart() throws Exception {
     StandingCluster up = clusters().up("mine", 2, settings(), Life.OUTLIVES_US);
-    try (StandingFile file = StandingFile.lock(files, "mine")) {
+    try (ClusterStateFile file = ClusterStateFile.lock(files, "mine")) {
       file.write(up.withMembers(List.of()));
     }
     assertThat(clusters().find("mine")).isEmpty();
@@ -201,9 +201,9 @@ class StandingClustersIT {
   }
 
   @Test
-  void removesNoDirectoryThatIsNotOurs() throws Exception {
+  void neverRemovesAnUnrelatedDirectory() throws Exception {
     Path theirs = Files.createDirectory(workRoot.resolve("theirs"));
-    try (StandingFile file = StandingFile.lock(files, "mine")) {
+    try (ClusterStateFile file = ClusterStateFile.lock(files, "mine")) {
       file.write(new StandingCluster("mine", Instant.EPOCH, "etcd", theirs, null, List.of()));
     }
 
@@ -215,7 +215,7 @@ class StandingClustersIT {
 
   @Test
   void letsOneCommandAtATimeStartOrEndACluster() throws Exception {
-    try (StandingFile held = StandingFile.lock(files, "mine")) {
+    try (ClusterStateFile held = ClusterStateFile.lock(files, "mine")) {
       assertThat(held).isNotNull();
       assertThatThrownBy(() -> clusters().down("mine"))
           .isExactlyInstanceOf(ClusterException.class)
@@ -225,7 +225,7 @@ class StandingClustersIT {
   }
 
   @Test
-  void refusesToKeepMembersApartThatOutliveUs() throws Exception {
+  void refusesAPeerDelayForDetachedMembers() throws Exception {
     PeerDelay delay = new PeerDelay(Duration.ofMillis(1), Duration.ZERO);
     LocalSettings apart = EtcdForTests.apart(settings(), delay);
 
@@ -236,7 +236,7 @@ class StandingClustersIT {
   }
 
   @Test
-  void refusesANameThatIsNone() {
+  void refusesAnInvalidName() {
     assertThatThrownBy(() -> clusters().find("../mine"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll(

@@ -47,7 +47,7 @@ class HashCheckIT {
   private Path workRoot;
 
   /** Observes the start and end of each hash request. */
-  private interface Told {
+  private interface HashObserver {
     void begins(String member);
 
     void ended(String member);
@@ -58,7 +58,8 @@ class HashCheckIT {
         EtcdForTests.settings(EtcdForTests.version(version), workRoot), Time.SYSTEM);
   }
 
-  private static DataHashes check(Cluster cluster, Told told) throws InterruptedException {
+  private static DataHashes check(Cluster cluster, HashObserver observer)
+      throws InterruptedException {
     List<Endpoint> endpoints = cluster.endpoints();
     List<ManagedChannel> channels = MemberChannels.open(endpoints, Access.OPEN.tls(), Tokens.NONE);
     List<MemberLink> links =
@@ -67,7 +68,7 @@ class HashCheckIT {
                 i ->
                     new MemberLink(
                         endpoints.get(i),
-                        new Watched(channels.get(i), endpoints.get(i).member(), told),
+                        new Watched(channels.get(i), endpoints.get(i).member(), observer),
                         Access.OPEN,
                         Time.SYSTEM))
             .toList();
@@ -86,20 +87,20 @@ class HashCheckIT {
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
       raw.put("key", "value");
       String leader = cluster.control().leadership().leader();
-      List<String> told = new CopyOnWriteArrayList<>();
+      List<String> observer = new CopyOnWriteArrayList<>();
 
       DataHashes hashes =
           check(
               cluster,
-              new Told() {
+              new HashObserver() {
                 @Override
                 public void begins(String member) {
-                  told.add(member + " begins");
+                  observer.add(member + " begins");
                 }
 
                 @Override
                 public void ended(String member) {
-                  told.add(member + " ended");
+                  observer.add(member + " ended");
                 }
               });
 
@@ -110,7 +111,7 @@ class HashCheckIT {
         expected.add(member + " begins");
         expected.add(member + " ended");
       }
-      assertThat(told).containsExactlyElementsOf(expected);
+      assertThat(observer).containsExactlyElementsOf(expected);
       assertThat(hashes.verdict()).isEqualTo(DataHashes.Verdict.EQUAL);
       assertThat(hashes.members())
           .extracting(MemberHash::endpoint)
@@ -155,7 +156,7 @@ class HashCheckIT {
 
   @Test
   @SystemTest
-  void doesNotCompareHashesAtTheLatestRevisionWhileSomebodyWrites() throws Exception {
+  void doesNotCompareHashesAtTheLatestRevisionDuringWrites() throws Exception {
     try (LocalClusters clusters = clusters("3.4");
         Cluster cluster = clusters.open(3, "written");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
@@ -185,8 +186,8 @@ class HashCheckIT {
   }
 
   /** Records the members queried, and runs an action after the given number of calls. */
-  private static Told noted(List<String> asked, int calls, Runnable meanwhile) {
-    return new Told() {
+  private static HashObserver noted(List<String> asked, int calls, Runnable meanwhile) {
+    return new HashObserver() {
       @Override
       public void begins(String member) {
         asked.add(member);
@@ -216,9 +217,9 @@ class HashCheckIT {
     private final ManagedChannel channel;
     private final Channel watched;
 
-    Watched(ManagedChannel channel, String member, Told told) {
+    Watched(ManagedChannel channel, String member, HashObserver observer) {
       this.channel = channel;
-      this.watched = ClientInterceptors.intercept(channel, new Telling(member, told));
+      this.watched = ClientInterceptors.intercept(channel, new Telling(member, observer));
     }
 
     @Override
@@ -259,7 +260,7 @@ class HashCheckIT {
     }
   }
 
-  private record Telling(String member, Told told) implements ClientInterceptor {
+  private record Telling(String member, HashObserver observer) implements ClientInterceptor {
     @Override
     public <S, R> ClientCall<S, R> interceptCall(
         MethodDescriptor<S, R> method, CallOptions options, Channel next) {
@@ -267,7 +268,7 @@ class HashCheckIT {
       if (!"HashKV".equals(method.getBareMethodName())) {
         return call;
       }
-      told.begins(member);
+      observer.begins(member);
       return new SimpleForwardingClientCall<>(call) {
         @Override
         public void start(Listener<R> listener, Metadata headers) {
@@ -275,7 +276,7 @@ class HashCheckIT {
               new SimpleForwardingClientCallListener<>(listener) {
                 @Override
                 public void onClose(Status status, Metadata trailers) {
-                  told.ended(member);
+                  observer.ended(member);
                   super.onClose(status, trailers);
                 }
               },

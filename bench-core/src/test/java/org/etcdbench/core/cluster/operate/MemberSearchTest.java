@@ -18,8 +18,9 @@ class MemberSearchTest {
   }
 
   /** Creates a search in which m1 responds at the only user-supplied URL. */
-  private static MemberSearch search(boolean plainToo, MemberEntry... listed) {
-    return new MemberSearch(List.of(listed), List.of(NAMED), Map.of(NAMED, "id-m1"), plainToo);
+  private static MemberSearch search(boolean allowPlaintext, MemberEntry... listed) {
+    return new MemberSearch(
+        List.of(listed), List.of(NAMED), Map.of(NAMED, "id-m1"), allowPlaintext);
   }
 
   private static MemberAddress at(String name, String url) {
@@ -68,7 +69,7 @@ class MemberSearchTest {
   }
 
   @Test
-  void looksForAMemberThatIsDownWhereNobodyAnswers() {
+  void usesAnUnresponsiveUrlForAMemberThatIsDown() {
     MemberSearch search = search(false, member("m2", "https://n1:2379", "https://n2:2379"));
 
     assertThat(search.result(Map.of()).addresses()).containsExactly(at("m2", "https://n2:2379"));
@@ -96,7 +97,7 @@ class MemberSearchTest {
   }
 
   @Test
-  void goesOnToAMembersNextUrlIfOneCannotBeUsed() {
+  void triesAMembersNextUrlIfOneIsUnusable() {
     MemberSearch search = search(false, member("m2", "unix://m2:0", "not a URL", "https://n2:1"));
 
     assertThat(search.result(Map.of()).addresses()).containsExactly(at("m2", "https://n2:1"));
@@ -134,7 +135,7 @@ class MemberSearchTest {
   }
 
   @Test
-  void knowsNothingOfAMemberThatHasNotStarted() {
+  void omitsAnUnstartedMember() {
     MemberEntry added = new MemberEntry("9", "", List.of("http://new:2380"), List.of(), false);
 
     assertThat(search(false, added).result(Map.of()))

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** Tests administrative requests against real members. */
 class OperatorIT {
-  private static final DefragListener NOBODY =
+  private static final DefragListener NO_LISTENER =
       new DefragListener() {
         @Override
         public void begins(String endpoint, boolean leader, long sizeBytes) {
@@ -76,7 +76,7 @@ class OperatorIT {
 
   @ParameterizedTest
   @EachEtcdVersion
-  void findsAllWellWhereAllIs(String version) throws Exception {
+  void reportsAHealthyCluster(String version) throws Exception {
     try (LocalClusters clusters = clusters(version);
         Cluster cluster = clusters.open(3, "well");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0));
@@ -125,7 +125,7 @@ class OperatorIT {
             .containsExactly(false, true);
         assertThat(operator.health()).hasSize(2).allMatch(MemberHealth::healthy);
 
-        DefragReport report = operator.defragment(NOBODY);
+        DefragReport report = operator.defragment(NO_LISTENER);
 
         assertThat(report.complete()).as("%s", report).isTrue();
         assertThat(report.steps())
@@ -187,7 +187,7 @@ class OperatorIT {
         assertThat(operator.members()).hasSize(3);
         assertThat(operator.alarms()).isEmpty();
 
-        DefragReport defrag = operator.defragment(NOBODY);
+        DefragReport defrag = operator.defragment(NO_LISTENER);
         assertThat(defrag.complete()).isFalse();
         assertThat(defrag.trouble()).contains(killed.uri() + " is not healthy", "refused");
         assertThat(defrag.steps()).hasSize(3).allMatch(step -> step.outcome() == Outcome.NOT_DONE);
@@ -251,7 +251,7 @@ class OperatorIT {
 
   @ParameterizedTest
   @EachEtcdVersion
-  void listsAnAlarmThatAFullDatabaseRaisedAndTakesItBack(String version) throws Exception {
+  void listsAndDisarmsANoSpaceAlarm(String version) throws Exception {
     try (LocalClusters clusters = clusters(version, "--quota-backend-bytes=1000000");
         Cluster cluster = clusters.open(3, "full");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0));
@@ -268,7 +268,7 @@ class OperatorIT {
           .allMatch(health -> health.error().contains("active alarm NOSPACE on member "));
       assertThat(operator.statuses()).allMatch(status -> !status.errors().isEmpty());
       // defragmentation is the cure for NOSPACE, so the alarm must not block it
-      assertThat(operator.defragment(NOBODY).complete()).isTrue();
+      assertThat(operator.defragment(NO_LISTENER).complete()).isTrue();
 
       assertThat(operator.disarm()).isNotEmpty().allMatch(alarm -> alarm.kind().equals("NOSPACE"));
 
@@ -299,9 +299,9 @@ class OperatorIT {
         Operator operator = open(urls(cluster))) {
       leaveFreePages(raw);
       String leader = cluster.control().leadership().leader();
-      List<String> told = new ArrayList<>();
+      List<String> listener = new ArrayList<>();
 
-      DefragReport report = operator.defragment(new Telling(told));
+      DefragReport report = operator.defragment(new StatusService(listener));
 
       assertThat(report.complete()).isTrue();
       assertThat(report.steps()).extracting(DefragStep::leader).containsExactly(false, false, true);
@@ -309,7 +309,7 @@ class OperatorIT {
           .extracting(DefragStep::endpoint)
           .containsExactlyInAnyOrderElementsOf(texts(urls(cluster)));
       assertThat(report.steps()).allSatisfy(OperatorIT::requireFreed);
-      assertThat(told)
+      assertThat(listener)
           .containsExactlyElementsOf(
               report.steps().stream()
                   .flatMap(
@@ -321,15 +321,15 @@ class OperatorIT {
     }
   }
 
-  private record Telling(List<String> told) implements DefragListener {
+  private record StatusService(List<String> listener) implements DefragListener {
     @Override
     public void begins(String endpoint, boolean leader, long sizeBytes) {
-      told.add("begins " + endpoint);
+      listener.add("begins " + endpoint);
     }
 
     @Override
     public void ended(DefragStep step) {
-      told.add("ended " + step.endpoint());
+      listener.add("ended " + step.endpoint());
     }
   }
 

@@ -71,7 +71,7 @@ class PasswordSecrecyIT {
   }
 
   @Test
-  void asksMembersThatNobodyNamedAsNobody() throws Exception {
+  void queriesDiscoveredMembersWithoutCredentials() throws Exception {
     Snapshots snapshots =
         new Snapshots(cluster.endpoints().subList(0, 1), access, Time.SYSTEM, MemberFacts.NONE, 0);
 
@@ -104,7 +104,7 @@ class PasswordSecrecyIT {
 
   /** Also the positive control, which shows that the eavesdropper can capture a password. */
   @Test
-  void sendsThePasswordToWhomTheUserNamedAndGivesUpAfterFiveSeconds() {
+  void sendsThePasswordToAGivenEndpointAndGivesUpAfterFiveSeconds() {
     long startedNs = Time.SYSTEM.nanoTime();
 
     assertThatThrownBy(() -> Operator.open(List.of(eavesdropper.url()), access, Time.SYSTEM))

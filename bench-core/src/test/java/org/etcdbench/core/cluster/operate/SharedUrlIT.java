@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @SystemTest
 class SharedUrlIT {
-  private static final DefragListener NOBODY =
+  private static final DefragListener NO_LISTENER =
       new DefragListener() {
         @Override
         public void begins(String endpoint, boolean leader, long sizeBytes) {
@@ -111,7 +111,7 @@ class SharedUrlIT {
           .doesNotHaveDuplicates();
       assertThat(all.health()).hasSize(3).allMatch(MemberHealth::healthy);
       assertThat(all.hashes().verdict()).isEqualTo(DataHashes.Verdict.EQUAL);
-      assertThat(all.defragment(NOBODY).complete()).isTrue();
+      assertThat(all.defragment(NO_LISTENER).complete()).isTrue();
     }
   }
 
@@ -134,12 +134,12 @@ class SharedUrlIT {
                     .contains("refused");
               });
       assertThat(all.hashes().verdict()).isEqualTo(DataHashes.Verdict.UNKNOWN);
-      assertThat(all.defragment(NOBODY).trouble()).contains("member " + victim + ": ");
+      assertThat(all.defragment(NO_LISTENER).trouble()).contains("member " + victim + ": ");
     }
   }
 
   @Test
-  void takesNobodyElsesAnswerForAMembers() throws Exception {
+  void rejectsAResponseFromTheWrongMember() throws Exception {
     String id = cluster.control().statuses().get(1).id();
     List<MemberAddress> addresses =
         List.of(
@@ -175,7 +175,7 @@ class SharedUrlIT {
       DataHashes hashes = operator.hashes();
       assertThat(hashes.verdict()).isEqualTo(DataHashes.Verdict.UNKNOWN);
       assertThat(hashes.members()).extracting(MemberHash::error).containsExactly("", error, "");
-      DefragReport report = operator.defragment(NOBODY);
+      DefragReport report = operator.defragment(NO_LISTENER);
       assertThat(report.trouble()).contains(shared.url() + " is not healthy (" + error);
       assertThat(report.steps()).allMatch(step -> step.outcome() == DefragStep.Outcome.NOT_DONE);
     }

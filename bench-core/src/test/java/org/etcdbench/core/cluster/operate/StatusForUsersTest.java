@@ -59,7 +59,7 @@ class StatusForUsersTest {
               .intercept(new UsersOnly())
               .addService(new Users(id))
               .addService(new Listing(id))
-              .addService(new Telling(id))
+              .addService(new StatusService(id))
               .build()
               .start());
     }
@@ -134,10 +134,10 @@ class StatusForUsersTest {
     }
   }
 
-  private static final class Telling extends MaintenanceGrpc.MaintenanceImplBase {
+  private static final class StatusService extends MaintenanceGrpc.MaintenanceImplBase {
     private final long id;
 
-    Telling(long id) {
+    StatusService(long id) {
       this.id = id;
     }
 
@@ -153,7 +153,7 @@ class StatusForUsersTest {
   }
 
   @Test
-  void isAskedForWithTheTokenOfTheUserAlsoWhereNobodyNamedTheMember() throws Exception {
+  void sendsTheTokenToDiscoveredMembersToo() throws Exception {
     Access access = new Access(Access.OPEN.tls(), new Credentials("bench", "secret"));
 
     ClusterSnapshot snapshot =

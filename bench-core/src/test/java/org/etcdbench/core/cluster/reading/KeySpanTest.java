@@ -13,7 +13,7 @@ class KeySpanTest {
   }
 
   @Test
-  void hasEachKeyOnceHoweverManyPermissionsAreForIt() {
+  void mergesOverlappingPermissions() {
     assertThat(
             KeySpan.union(List.of(span("m", "p"), span("a", "c"), span("b", "e"), span("e", "f"))))
         .containsExactly(span("a", "f"), span("m", "p"));

@@ -13,8 +13,8 @@ class DelayLineTest {
   private static final PeerDelay TEN_MS = new PeerDelay(Duration.ofMillis(10), Duration.ZERO);
 
   private final ManualTime time = new ManualTime();
-  private final Holding holding = new Holding(TEN_MS);
-  private final DelayLine<String> line = new DelayLine<>(holding);
+  private final DelayCalculator calculator = new DelayCalculator(TEN_MS);
+  private final DelayLine<String> line = new DelayLine<>(calculator);
 
   private void add(String what) {
     line.add(what, what.length(), time.nanoTime());
@@ -24,14 +24,14 @@ class DelayLineTest {
   private List<String> taken() {
     List<String> taken = new ArrayList<>();
     long nowNs = time.nanoTime();
-    for (var piece = line.take(nowNs); piece != null; piece = line.take(nowNs)) {
-      taken.add(piece.what());
+    for (var chunk = line.take(nowNs); chunk != null; chunk = line.take(nowNs)) {
+      taken.add(chunk.what());
     }
     return taken;
   }
 
   @Test
-  void holdsEachPieceForHalfARoundTrip() {
+  void delaysEachChunkByHalfARoundTrip() {
     add("a");
     assertThat(line.nextInNs(time.nanoTime())).isEqualTo(5_000_000);
 
@@ -43,7 +43,7 @@ class DelayLineTest {
   }
 
   @Test
-  void holdsPiecesSideBySide() {
+  void delaysChunksConcurrently() {
     add("a");
     time.advance(Duration.ofMillis(2));
     add("b");
@@ -55,18 +55,18 @@ class DelayLineTest {
   }
 
   @Test
-  void neverLetsAPieceOvertakeAnother() {
+  void neverReordersChunks() {
     PeerDelay uneven = new PeerDelay(Duration.ofMillis(2), Duration.ofMillis(20));
-    DelayLine<Integer> jittery = new DelayLine<>(new Holding(uneven));
+    DelayLine<Integer> jittery = new DelayLine<>(new DelayCalculator(uneven));
     List<Integer> taken = new ArrayList<>();
     for (int i = 0; i < 10_000; i++) {
       jittery.add(i, 1, time.nanoTime());
       time.advance(Duration.ofNanos(10_000));
-      for (var piece = jittery.take(time.nanoTime());
-          piece != null;
-          piece = jittery.take(time.nanoTime())) {
-        taken.add(piece.what());
-        assertThat(time.nanoTime() - piece.readNs()).isGreaterThanOrEqualTo(1_000_000);
+      for (var chunk = jittery.take(time.nanoTime());
+          chunk != null;
+          chunk = jittery.take(time.nanoTime())) {
+        taken.add(chunk.what());
+        assertThat(time.nanoTime() - chunk.readNs()).isGreaterThanOrEqualTo(1_000_000);
       }
     }
 
@@ -74,21 +74,21 @@ class DelayLineTest {
   }
 
   @Test
-  void isFullUntilWhatIsUnderWayHasArrived() {
-    int most = (int) holding.mostBytes();
-    line.add("large", most, time.nanoTime());
+  void isFullUntilBytesInFlightAreWritten() {
+    int maxKeys = (int) calculator.maxBytes();
+    line.add("large", maxKeys, time.nanoTime());
     assertThat(line.full()).isTrue();
 
     time.advance(Duration.ofMillis(5));
     assertThat(taken()).containsExactly("large");
     assertThat(line.full()).as("it was sent, and not taken").isTrue();
 
-    line.arrived(most);
+    line.arrived(maxKeys);
     assertThat(line.full()).isFalse();
   }
 
   @Test
-  void takesNothingMoreWhereNobodyIsLeft() {
+  void isEmptyAfterClearing() {
     add("a");
     add("b");
     List<String> dropped = new ArrayList<>();

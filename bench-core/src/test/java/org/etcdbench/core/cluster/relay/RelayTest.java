@@ -103,7 +103,7 @@ class RelayTest {
   }
 
   @Test
-  void closesACallersConnectionWhereNobodyListens() throws Exception {
+  void closesTheConnectionIfTheMemberIsDown() throws Exception {
     member.close();
     try (Socket caller = new Socket(LOOPBACK, port);
         InputStream in = caller.getInputStream()) {
@@ -112,7 +112,7 @@ class RelayTest {
   }
 
   @Test
-  void stopsWhoSendsToAMemberThatDoesNotRead() throws Exception {
+  void appliesBackpressureIfTheMemberDoesNotRead() throws Exception {
     try (Socket caller = new Socket(LOOPBACK, port);
         Socket silent = member.accept()) {
       CompletableFuture<Void> endless =
@@ -140,7 +140,7 @@ class RelayTest {
   }
 
   @Test
-  void givesNoAnswerToWhoeverIsCutOffAndHasThemComeAgainAfterwards() throws Exception {
+  void ignoresBlockedConnectionsAndClosesThemWhenThePartitionHeals() throws Exception {
     try (Socket before = new Socket(LOOPBACK, port);
         Socket called = member.accept()) {
       relay.let((callerPort, way) -> false);
@@ -165,7 +165,7 @@ class RelayTest {
   }
 
   @Test
-  void letsThoseThroughThatMayPass() throws Exception {
+  void forwardsAllowedConnections() throws Exception {
     relay.let((callerPort, way) -> way == port);
     try (Socket caller = new Socket(LOOPBACK, port);
         Socket called = member.accept()) {
@@ -189,7 +189,7 @@ class RelayTest {
   }
 
   @Test
-  void endsAllConnectionsWithTheWays() throws Exception {
+  void closesAllConnectionsWithTheirRoutes() throws Exception {
     try (Socket caller = new Socket(LOOPBACK, port);
         Socket called = member.accept()) {
       passage.close();

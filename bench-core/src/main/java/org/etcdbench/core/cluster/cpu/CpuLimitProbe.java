@@ -7,21 +7,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 
 /** Verifies a CPU limit on a test process, because some mechanisms silently ignore limits. */
-final class Trial {
+final class CpuLimitProbe {
   private static final String NAME = "trial";
   private static final String READY = "ready";
   private static final long END_SECONDS = 5;
 
-  private Trial() {}
+  private CpuLimitProbe() {}
 
   /**
    * Applies, checks and removes the limits.
    *
    * @param holds tests whether the process with a given ID is limited
-   * @param means the mechanism's name in messages
+   * @param mechanism the mechanism's name in messages
    * @throws IOException if the process does not start or is not limited
    */
-  static void require(CpuLimits limits, LongPredicate holds, String means)
+  static void require(CpuLimits limits, LongPredicate holds, String mechanism)
       throws IOException, InterruptedException {
     List<String> waits = List.of("sh", "-c", "echo " + READY + "; read -r end");
     Process process =
@@ -29,11 +29,11 @@ final class Trial {
     try (BufferedReader output = process.inputReader()) {
       String first = output.readLine();
       if (!READY.equals(first)) {
-        throw new IOException(means + " does not work: " + first);
+        throw new IOException(mechanism + " does not work: " + first);
       }
       limits.hold(NAME);
       if (!holds.test(process.pid())) {
-        throw new IOException(means + " reported success but did not set a limit");
+        throw new IOException(mechanism + " reported success but did not set a limit");
       }
     } finally {
       process.getOutputStream().close();

@@ -12,7 +12,7 @@ import org.etcdbench.core.time.Time;
  * Selects a mechanism to limit members' CPUs. Prefers dedicated CPUs, which distort results least,
  * then the systemd user instance, which needs no privileges, then writable cgroups.
  */
-record Means(CpuQuotas machine, Time time) {
+record CpuLimiterSelector(CpuQuotas machine, Time time) {
 
   private interface Candidate {
     /**
@@ -27,7 +27,7 @@ record Means(CpuQuotas machine, Time time) {
     List<Candidate> candidates = new ArrayList<>();
     shares
         .dedicated(demand)
-        .ifPresent(share -> candidates.add(() -> OwnCpus.open(CpuList.HERE, share)));
+        .ifPresent(share -> candidates.add(() -> DedicatedCpus.open(CpuList.HERE, share)));
     Optional<Share> quota = shares.quota(demand);
     quota.ifPresent(
         share -> {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * Peer connectivity as reported by responding members. This is the only evidence about a member
  * whose client URLs are unreachable.
  */
-final class PeerViews {
+final class PeerConnectivity {
   private final Map<String, Map<String, Boolean>> byViewer = new TreeMap<>();
 
   /** Records one member's connection state for each peer ID. */

@@ -7,18 +7,18 @@ import org.etcdbench.core.scenario.PeerDelay;
  * Computes how long to delay data: half the round trip in each direction, minus the typical timer
  * lateness. Not thread-safe.
  */
-final class Holding {
+final class DelayCalculator {
   /** The bandwidth of a 1 Gbit/s link. */
   private static final double BYTES_PER_NS = 0.125;
 
-  private static final long LEAST_BYTES = 256 << 10;
+  private static final long MIN_BYTES = 256 << 10;
 
   private final long oneWayNs;
   private final long jitterNs;
   private final SplittableRandom random = new SplittableRandom(1);
-  private final Lateness lateness = new Lateness();
+  private final TimerLateness lateness = new TimerLateness();
 
-  Holding(PeerDelay delay) {
+  DelayCalculator(PeerDelay delay) {
     this.oneWayNs = delay.roundTrip().toNanos() / 2;
     this.jitterNs = delay.jitter().toNanos() / 2;
   }
@@ -37,12 +37,12 @@ final class Holding {
   }
 
   /** Records how long after its scheduled release a chunk was written. */
-  void wasLate(long lateNs) {
+  void recordLateness(long lateNs) {
     lateness.add(lateNs);
   }
 
   /** Returns the limit on bytes in flight in one direction. */
-  long mostBytes() {
-    return Math.max(LEAST_BYTES, Math.round((oneWayNs + jitterNs) * BYTES_PER_NS));
+  long maxBytes() {
+    return Math.max(MIN_BYTES, Math.round((oneWayNs + jitterNs) * BYTES_PER_NS));
   }
 }

@@ -18,7 +18,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.ClusterSnapshot;
 
 /** Detects stalled members. Best effort, because some may have no reachable client URL. */
-final class SilentMembers implements KeyCleanup.Silence {
+final class StalledMembers implements KeyCleanup.StallDetector {
   /** Java's message for a closed port: the member has exited and its buffered writes are lost. */
   private static final String ENDED = "Connection refused";
 
@@ -31,7 +31,7 @@ final class SilentMembers implements KeyCleanup.Silence {
   private final Set<Allowance> allowed;
   private boolean packetsLost;
 
-  SilentMembers(
+  StalledMembers(
       List<Endpoint> endpoints,
       PrefixKeys keys,
       Snapshots snapshots,

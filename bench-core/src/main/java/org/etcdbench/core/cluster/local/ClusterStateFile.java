@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.etcdbench.core.cluster.ClusterException;
 
 /** The state file of a {@link StandingCluster}, readable only by its owner. */
-final class StandingFile implements AutoCloseable {
+final class ClusterStateFile implements AutoCloseable {
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
           .addModule(new JavaTimeModule())
@@ -28,7 +28,7 @@ final class StandingFile implements AutoCloseable {
   private final Path file;
   private final FileChannel lock;
 
-  private StandingFile(Path file, FileChannel lock) {
+  private ClusterStateFile(Path file, FileChannel lock) {
     this.file = file;
     this.lock = lock;
   }
@@ -38,14 +38,14 @@ final class StandingFile implements AutoCloseable {
    *
    * @throws ClusterException if another command holds it
    */
-  static StandingFile lock(Path directory, String name) throws ClusterException, IOException {
+  static ClusterStateFile lock(Path directory, String name) throws ClusterException, IOException {
     Files.createDirectories(directory);
     FileChannel lock =
         FileChannel.open(
             directory.resolve(name + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       if (lock.tryLock() != null) {
-        return new StandingFile(path(directory, name), lock);
+        return new ClusterStateFile(path(directory, name), lock);
       }
     } catch (OverlappingFileLockException e) {
       // this process already holds the lock

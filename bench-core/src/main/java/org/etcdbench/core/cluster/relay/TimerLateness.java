@@ -6,21 +6,21 @@ import java.util.Arrays;
  * Tracks the median lateness of recent timers, which would otherwise add to every delay. Not
  * thread-safe.
  */
-final class Lateness {
-  private static final int KEPT = 255;
+final class TimerLateness {
+  private static final int WINDOW_SIZE = 255;
 
   /** The number of samples between median updates; sorting for each would be too costly. */
-  private static final int RENEWED_AFTER = 16;
+  private static final int UPDATE_INTERVAL = 16;
 
-  private final long[] lastNs = new long[KEPT];
+  private final long[] lastNs = new long[WINDOW_SIZE];
   private long count;
   private long medianNs;
 
   void add(long lateNs) {
-    lastNs[(int) (count % KEPT)] = lateNs;
+    lastNs[(int) (count % WINDOW_SIZE)] = lateNs;
     count++;
-    if (count % RENEWED_AFTER == 0) {
-      long[] sorted = Arrays.copyOf(lastNs, (int) Math.min(count, KEPT));
+    if (count % UPDATE_INTERVAL == 0) {
+      long[] sorted = Arrays.copyOf(lastNs, (int) Math.min(count, WINDOW_SIZE));
       Arrays.sort(sorted);
       medianNs = sorted[sorted.length / 2];
     }

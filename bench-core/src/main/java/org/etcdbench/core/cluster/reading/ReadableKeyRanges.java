@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.cluster.ClusterException;
 
 /** Determines which keys a user may read. etcd lets users look up their own roles. */
-final class Permitted {
+final class ReadableKeyRanges {
   private static final long LIMIT_SECONDS = 5;
 
-  private Permitted() {}
+  private ReadableKeyRanges() {}
 
   /** Returns the union of the ranges that the user's roles may read. */
-  static List<KeySpan> to(String user, Asking member)
+  static List<KeySpan> to(String user, BlockingMemberCall member)
       throws ClusterException, InterruptedException {
     List<KeySpan> permitted = new ArrayList<>();
     for (String role : roles(user, member)) {
@@ -30,7 +30,7 @@ final class Permitted {
     return KeySpan.union(permitted);
   }
 
-  private static List<String> roles(String user, Asking member)
+  private static List<String> roles(String user, BlockingMemberCall member)
       throws ClusterException, InterruptedException {
     AuthUserGetRequest request = AuthUserGetRequest.newBuilder().setName(user).build();
     return member
@@ -38,7 +38,7 @@ final class Permitted {
         .getRolesList();
   }
 
-  private static List<Permission> permissions(String role, Asking member)
+  private static List<Permission> permissions(String role, BlockingMemberCall member)
       throws ClusterException, InterruptedException {
     AuthRoleGetRequest request = AuthRoleGetRequest.newBuilder().setRole(role).build();
     return member

@@ -9,10 +9,10 @@ import org.etcdbench.core.time.Time;
  * A main class for tests to kill. Opens a cluster, prints "ready", and closes the cluster when
  * standard input ends.
  */
-final class HoldsACluster {
+final class ClusterOwnerMain {
   static final String READY = "ready";
 
-  private HoldsACluster() {}
+  private ClusterOwnerMain() {}
 
   /** Takes the etcd binary, the work root, the guard's name and the number of members. */
   public static void main(String[] args) throws Exception {

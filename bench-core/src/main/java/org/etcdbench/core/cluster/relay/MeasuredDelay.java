@@ -4,7 +4,7 @@ import java.util.OptionalDouble;
 import org.etcdbench.core.scenario.PeerDelay;
 
 /** A histogram of the one-way delays that the relay actually added. Thread-safe. */
-final class Reached {
+final class MeasuredDelay {
   private static final int STEPS_PER_WAY = 1000;
   private static final int WAYS = 8;
 
@@ -12,7 +12,7 @@ final class Reached {
   private final long[] counts = new long[STEPS_PER_WAY * WAYS];
   private long total;
 
-  Reached(PeerDelay delay) {
+  MeasuredDelay(PeerDelay delay) {
     double longestNs = (delay.roundTrip().toNanos() + delay.jitter().toNanos()) / 2.0;
     this.stepNs = longestNs / STEPS_PER_WAY;
   }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lets a member keep running after this process and its terminal exit. */
-enum Outliving implements Tie {
+enum DetachedLifetime implements ProcessLifetime {
   /** Runs the member in its own session, away from terminal signals (Linux). */
   SESSION("setsid"),
 
@@ -13,7 +13,7 @@ enum Outliving implements Tie {
 
   private final String program;
 
-  Outliving(String program) {
+  DetachedLifetime(String program) {
     this.program = program;
   }
 
@@ -25,7 +25,7 @@ enum Outliving implements Tie {
   }
 
   /** Returns the best mechanism available on this machine. */
-  static Outliving best() throws InterruptedException {
+  static DetachedLifetime best() throws InterruptedException {
     return SESSION.works() ? SESSION : NOHUP;
   }
 }

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Reclaims space in full or nearly full databases after the run's keys are deleted. Compacts,
  * defragments and disarms the alarm where allowed, and reports the remaining manual steps.
  */
-final class Aftercare {
-  private static final DefragListener NOBODY =
+final class SpaceReclaimer {
+  private static final DefragListener NO_LISTENER =
       new DefragListener() {
         @Override
         public void begins(String endpoint, boolean leader, long sizeBytes) {
@@ -47,7 +47,8 @@ final class Aftercare {
   private final Set<Allowance> allowed;
   private final List<String> sentences = new ArrayList<>();
 
-  Aftercare(Snapshots snapshots, List<URI> urls, Access access, Time time, Set<Allowance> allowed) {
+  SpaceReclaimer(
+      Snapshots snapshots, List<URI> urls, Access access, Time time, Set<Allowance> allowed) {
     this.snapshots = snapshots;
     this.urls = urls;
     this.access = access;
@@ -82,7 +83,7 @@ final class Aftercare {
         disarm(operator);
       }
     }
-    sayWhatIsLeft(snapshots.take(false));
+    reportRemainingSteps(snapshots.take(false));
     return List.copyOf(sentences);
   }
 
@@ -94,7 +95,7 @@ final class Aftercare {
     return cluster.members().stream()
         .filter(member -> Fitness.fullerThan(member, pct))
         .max((a, b) -> Long.compare(a.dbSizeBytes(), b.dbSizeBytes()))
-        .map(Aftercare::size);
+        .map(SpaceReclaimer::size);
   }
 
   private static String size(MemberStatus member) {
@@ -110,7 +111,7 @@ final class Aftercare {
   }
 
   private void defragment(Operator operator) throws InterruptedException {
-    DefragReport report = operator.defragment(NOBODY);
+    DefragReport report = operator.defragment(NO_LISTENER);
     for (DefragStep step : report.steps()) {
       sentences.add(
           step.outcome() == DefragStep.Outcome.DONE
@@ -152,7 +153,7 @@ final class Aftercare {
             + Allowance.DISARM.option());
   }
 
-  private void sayWhatIsLeft(ClusterSnapshot cluster) {
+  private void reportRemainingSteps(ClusterSnapshot cluster) {
     List<ActiveAlarm> raised = noSpace(cluster);
     Optional<String> full = fullest(cluster, QuotaLimits.START_PCT);
     if (raised.isEmpty() && full.isEmpty()) {

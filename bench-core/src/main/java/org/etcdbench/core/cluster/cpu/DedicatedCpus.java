@@ -14,19 +14,19 @@ import org.slf4j.LoggerFactory;
  * Needs no privileges and causes no throttling. All clusters get the same cores, so only one may be
  * under load at a time.
  */
-final class OwnCpus implements CpuLimits {
-  private static final Logger log = LoggerFactory.getLogger(OwnCpus.class);
-  private static final String MEANS = "taskset";
+final class DedicatedCpus implements CpuLimits {
+  private static final Logger log = LoggerFactory.getLogger(DedicatedCpus.class);
+  private static final String TASKSET = "taskset";
 
   /** taskset fails if a thread exits while it iterates over the threads. */
-  private static final int MOST_TRIES = 3;
+  private static final int MAX_TRIES = 3;
 
   private final Share share;
   private final List<List<Integer>> members;
   private final List<Integer> before;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  private OwnCpus(Share share, List<List<Integer>> members, List<Integer> before) {
+  private DedicatedCpus(Share share, List<List<Integer>> members, List<Integer> before) {
     this.share = share;
     this.members = members;
     this.before = before;
@@ -37,7 +37,7 @@ final class OwnCpus implements CpuLimits {
    *
    * @throws IOException if there are too few cores or pinning fails
    */
-  static OwnCpus open(CpuList cpus, Share share) throws IOException, InterruptedException {
+  static DedicatedCpus open(CpuList cpus, Share share) throws IOException, InterruptedException {
     int each = (int) share.cpus();
     if (each != share.cpus()) {
       throw new IOException("CPU affinity cannot assign a fraction of a CPU");
@@ -52,15 +52,17 @@ final class OwnCpus implements CpuLimits {
             .toList();
     List<Integer> rest = new ArrayList<>(allowed);
     taken.forEach(rest::removeAll);
-    OwnCpus own = new OwnCpus(share, members, allowed);
-    Trial.require(
-        own, process -> allowed(cpus, process).equals(members.get(0)), "CPU affinity by " + MEANS);
+    DedicatedCpus own = new DedicatedCpus(share, members, allowed);
+    CpuLimitProbe.require(
+        own,
+        process -> allowed(cpus, process).equals(members.get(0)),
+        "CPU affinity by " + TASKSET);
     if (!GeneratorCpus.pin(cores.size() - taken.size())) {
       throw new IOException("another benchmark in this process has dedicated CPUs");
     }
     boolean moved = false;
     try {
-      moveUsTo(rest);
+      pinThisProcess(rest);
       moved = true;
       return own;
     } finally {
@@ -101,14 +103,14 @@ final class OwnCpus implements CpuLimits {
     return split;
   }
 
-  private static void moveUsTo(List<Integer> cpus) throws IOException {
-    String us = Long.toString(ProcessHandle.current().pid());
+  private static void pinThisProcess(List<Integer> cpus) throws IOException {
+    String self = Long.toString(ProcessHandle.current().pid());
     for (int tries = 1; ; tries++) {
       try {
-        Commands.run(List.of(MEANS, "-a", "-p", "-c", CpuList.format(cpus), us));
+        Commands.run(List.of(TASKSET, "-a", "-p", "-c", CpuList.format(cpus), self));
         return;
       } catch (IOException e) {
-        if (tries == MOST_TRIES) {
+        if (tries == MAX_TRIES) {
           throw new IOException("cannot change the generator's CPU affinity: " + e.getMessage(), e);
         }
       }
@@ -125,7 +127,8 @@ final class OwnCpus implements CpuLimits {
     if (member >= members.size()) {
       throw new IOException("no dedicated CPUs are left for another member");
     }
-    List<String> whole = new ArrayList<>(List.of(MEANS, "-c", CpuList.format(members.get(member))));
+    List<String> whole =
+        new ArrayList<>(List.of(TASKSET, "-c", CpuList.format(members.get(member))));
     whole.addAll(share.withThreads(command));
     return whole;
   }
@@ -146,7 +149,7 @@ final class OwnCpus implements CpuLimits {
       return;
     }
     try {
-      moveUsTo(before);
+      pinThisProcess(before);
       GeneratorCpus.unpin();
     } catch (IOException e) {
       log.warn("the generator remains pinned: {}", e.getMessage());

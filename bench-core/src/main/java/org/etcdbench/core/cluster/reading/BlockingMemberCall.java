@@ -6,7 +6,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberLinks;
 
 /** Makes blocking calls to one member. */
-record Asking(MemberLinks member) {
+record BlockingMemberCall(MemberLinks member) {
 
   /**
    * Runs the call and returns its response.

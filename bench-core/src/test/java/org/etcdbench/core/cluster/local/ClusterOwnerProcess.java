@@ -13,32 +13,32 @@ import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.cluster.EtcdForTests;
 
 /** A separate JVM that owns a cluster. */
-final class HoldingProcess implements AutoCloseable {
+final class ClusterOwnerProcess implements AutoCloseable {
   private final Process process;
 
-  private HoldingProcess(Process process) {
+  private ClusterOwnerProcess(Process process) {
     this.process = process;
   }
 
-  static HoldingProcess start(
+  static ClusterOwnerProcess start(
       Path workRoot, DeathGuard guard, int members, Map<String, String> environment)
       throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(
             JavaProcess.command(
-                HoldsACluster.class,
+                ClusterOwnerMain.class,
                 EtcdForTests.any().path().toString(),
                 workRoot.toString(),
                 guard.name(),
                 Integer.toString(members)));
     builder.environment().putAll(environment);
-    return new HoldingProcess(ChildOutput.start(builder));
+    return new ClusterOwnerProcess(ChildOutput.start(builder));
   }
 
   /** Waits until the cluster serves; fails if the process ends before. */
-  HoldingProcess awaitReady() throws IOException {
+  ClusterOwnerProcess awaitReady() throws IOException {
     BufferedReader output = process.inputReader();
-    assertThat(output.readLine()).isEqualTo(HoldsACluster.READY);
+    assertThat(output.readLine()).isEqualTo(ClusterOwnerMain.READY);
     return this;
   }
 

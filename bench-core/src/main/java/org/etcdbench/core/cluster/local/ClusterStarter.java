@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param relay delays peer traffic; null for direct connections
  */
-record Starter(
+record ClusterStarter(
     LocalSettings settings,
     LocalAccess access,
     Time time,
     Ports ports,
-    Tie tie,
+    ProcessLifetime lifetime,
     CpuLimits limits,
     @Nullable Relay relay) {
   /** Another process may take a port before the member binds it. */
@@ -52,7 +52,7 @@ record Starter(
   }
 
   /** Returns a copy without CPU limits. */
-  Starter unlimited() {
-    return new Starter(settings, access, time, ports, tie, CpuLimits.NONE, relay);
+  ClusterStarter unlimited() {
+    return new ClusterStarter(settings, access, time, ports, lifetime, CpuLimits.NONE, relay);
   }
 }
