@@ -12,7 +12,7 @@ import java.util.List;
 record Axis<T>(boolean given, boolean broken, List<Located<T>> values) {
 
   /** A value and its source location. */
-  record Located<T>(T value, Place place) {}
+  record Located<T>(T value, SourceLocation place) {}
 
   Axis {
     values = List.copyOf(values);
@@ -23,7 +23,7 @@ record Axis<T>(boolean given, boolean broken, List<Located<T>> values) {
   }
 
   static <T> Axis<T> of(T value) {
-    return new Axis<>(true, false, List.of(new Located<>(value, Place.DEFAULT)));
+    return new Axis<>(true, false, List.of(new Located<>(value, SourceLocation.DEFAULT)));
   }
 
   /** Returns this axis if the key is present, otherwise {@code below}. */

@@ -9,7 +9,7 @@ import org.etcdbench.core.scenario.Operation;
 
 /** Profile settings for one call of a mix. Only operation and share or rate are required. */
 record CallLayer(
-    Place place,
+    SourceLocation place,
     Axis<Operation> operation,
     Axis<Double> share,
     Axis<PerNode> rate,

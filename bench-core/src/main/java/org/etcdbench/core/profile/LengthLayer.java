@@ -45,8 +45,8 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
                           name + " must be time, requests or steady, got: '" + text + "'");
                 });
     if (!section.has("gate")) {
-      section.complain("window", "window applies only to gate: steady");
-      section.complain("limit", "limit applies only to gate: steady");
+      section.report("window", "window applies only to gate: steady");
+      section.report("limit", "limit applies only to gate: steady");
     }
     return new LengthLayer(plain.iterations(), gated.over(plain.length()));
   }

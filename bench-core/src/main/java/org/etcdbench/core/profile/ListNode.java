@@ -2,7 +2,7 @@ package org.etcdbench.core.profile;
 
 import java.util.List;
 
-record ListNode(Place place, List<Node> items) implements Node {
+record ListNode(SourceLocation place, List<Node> items) implements Node {
   ListNode {
     items = List.copyOf(items);
   }

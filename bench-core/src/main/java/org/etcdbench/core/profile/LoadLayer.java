@@ -36,7 +36,7 @@ record LoadLayer(
       List.of("load", "clients", "rate")
           .forEach(
               key ->
-                  section.complain(
+                  section.report(
                       key,
                       key
                           + " cannot be set when the mix calls have rates, because their sum is the total rate; remove it"));

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** A YAML map with distinct keys, in file order. */
-record MapNode(Place place, List<Entry> entries) implements Node {
+record MapNode(SourceLocation place, List<Entry> entries) implements Node {
 
   /** A map entry, with the source location of its key. */
-  record Entry(String key, Place place, Node value) {}
+  record Entry(String key, SourceLocation place, Node value) {}
 
   MapNode {
     entries = List.copyOf(entries);

@@ -65,18 +65,18 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
     int all = calls.values().size();
     for (CallLayer call : calls.plain()) {
       if (!call.operation().given()) {
-        section.complainAt(call.place(), "mix: each call needs an operation");
+        section.reportAt(call.place(), "mix: each call needs an operation");
         return false;
       }
     }
     if (shared != all && rated != all) {
-      section.complain(
+      section.report(
           "mix", "mix: either every call must have a share, or every call must have a rate");
       return false;
     }
     double pct = calls.plain().stream().mapToDouble(call -> call.share().only(0.0)).sum();
     if (shared == all && Math.abs(pct - ALL_PCT) > ROUNDING_PCT) {
-      section.complain(
+      section.report(
           "mix",
           "mix: the shares must add up to 100 percent, got: "
               + BigDecimal.valueOf(pct).stripTrailingZeros().toPlainString());

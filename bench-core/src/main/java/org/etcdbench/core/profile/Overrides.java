@@ -11,7 +11,7 @@ final class Overrides {
   private final List<Placed> known = new ArrayList<>();
   private final Set<String> displaced = new HashSet<>();
 
-  private record Placed(ProfileOverride override, Place place) {
+  private record Placed(ProfileOverride override, SourceLocation place) {
     String key() {
       return override.key();
     }
@@ -30,7 +30,7 @@ final class Overrides {
   static MapNode apply(MapNode root, List<ProfileOverride> overrides, Problems problems) {
     Overrides self = new Overrides(problems);
     for (int i = 0; i < overrides.size(); i++) {
-      self.accept(overrides.get(i), Place.of(overrides.get(i), i));
+      self.accept(overrides.get(i), SourceLocation.of(overrides.get(i), i));
     }
     MapNode result = self.stripped(root, "");
     for (Placed placed : self.known) {
@@ -39,7 +39,7 @@ final class Overrides {
     return result;
   }
 
-  private void accept(ProfileOverride override, Place place) {
+  private void accept(ProfileOverride override, SourceLocation place) {
     String key = override.key();
     if (!Keys.OVERRIDE.contains(key)) {
       problems.add(place, Keys.notOverridable(key));

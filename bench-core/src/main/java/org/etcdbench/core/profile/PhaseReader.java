@@ -45,7 +45,7 @@ final class PhaseReader {
     if (reader.broken || maps.isEmpty()) {
       return new Axis<>(true, true, List.of());
     }
-    Place place = section.node("phases").orElseThrow().place();
+    SourceLocation place = section.node("phases").orElseThrow().place();
     return maps.get(0)
         .<Rate>whole(() -> new Rate.Phases(reader.phases))
         .map(rate -> new Axis<>(true, false, List.of(new Located<>(rate, place))))
@@ -68,16 +68,17 @@ final class PhaseReader {
     end = begins.get();
     Duration length = time.values().get(0).value().duration();
     List<Double> values = rated ? List.of(1.0) : rates.plain();
-    Said said = new Said(map, length, name.given() ? name.only("") : null, factors);
+    PhaseSettings settings =
+        new PhaseSettings(map, length, name.given() ? name.only("") : null, factors);
     switch (rated ? "rate" : shapes.get(0)) {
-      case "rate" -> add(said, values, 1, false);
-      case "ramp" -> add(said, values, 2, true);
-      default -> add(said, values, values.size(), false);
+      case "rate" -> add(settings, values, 1, false);
+      case "ramp" -> add(settings, values, 2, true);
+      default -> add(settings, values, values.size(), false);
     }
   }
 
   /** The settings of a phase other than its rates. */
-  private record Said(
+  private record PhaseSettings(
       Section map, Duration length, @Nullable String name, Map<String, Double> factors) {}
 
   /** Reads the phase's rate multipliers, by key set name. */
@@ -92,7 +93,7 @@ final class PhaseReader {
         factors.put(key, factor.only(1.0));
       }
     } else if (map.has("factor")) {
-      map.complain("factor", "factor must be a map like { pods: 10 }");
+      map.report("factor", "factor must be a map like { pods: 10 }");
       broken = true;
     }
     return factors;
@@ -129,9 +130,10 @@ final class PhaseReader {
     return at;
   }
 
-  private void add(Said said, List<Double> rates, int count, boolean ramp) {
+  private void add(PhaseSettings settings, List<Double> rates, int count, boolean ramp) {
     if (rates.size() != count) {
-      said.map()
+      settings
+          .map()
           .whole(
               () -> {
                 throw new IllegalArgumentException(
@@ -146,18 +148,19 @@ final class PhaseReader {
       double from = rates.get(i);
       double to = ramp ? rates.get(1) : from;
       Duration at = end;
-      said.map()
+      settings
+          .map()
           .whole(
               () ->
                   new Phase(
                       at,
-                      said.length(),
+                      settings.length(),
                       from,
                       to,
-                      said.name(),
-                      said.factors().isEmpty() ? null : said.factors()))
+                      settings.name(),
+                      settings.factors().isEmpty() ? null : settings.factors()))
           .ifPresentOrElse(phases::add, () -> broken = true);
-      end = end.plus(said.length());
+      end = end.plus(settings.length());
     }
   }
 }

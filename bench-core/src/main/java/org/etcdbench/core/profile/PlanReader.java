@@ -82,12 +82,12 @@ final class PlanReader {
             .only("")
             .replaceFirst("^v", "");
     List<String> args = args(etcd);
-    delay.tooLongFor(args).ifPresent(what -> top.complain("peer-delay", what));
+    delay.tooLongFor(args).ifPresent(what -> top.report("peer-delay", what));
     EtcdSecurity security = security(etcd);
     // Only validates the access settings, so that all problems are reported together.
     AccessReader.read(top);
     Optional<ObserveSettings> observed = observed();
-    Rows rows = Rows.read(top, names, ShortestLease.of(args), problems);
+    ScenarioEntries rows = ScenarioEntries.read(top, names, ShortestLease.of(args), problems);
     problems.throwIfAny();
     List<Scenario> scenarios = rows.scenarios(seed, !overrides.isEmpty());
     checkLimit(scenarios, limit);
@@ -206,7 +206,7 @@ final class PlanReader {
         .ifPresent(
             longest ->
                 problems.add(
-                    Place.of(file),
+                    SourceLocation.of(file),
                     "iteration-limit must be longer than the longest iteration, "
                         + Durations.format(longest)
                         + ", got: "
@@ -227,27 +227,29 @@ final class PlanReader {
   }
 
   /** Rejects combining the loopback driver with anything that needs etcd. */
-  private void checkDrivers(List<Scenario> scenarios, EtcdSecurity security, boolean equipped) {
+  private void checkDrivers(
+      List<Scenario> scenarios, EtcdSecurity security, boolean configuresEtcd) {
     List<DriverKind> drivers = scenarios.stream().map(Scenario::driver).distinct().toList();
     if (!drivers.contains(DriverKind.LOOPBACK)) {
       return;
     }
     if (drivers.size() > 1) {
       problems.add(
-          Place.of(file),
+          SourceLocation.of(file),
           "the loopback driver does not connect to etcd, so it cannot be combined with other drivers");
     }
     if (!security.equals(EtcdSecurity.NONE)) {
       problems.add(
-          Place.of(file),
+          SourceLocation.of(file),
           "the loopback driver does not connect to etcd, so etcd.tls and etcd.auth must be false");
     }
     if (scenarios.stream().anyMatch(scenario -> scenario.stored().isPresent())) {
-      problems.add(Place.of(file), "the loopback driver does not connect to etcd; remove db-size");
-    }
-    if (equipped) {
       problems.add(
-          Place.of(file),
+          SourceLocation.of(file), "the loopback driver does not connect to etcd; remove db-size");
+    }
+    if (configuresEtcd) {
+      problems.add(
+          SourceLocation.of(file),
           "the loopback driver does not connect to etcd; remove etcd.version and etcd.args");
     }
   }
@@ -256,7 +258,7 @@ final class PlanReader {
     String own = fileName();
     if (!top.has("name") && !NAME.matcher(own).matches()) {
       problems.add(
-          Place.of(file),
+          SourceLocation.of(file),
           "the file name '"
               + own
               + "' is not a valid result name (use only letters, digits, '_' and '-'); set name: in the profile");

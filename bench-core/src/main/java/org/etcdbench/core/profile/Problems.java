@@ -13,9 +13,9 @@ final class Problems {
 
   private final Set<Found> found = new LinkedHashSet<>();
 
-  private record Found(Place place, String what) {}
+  private record Found(SourceLocation place, String what) {}
 
-  void add(Place place, String what) {
+  void add(SourceLocation place, String what) {
     found.add(new Found(place, CONTROL.matcher(what).replaceAll("?")));
   }
 

@@ -66,9 +66,9 @@ public final class Profiles {
     MapNode changed = Overrides.apply(tree, overrides, problems);
     Section top = Section.of(changed, Keys.TOP, problems);
     AccessSettings settings = AccessReader.read(top);
-    refuseToEquip(top, file, problems);
-    refuseToPlace(top, file, problems);
-    refuseToFill(top, file, problems);
+    rejectEtcdSettings(top, file, problems);
+    rejectLimitsAndDelays(top, file, problems);
+    rejectDatabaseSize(top, file, problems);
     problems.throwIfAny();
     return settings;
   }
@@ -98,54 +98,54 @@ public final class Profiles {
   }
 
   /** Rejects etcd arguments and security settings, which an existing cluster would ignore. */
-  private static void refuseToEquip(Section top, String file, Problems problems) {
+  private static void rejectEtcdSettings(Section top, String file, Problems problems) {
     Section etcd = top.inner("etcd", Keys.ETCD);
     EtcdSecurity security = PlanReader.security(etcd);
     if (!PlanReader.args(etcd).isEmpty()) {
       problems.add(
-          Place.of(file),
+          SourceLocation.of(file),
           "etcd.args applies only to managed members, not to an existing cluster; remove it");
     }
     if (security.tls()) {
       problems.add(
-          Place.of(file),
+          SourceLocation.of(file),
           "etcd.tls applies only to managed members, not to an existing cluster; remove it or use -p etcd.tls=false, and specify the certificates with access: or --cacert, --cert"
               + " and --key");
     }
     if (security.auth()) {
       problems.add(
-          Place.of(file),
+          SourceLocation.of(file),
           "etcd.auth applies only to managed members, not to an existing cluster; remove it or use -p etcd.auth=false, and specify the user with access: or --user and"
               + " --password-file");
     }
   }
 
-  private static void refuseToFill(Section top, String file, Problems problems) {
+  private static void rejectDatabaseSize(Section top, String file, Problems problems) {
     boolean inScenario =
         top.node("scenarios").orElse(null) instanceof ListNode list
             && list.items().stream()
                 .anyMatch(item -> item instanceof MapNode map && map.find("db-size").isPresent());
     if (top.has("db-size") || inScenario) {
       problems.add(
-          Place.of(file),
+          SourceLocation.of(file),
           "db-size applies only to managed members, not to an existing cluster; remove it, or remove --endpoints");
     }
   }
 
   /** Rejects CPU limits and delays, which cannot be applied to an existing cluster. */
-  private static void refuseToPlace(Section top, String file, Problems problems) {
+  private static void rejectLimitsAndDelays(Section top, String file, Problems problems) {
     if (PlanReader.cpus(top).only(CpuShare.Rule.SHARED) instanceof CpuShare.Cpus) {
       problems.add(
-          Place.of(file),
+          SourceLocation.of(file),
           "member-cpus applies only to managed members, not to an existing cluster; remove it or use"
               + " -p member-cpus=shared");
     }
     WhatIfReader.read(top)
         .refusalElsewhere()
-        .ifPresent(refusal -> problems.add(Place.of(file), refusal));
+        .ifPresent(refusal -> problems.add(SourceLocation.of(file), refusal));
     if (!PlanReader.delay(top).none()) {
       problems.add(
-          Place.of(file),
+          SourceLocation.of(file),
           "peer-delay applies only to managed members, not to an existing cluster; remove it or use"
               + " -p peer-delay=0ms");
     }

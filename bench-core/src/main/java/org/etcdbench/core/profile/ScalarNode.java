@@ -6,7 +6,7 @@ package org.etcdbench.core.profile;
  * @param text the value as written, without quotes
  * @param absent whether the value is YAML null
  */
-record ScalarNode(Place place, String text, boolean absent) implements Node {
+record ScalarNode(SourceLocation place, String text, boolean absent) implements Node {
   @Override
   public String kind() {
     return absent ? "nothing" : "a single value";

@@ -41,7 +41,7 @@ final class Section {
     return this;
   }
 
-  Place place() {
+  SourceLocation place() {
     return map.place();
   }
 
@@ -56,7 +56,7 @@ final class Section {
   /** Reports a problem at the later key if both keys are present. */
   void exclude(String one, String other) {
     if (has(one) && has(other)) {
-      Place place = map.find(one).orElseThrow().place();
+      SourceLocation place = map.find(one).orElseThrow().place();
       problems.add(
           place.orLater(map.find(other).orElseThrow().place()),
           prefix + one + " and " + prefix + other + " are mutually exclusive; remove one");
@@ -64,12 +64,12 @@ final class Section {
   }
 
   /** Reports a problem at the key, if the key is present. */
-  void complain(String key, String what) {
+  void report(String key, String what) {
     map.find(key).ifPresent(entry -> problems.add(entry.place(), prefix + what));
   }
 
   /** Reports a problem at the given location. */
-  void complainAt(Place place, String what) {
+  void reportAt(SourceLocation place, String what) {
     problems.add(place, prefix + what);
   }
 
@@ -130,8 +130,8 @@ final class Section {
 
   private <T> Axis<T> values(String key, List<Node> items, ValueParser<T> parser) {
     List<Axis.Located<T>> values = new ArrayList<>();
-    PartedNumber.in(items)
-        .ifPresent(parted -> problems.add(parted.place(), prefix + key + ": " + parted.sentence()));
+    CommaSplitNumber.in(items)
+        .ifPresent(split -> problems.add(split.place(), prefix + key + ": " + split.message()));
     for (Node item : items) {
       parsed(key, item, parser).ifPresent(v -> values.add(new Axis.Located<>(v, item.place())));
     }

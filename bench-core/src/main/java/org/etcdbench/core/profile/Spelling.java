@@ -7,14 +7,14 @@ import java.util.Optional;
 /** Suggests corrections for misspelled words. */
 final class Spelling {
   /** The largest edit distance that counts as a typo. */
-  private static final int MOST_EDITS = 2;
+  private static final int MAX_EDITS = 2;
 
   private Spelling() {}
 
   /** Returns the closest candidate, if it is close enough. The first one wins a tie. */
   static Optional<String> nearest(String word, List<String> candidates) {
     return candidates.stream()
-        .filter(c -> edits(word, c) <= MOST_EDITS && edits(word, c) < c.length() / 2 + 1)
+        .filter(c -> edits(word, c) <= MAX_EDITS && edits(word, c) < c.length() / 2 + 1)
         .min(Comparator.comparingInt(c -> edits(word, c)));
   }
 

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@code value-size} setting: one size, or a range such as {@code 1KiB..64KiB}.
  *
- * @param leastBytes the lower end of the range; null for a fixed size
- * @param mostBytes the upper end of the range, or the fixed size
+ * @param minBytes the lower end of the range; null for a fixed size
+ * @param maxBytes the upper end of the range, or the fixed size
  */
-record ValueSize(@Nullable Integer leastBytes, int mostBytes) {
+record ValueSize(@Nullable Integer minBytes, int maxBytes) {
   /** The size for operations that have no values. */
   static final ValueSize NONE = new ValueSize(null, 0);
 
@@ -34,6 +34,6 @@ record ValueSize(@Nullable Integer leastBytes, int mostBytes) {
   }
 
   Data data(int keySizeBytes, long keySpace, KeyOrder order, long seed) {
-    return new Data(keySizeBytes, mostBytes, keySpace, order, seed, leastBytes);
+    return new Data(keySizeBytes, maxBytes, keySpace, order, seed, minBytes);
   }
 }

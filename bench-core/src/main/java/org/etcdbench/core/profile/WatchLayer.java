@@ -64,7 +64,7 @@ record WatchLayer(
   }
 
   /** Returns an error message if the API server settings are missing or invalid. */
-  private static Optional<String> apiServerObjection(Scenario scenario) {
+  private static Optional<String> apiServerError(Scenario scenario) {
     if (scenario.apiServers().isEmpty()) {
       return scenario.operations().stream()
           .filter(Operation::sharesLease)
@@ -84,8 +84,8 @@ record WatchLayer(
   }
 
   /** Returns an error message if the scenario's watch settings are invalid. */
-  static Optional<String> objection(Scenario scenario) {
-    Optional<String> ofApiServers = apiServerObjection(scenario);
+  static Optional<String> settingsError(Scenario scenario) {
+    Optional<String> ofApiServers = apiServerError(scenario);
     if (ofApiServers.isPresent() || scenario.operations().stream().noneMatch(Operation::watches)) {
       return ofApiServers;
     }

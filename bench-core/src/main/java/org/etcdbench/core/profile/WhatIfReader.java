@@ -16,7 +16,7 @@ final class WhatIfReader {
   static WhatIf read(Section top) {
     MemberDelays distance = delays(top, "distance");
     if (!distance.none() && distance.entries().stream().anyMatch(MemberDelays.Entry::forAll)) {
-      top.complain(
+      top.report(
           "distance",
           "distance must name members, as in m4-m7=20ms; to separate all members, use peer-delay");
     }
@@ -49,7 +49,7 @@ final class WhatIfReader {
     int smallest = scenarios.stream().mapToInt(Scenario::members).min().orElse(1);
     String leader = whatIf.leader();
     if (leader != null && Integer.parseInt(leader.substring(1)) > smallest) {
-      top.complain(
+      top.report(
           "leader",
           "leader must be a member of every cluster size, but the smallest has "
               + smallest
@@ -59,7 +59,7 @@ final class WhatIfReader {
     if (!whatIf.distance().none()) {
       new PeerDelay(delay.roundTrip().plus(whatIf.distance().longest()), delay.jitter())
           .tooLongFor(etcdArgs)
-          .ifPresent(problem -> top.complain("distance", "distance + " + problem));
+          .ifPresent(problem -> top.report("distance", "distance + " + problem));
     }
   }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 /** Builds the tree of a YAML document whose top level is a map. */
 final class YamlTree {
   /** Generous for real profiles, but low enough to prevent a stack overflow. */
-  private static final int MOST_LEVELS = 50;
+  private static final int MAX_DEPTH = 50;
 
   /** Limits alias expansion: a few lines of nested aliases can produce billions of values. */
   private static final int MAX_ALIASED_VALUES = 50_000;
@@ -51,10 +51,10 @@ final class YamlTree {
    *     aliases expand too far
    */
   static MapNode parse(String file, String text, Problems problems) throws ProfileException {
-    try (AnchorParser parser = AnchorParser.of(text, MOST_LEVELS)) {
+    try (AnchorParser parser = AnchorParser.of(text, MAX_DEPTH)) {
       return new YamlTree(file, problems, parser).document();
     } catch (JsonProcessingException e) {
-      throw new ProfileException(YamlFault.of(file, e));
+      throw new ProfileException(YamlSyntaxError.of(file, e));
     } catch (IOException e) {
       throw new UncheckedIOException("unexpected error while reading an in-memory profile", e);
     }
@@ -147,12 +147,12 @@ final class YamlTree {
   }
 
   private MapNode map() throws IOException, ProfileException {
-    Place place = here();
+    SourceLocation place = here();
     Map<String, MapNode.Entry> entries = new HashMap<>();
     List<MapNode.Entry> ordered = new ArrayList<>();
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String key = parser.currentName();
-      Place keyPlace = here();
+      SourceLocation keyPlace = here();
       MapNode.Entry entry = new MapNode.Entry(key, keyPlace, node(parser.nextToken()));
       MapNode.Entry earlier = entries.putIfAbsent(key, entry);
       if (earlier == null) {
@@ -167,7 +167,7 @@ final class YamlTree {
   }
 
   private ListNode list() throws IOException, ProfileException {
-    Place place = here();
+    SourceLocation place = here();
     List<Node> items = new ArrayList<>();
     for (JsonToken t = parser.nextToken(); t != JsonToken.END_ARRAY; t = parser.nextToken()) {
       items.add(node(t));
@@ -175,8 +175,8 @@ final class YamlTree {
     return new ListNode(place, items);
   }
 
-  private Place here() {
+  private SourceLocation here() {
     JsonLocation location = parser.currentTokenLocation();
-    return Place.inFile(file, location.getLineNr(), location.getColumnNr());
+    return SourceLocation.inFile(file, location.getLineNr(), location.getColumnNr());
   }
 }

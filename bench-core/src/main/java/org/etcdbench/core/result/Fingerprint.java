@@ -71,7 +71,7 @@ public record Fingerprint(Map<String, String> items) {
   public static Fingerprint of(BenchResult result, ScenarioResult row) {
     Map<String, String> items = environment(result.environment());
     items.put(DRIVER_DETAIL, driverDetail(result.environment(), row.scenario().driver()));
-    items.putAll(rest(row));
+    items.putAll(otherSettings(row));
     return new Fingerprint(items);
   }
 
@@ -128,15 +128,15 @@ public record Fingerprint(Map<String, String> items) {
         .orElse(all);
   }
 
-  private static Map<String, String> rest(ScenarioResult row) {
-    Map<String, String> items = rest(row.scenario());
+  private static Map<String, String> otherSettings(ScenarioResult row) {
+    Map<String, String> items = otherSettings(row.scenario());
     if (row.importedRow().isPresent()) {
       items.replaceAll((name, legal) -> EnvironmentKey.UNKNOWN);
     }
     return items;
   }
 
-  private static Map<String, String> rest(Scenario scenario) {
+  private static Map<String, String> otherSettings(Scenario scenario) {
     Map<String, String> items = new LinkedHashMap<>();
     items.put("key_order", scenario.data().keyOrder().label());
     items.put("seed", Long.toString(scenario.data().seed()));
@@ -177,7 +177,7 @@ public record Fingerprint(Map<String, String> items) {
     List<String> rows = new ArrayList<>();
     for (ScenarioResult row : result.scenarios()) {
       String driver = driverDetail(result.environment(), row.scenario().driver());
-      rows.add(name(row) + "\n" + ClientLibraries.canonical(driver) + "\n" + rest(row));
+      rows.add(name(row) + "\n" + ClientLibraries.canonical(driver) + "\n" + otherSettings(row));
     }
     Collections.sort(rows);
     return hash(String.join("\n", rows));

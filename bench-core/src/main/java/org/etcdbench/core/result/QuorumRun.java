@@ -38,7 +38,7 @@ public record QuorumRun(
   private static final String APPLY = "etcd_server_apply_duration_seconds";
   private static final String PROPOSALS = "etcd_server_proposals_committed_total";
   private static final String IS_LEARNER = "etcd_server_is_learner";
-  private static final int FEWEST_SYNCS = 5;
+  private static final int MIN_SYNCS = 5;
 
   /** The metrics and the load have slightly different windows, so their rates differ. */
   private static final double OWN_RATE_MARGIN = 1.2;
@@ -87,7 +87,7 @@ public record QuorumRun(
 
   private static boolean hasTimings(MemberMetrics member) {
     return !member.restarted()
-        && member.histogram(WAL_FSYNC).filter(syncs -> syncs.count() >= FEWEST_SYNCS).isPresent();
+        && member.histogram(WAL_FSYNC).filter(syncs -> syncs.count() >= MIN_SYNCS).isPresent();
   }
 
   private static MemberTiming timing(RunResult run, MemberMetrics member, double roundTripMs) {

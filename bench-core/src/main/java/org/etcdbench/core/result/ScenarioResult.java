@@ -187,7 +187,7 @@ public record ScenarioResult(
     }
     return Math.max(
         MEASURED_LITTLES_LAW_LIMIT_PCT,
-        WindowEdges.mostPct(
+        WindowEdges.maxDeviationPct(
             measuredRuns().stream().flatMap(run -> run.measured().stream()).toList()));
   }
 

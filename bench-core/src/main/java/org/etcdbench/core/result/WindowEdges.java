@@ -15,11 +15,11 @@ import org.HdrHistogram.HistogramIterationValue;
  * request.
  */
 final class WindowEdges {
-  private static final double CHANCE = 3;
+  private static final double STANDARD_ERRORS = 3;
   private static final double PERCENT = 100;
 
   private double windowNs;
-  private double mostNs;
+  private double maxDeviationNs;
   private double longestNs;
   private int windows;
   private double sum;
@@ -29,7 +29,7 @@ final class WindowEdges {
   private WindowEdges() {}
 
   /** Returns the bound as a percentage of the client count; 0 if nothing was measured. */
-  static double mostPct(List<IterationResult> measured) {
+  static double maxDeviationPct(List<IterationResult> measured) {
     WindowEdges edges = new WindowEdges();
     measured.forEach(edges::add);
     return edges.pct();
@@ -49,7 +49,7 @@ final class WindowEdges {
     }
     windows++;
     windowNs += iteration.windowNs();
-    mostNs += longest;
+    maxDeviationNs += longest;
     longestNs = Math.max(longestNs, longest);
   }
 
@@ -60,7 +60,7 @@ final class WindowEdges {
     double meanAge = squares / (2 * sum);
     double variance = Math.max(0, cubes / (3 * sum) - meanAge * meanAge);
     // Each window has two boundaries.
-    double chanceNs = CHANCE * Math.sqrt(2 * windows * variance) + longestNs;
-    return PERCENT * Math.min(chanceNs, mostNs) / windowNs;
+    double chanceNs = STANDARD_ERRORS * Math.sqrt(2 * windows * variance) + longestNs;
+    return PERCENT * Math.min(chanceNs, maxDeviationNs) / windowNs;
   }
 }

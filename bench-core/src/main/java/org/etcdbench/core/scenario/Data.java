@@ -28,7 +28,7 @@ public record Data(
   public static final int MAX_VALUE_BYTES = 1_500_000;
 
   /** Keys encode their index with at most 62 alphanumeric digits. */
-  private static final int LARGEST_RADIX = 62;
+  private static final int MAX_RADIX = 62;
 
   /** Checks the bounds, and that the key space fits in the key size. */
   public Data {
@@ -39,7 +39,7 @@ public record Data(
     if (leastValueBytes != null) {
       check("the smallest value-size", leastValueBytes, 1, valueSizeBytes);
     }
-    double largest = Math.pow(LARGEST_RADIX, keySizeBytes);
+    double largest = Math.pow(MAX_RADIX, keySizeBytes);
     if (keySpace > largest) {
       throw new IllegalArgumentException(
           "key-space "
@@ -83,8 +83,8 @@ public record Data(
   }
 
   /** Returns a copy with the key space cut to fit {@code bytes}, but not below the minimum. */
-  Data cutTo(long bytes, long leastKeys) {
-    long fitting = Math.max(leastKeys, (long) (bytes / (keySizeBytes + meanValueBytes())));
+  Data cutTo(long bytes, long minKeys) {
+    long fitting = Math.max(minKeys, (long) (bytes / (keySizeBytes + meanValueBytes())));
     return new Data(
         keySizeBytes, valueSizeBytes, Math.min(keySpace, fitting), keyOrder, seed, leastValueBytes);
   }

@@ -33,7 +33,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
     }
     Set<Call> seen = new HashSet<>();
     for (Call call : calls) {
-      if (!seen.add(alone(call))) {
+      if (!seen.add(withUnitWeight(call))) {
         throw new IllegalArgumentException(
             "the mix has '"
                 + call.label()
@@ -56,7 +56,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
                 + "' needs an equal number of 'remove' calls on the same keys, or it would run out of keys to create; set the same share or rate for both");
       }
       if (call.operation().usesUpKeys()) {
-        checkRoom(call.data());
+        checkTurnoverKeysFit(call.data());
       }
     }
   }
@@ -73,7 +73,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
   }
 
   /** Checks that the key size fits twice the key space, which key turnover cycles through. */
-  private static void checkRoom(Data data) {
+  private static void checkTurnoverKeysFit(Data data) {
     var unused =
         new Data(
             data.keySizeBytes(),
@@ -93,7 +93,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
         .findFirst();
   }
 
-  private static Call alone(Call call) {
+  private static Call withUnitWeight(Call call) {
     return new Call(
         call.operation(),
         call.consistency(),

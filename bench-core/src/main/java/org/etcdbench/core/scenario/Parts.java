@@ -14,7 +14,7 @@ final class Parts {
       return List.of();
     }
     if (whole.operation().endsLeasesAtOnce()) {
-      return List.of(writesMeanwhile(whole));
+      return List.of(backgroundWrites(whole));
     }
     return Stream.concat(kinds(whole).stream(), events(whole)).toList();
   }
@@ -28,7 +28,7 @@ final class Parts {
             .toList();
   }
 
-  static Scenario writesMeanwhile(Scenario whole) {
+  static Scenario backgroundWrites(Scenario whole) {
     return part(whole, call(Operation.PUT, whole.data()), whole.load(), null, null);
   }
 

@@ -265,17 +265,17 @@ public record Scenario(
 
   /** Returns a copy with another initial database; null means an empty one. */
   public Scenario on(@Nullable Database other) {
-    return holding(data, mix, other);
+    return copyWith(data, mix, other);
   }
 
   /** Returns a copy on an empty database, with each key set cut to about the given size. */
   public Scenario shrunkTo(long bytesPerSet) {
     int longestList = kinds().stream().mapToInt(kind -> kind.listed().orElse(1)).max().orElse(1);
     UnaryOperator<Data> cut = set -> set.cutTo(bytesPerSet, longestList);
-    return holding(cut.apply(data), mix == null ? null : mix.withData(cut), null);
+    return copyWith(cut.apply(data), mix == null ? null : mix.withData(cut), null);
   }
 
-  private Scenario holding(Data keysAndValues, @Nullable Mix calls, @Nullable Database stored) {
+  private Scenario copyWith(Data keysAndValues, @Nullable Mix calls, @Nullable Database stored) {
     return new Scenario(
         members,
         driver,
@@ -336,7 +336,7 @@ public record Scenario(
 
   /** Returns the scenario to send: the background writes for an expiry test, else this one. */
   public Scenario sent() {
-    return operation.endsLeasesAtOnce() ? Parts.writesMeanwhile(this) : this;
+    return operation.endsLeasesAtOnce() ? Parts.backgroundWrites(this) : this;
   }
 
   /** Returns whether this is one of another scenario's {@link #parts}. */

@@ -68,20 +68,20 @@ public enum ScenarioKey {
   }
 
   /** Keys whose values can differ between the calls of a mix. */
-  private static final Set<ScenarioKey> OF_PARTS =
+  private static final Set<ScenarioKey> PER_CALL_KEYS =
       EnumSet.of(CONSISTENCY, KEY_SIZE, VALUE_SIZE, KEY_SPACE, LIMIT);
 
   /** Returns this key's value; empty if it does not apply or differs between a mix's calls. */
   public Optional<String> of(Scenario scenario) {
-    if (!OF_PARTS.contains(this)) {
-      return alone(scenario);
+    if (!PER_CALL_KEYS.contains(this)) {
+      return ownValue(scenario);
     }
     List<Scenario> parts = scenario.kinds();
-    Optional<String> first = alone(parts.get(0));
-    return parts.stream().allMatch(part -> alone(part).equals(first)) ? first : Optional.empty();
+    Optional<String> first = ownValue(parts.get(0));
+    return parts.stream().allMatch(part -> ownValue(part).equals(first)) ? first : Optional.empty();
   }
 
-  private boolean matters(Operation operation) {
+  private boolean appliesTo(Operation operation) {
     return switch (this) {
       case KEY_SIZE, KEY_SPACE -> operation.hasKeys();
       case VALUE_SIZE -> operation.hasValues();
@@ -89,8 +89,8 @@ public enum ScenarioKey {
     };
   }
 
-  private Optional<String> alone(Scenario scenario) {
-    if (!matters(scenario.operation())) {
+  private Optional<String> ownValue(Scenario scenario) {
+    if (!appliesTo(scenario.operation())) {
       return Optional.empty();
     }
     return switch (this) {

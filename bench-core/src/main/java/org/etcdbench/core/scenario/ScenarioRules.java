@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Validates combinations of scenario settings. */
 final class ScenarioRules {
   /** The maximum size of one response. */
-  private static final long LARGEST_ANSWER_BYTES = 128L << 20;
+  private static final long MAX_RESPONSE_BYTES = 128L << 20;
 
   /** Encoding overhead of a key-value pair, for revisions and field tags. */
   private static final long PAIR_BYTES = 40;
@@ -33,14 +33,14 @@ final class ScenarioRules {
             * (data.keySizeBytes()
                 + (operation.readsValues() ? data.valueSizeBytes() : 0)
                 + PAIR_BYTES);
-    if (bytes > LARGEST_ANSWER_BYTES) {
+    if (bytes > MAX_RESPONSE_BYTES) {
       throw new IllegalArgumentException(
           "a list of "
               + limit
               + " keys with values of "
               + Units.bytes(data.valueSizeBytes())
               + " would be larger than "
-              + Units.bytes(LARGEST_ANSWER_BYTES)
+              + Units.bytes(MAX_RESPONSE_BYTES)
               + "; reduce limit or value-size");
     }
   }

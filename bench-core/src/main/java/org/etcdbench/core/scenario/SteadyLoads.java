@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Turns the phases of an API server load into the constant load that other commands need. */
 public final class SteadyLoads {
   /** With fewer keys, a multiple of the usual rate would make updates of one key overlap. */
-  private static final long LEAST_UPDATED_KEYS = 2000;
+  private static final long MIN_UPDATED_KEYS = 2000;
 
   private SteadyLoads() {}
 
@@ -58,7 +58,7 @@ public final class SteadyLoads {
     return new Data(
         data.keySizeBytes(),
         data.valueSizeBytes(),
-        Math.max(LEAST_UPDATED_KEYS, data.keySpace()),
+        Math.max(MIN_UPDATED_KEYS, data.keySpace()),
         data.keyOrder(),
         data.seed(),
         data.leastValueBytes());

@@ -38,18 +38,18 @@ abstract class IndexCursor implements Cursor {
 
   @Override
   public final long peekNs() {
-    refuseTheEnd();
+    requireNext();
     return nextNs;
   }
 
   @Override
   public final void advance() {
-    refuseTheEnd();
+    requireNext();
     index = size - index <= stride ? size : index + stride;
     lookUp();
   }
 
-  private void refuseTheEnd() {
+  private void requireNext() {
     if (index >= size) {
       throw new NoSuchElementException("the schedule has no more requests");
     }

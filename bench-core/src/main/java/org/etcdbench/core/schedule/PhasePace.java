@@ -12,37 +12,37 @@ import org.etcdbench.core.scenario.Phase;
  * gets exactly its ∫λ requests.
  */
 final class PhasePace implements Pace {
-  private final Stretch[] stretches;
+  private final PhaseRamp[] ramps;
 
   /** The cumulative request count Λ at the start of each phase. */
   private final double[] begins;
 
   /** The index of each phase's first request: its starting count, rounded up. */
-  private final long[] firstWholes;
+  private final long[] firstIndexes;
 
   /** Each phase's first request index minus its starting count, in [0, 1). */
   private final double[] leads;
 
   private final double total;
-  private final long wholes;
+  private final long requestCount;
 
   PhasePace(List<Phase> phases) {
     int n = phases.size();
-    stretches = new Stretch[n];
+    ramps = new PhaseRamp[n];
     begins = new double[n];
-    firstWholes = new long[n];
+    firstIndexes = new long[n];
     leads = new double[n];
     BigDecimal reached = BigDecimal.ZERO;
     for (int i = 0; i < n; i++) {
       BigDecimal whole = reached.setScale(0, RoundingMode.CEILING);
       begins[i] = reached.doubleValue();
-      firstWholes[i] = whole.longValueExact();
+      firstIndexes[i] = whole.longValueExact();
       leads[i] = whole.subtract(reached).doubleValue();
-      stretches[i] = new Stretch(phases.get(i));
+      ramps[i] = new PhaseRamp(phases.get(i));
       reached = reached.add(requests(phases.get(i)));
     }
     total = reached.doubleValue();
-    wholes = reached.setScale(0, RoundingMode.CEILING).longValueExact();
+    requestCount = reached.setScale(0, RoundingMode.CEILING).longValueExact();
   }
 
   /** Integrates the rate over the phase. */
@@ -57,13 +57,13 @@ final class PhasePace implements Pace {
   @Override
   public long ns(double requests) {
     int i = lastAtMost(requests);
-    return stretches[i].ns(requests - begins[i]);
+    return ramps[i].ns(requests - begins[i]);
   }
 
-  /** Returns the time of an index below {@link #wholes}, choosing its phase exactly. */
+  /** Returns the time of an index below {@link #requestCount}, choosing its phase exactly. */
   long ns(long requests) {
     int i = lastAtMost(requests);
-    return stretches[i].ns(requests - firstWholes[i] + leads[i]);
+    return ramps[i].ns(requests - firstIndexes[i] + leads[i]);
   }
 
   @Override
@@ -72,8 +72,8 @@ final class PhasePace implements Pace {
   }
 
   /** Returns the total request count, rounded up. */
-  long wholes() {
-    return wholes;
+  long requestCount() {
+    return requestCount;
   }
 
   private int lastAtMost(double requests) {
@@ -92,10 +92,10 @@ final class PhasePace implements Pace {
 
   private int lastAtMost(long requests) {
     int low = 0;
-    int high = firstWholes.length - 1;
+    int high = firstIndexes.length - 1;
     while (low < high) {
       int middle = (low + high + 1) >>> 1;
-      if (firstWholes[middle] <= requests) {
+      if (firstIndexes[middle] <= requests) {
         low = middle;
       } else {
         high = middle - 1;

@@ -15,7 +15,7 @@ final class PhasedEvenTimes extends EvenTimes {
 
   @Override
   public long size() {
-    return pace.wholes();
+    return pace.requestCount();
   }
 
   @Override

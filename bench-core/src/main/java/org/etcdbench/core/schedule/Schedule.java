@@ -95,7 +95,7 @@ public final class Schedule {
   }
 
   /** Returns how many of the full schedule's first requests belong to this share. */
-  private long requests(long wholes) {
-    return wholes <= first ? 0 : (wholes - first - 1) / stride + 1;
+  private long requests(long globalCount) {
+    return globalCount <= first ? 0 : (globalCount - first - 1) / stride + 1;
   }
 }

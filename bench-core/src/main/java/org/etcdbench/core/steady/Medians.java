@@ -4,9 +4,9 @@ import java.util.Arrays;
 
 /** Binned medians, which are robust to garbage collection and commit spikes. */
 final class Medians {
-  private static final int USUAL_BIN_SECONDS = 5;
-  private static final int FEWEST_BINS = 12;
-  private static final int MOST_BINS = 720;
+  private static final int DEFAULT_BIN_SECONDS = 5;
+  private static final int MIN_BINS = 12;
+  private static final int MAX_BINS = 720;
 
   private Medians() {}
 
@@ -23,9 +23,9 @@ final class Medians {
 
   /** Returns the bin width: 5 s, adjusted to give 12 to 720 bins, and at least 1 s. */
   static int binSeconds(int seconds) {
-    int most = Math.max(1, seconds / FEWEST_BINS);
-    int least = (seconds + MOST_BINS - 1) / MOST_BINS;
-    return Math.max(Math.min(USUAL_BIN_SECONDS, most), least);
+    int most = Math.max(1, seconds / MIN_BINS);
+    int least = (seconds + MAX_BINS - 1) / MAX_BINS;
+    return Math.max(Math.min(DEFAULT_BIN_SECONDS, most), least);
   }
 
   /**

@@ -17,8 +17,8 @@ import java.util.Arrays;
  */
 public final class Mser5 {
   private static final int BATCH_SECONDS = 5;
-  private static final int FEWEST_KEPT = 5;
-  private static final int FEWEST_KEPT_BEYOND_HALF = 20;
+  private static final int MIN_KEPT = 5;
+  private static final int MIN_KEPT_BEYOND_HALF = 20;
   private static final int SHARE_KEPT_BEYOND_HALF = 8;
 
   private Mser5() {}
@@ -70,7 +70,7 @@ public final class Mser5 {
 
   private static boolean mayKeep(int kept, int batches) {
     return 2 * kept >= batches
-        ? kept >= FEWEST_KEPT
-        : kept >= Math.max(FEWEST_KEPT_BEYOND_HALF, batches / SHARE_KEPT_BEYOND_HALF);
+        ? kept >= MIN_KEPT
+        : kept >= Math.max(MIN_KEPT_BEYOND_HALF, batches / SHARE_KEPT_BEYOND_HALF);
   }
 }

@@ -14,35 +14,36 @@ import java.util.Optional;
 /** Detects a text's encoding from its first bytes and decodes it. */
 final class Encoding {
   /** Byte-order marks, longest first, because the UTF-32LE mark starts with the UTF-16LE one. */
-  private static final List<Start> MARKS =
+  private static final List<Signature> MARKS =
       List.of(
-          new Start("fffe0000", "UTF-32LE"),
-          new Start("0000feff", "UTF-32BE"),
-          new Start("efbbbf", "UTF-8"),
-          new Start("fffe", "UTF-16LE"),
-          new Start("feff", "UTF-16BE"));
+          new Signature("fffe0000", "UTF-32LE"),
+          new Signature("0000feff", "UTF-32BE"),
+          new Signature("efbbbf", "UTF-8"),
+          new Signature("fffe", "UTF-16LE"),
+          new Signature("feff", "UTF-16BE"));
 
   /** Signatures of binary formats that users often supply by mistake. */
-  private static final List<Start> FOREIGN =
+  private static final List<Signature> BINARY_FORMATS =
       List.of(
-          new Start(
+          new Signature(
               "504b0304",
               "is a workbook or another ZIP archive, not text; save spreadsheets as CSV"),
-          new Start(
+          new Signature(
               "d0cf11e0",
               "is a legacy Microsoft Office document, not text; save spreadsheets as CSV"),
-          new Start("1f8b", "is compressed; decompress it first, for example with gunzip"),
-          new Start("25504446", "is a PDF, not text"));
+          new Signature("1f8b", "is compressed; decompress it first, for example with gunzip"),
+          new Signature("25504446", "is a PDF, not text"));
 
   /** The length of the longest file signature. */
-  static final int LONGEST_START = 4;
+  static final int MAX_SIGNATURE_BYTES = 4;
 
   private Encoding() {}
 
   /** A file signature in hexadecimal, with its charset name or error message. */
-  private record Start(String hex, String tells) {
-    static Optional<Start> of(byte[] bytes, List<Start> known) {
-      String first = HexFormat.of().formatHex(bytes, 0, Math.min(LONGEST_START, bytes.length));
+  private record Signature(String hex, String meaning) {
+    static Optional<Signature> of(byte[] bytes, List<Signature> known) {
+      String first =
+          HexFormat.of().formatHex(bytes, 0, Math.min(MAX_SIGNATURE_BYTES, bytes.length));
       return known.stream().filter(start -> first.startsWith(start.hex())).findFirst();
     }
   }
@@ -53,20 +54,20 @@ final class Encoding {
    * @throws NoTextException naming the binary format or the first undecodable line
    */
   static String decode(byte[] bytes) throws NoTextException {
-    Optional<Start> foreign = Start.of(bytes, FOREIGN);
+    Optional<Signature> foreign = Signature.of(bytes, BINARY_FORMATS);
     if (foreign.isPresent()) {
-      throw new NoTextException(foreign.get().tells());
+      throw new NoTextException(foreign.get().meaning());
     }
-    Optional<Start> mark = Start.of(bytes, MARKS);
+    Optional<Signature> mark = Signature.of(bytes, MARKS);
     return mark.isPresent()
-        ? decode(bytes, mark.get().hex().length() / 2, Charset.forName(mark.get().tells()))
+        ? decode(bytes, mark.get().hex().length() / 2, Charset.forName(mark.get().meaning()))
         : decode(bytes, 0, unmarked(bytes));
   }
 
   /** Returns whether the first bytes are consistent with UTF-8 without a byte-order mark. */
   static boolean isPlain(byte[] first) {
-    return Start.of(first, FOREIGN).isEmpty()
-        && Start.of(first, MARKS).isEmpty()
+    return Signature.of(first, BINARY_FORMATS).isEmpty()
+        && Signature.of(first, MARKS).isEmpty()
         && unmarked(first).equals(StandardCharsets.UTF_8);
   }
 

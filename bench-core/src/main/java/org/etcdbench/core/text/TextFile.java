@@ -79,8 +79,8 @@ public final class TextFile {
       if (Files.size(file) > mostBytes) {
         throw tooLong(mostBytes);
       }
-      in.mark(Encoding.LONGEST_START);
-      byte[] first = in.readNBytes(Encoding.LONGEST_START);
+      in.mark(Encoding.MAX_SIGNATURE_BYTES);
+      byte[] first = in.readNBytes(Encoding.MAX_SIGNATURE_BYTES);
       in.reset();
       if (Encoding.isPlain(first)) {
         return in;

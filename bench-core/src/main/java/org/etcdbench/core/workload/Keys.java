@@ -98,7 +98,7 @@ public final class Keys {
   }
 
   /** Returns the exclusive end of these keys, which omits later keys with the same prefix. */
-  byte[] behindLast() {
+  byte[] rangeEnd() {
     return Arrays.copyOf(key(numbers - 1), lengthBytes() + 1);
   }
 

@@ -60,7 +60,7 @@ final class Turnover {
    *
    * @param place a 0-based position in the key space
    */
-  long living(long place) {
+  long liveKeyNumber(long place) {
     return number(turns.get() / 2 + count / 4 + place / share.workers() / 2);
   }
 

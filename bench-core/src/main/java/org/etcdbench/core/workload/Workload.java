@@ -16,7 +16,7 @@ public final class Workload {
   private static final byte[] NONE = {};
 
   private final Scenario scenario;
-  private final @Nullable Mixture mixture;
+  private final @Nullable MixWorkload mixture;
 
   private final boolean turns;
   private final WorkerShare share;
@@ -57,7 +57,7 @@ public final class Workload {
     this.mixture =
         scenario.mixed().isEmpty() || scenario.partOfMix()
             ? null
-            : new Mixture(scenario, scenario.mixed().get(), keyPrefix, share);
+            : new MixWorkload(scenario, scenario.mixed().get(), keyPrefix, share);
 
     this.keys =
         new Keys(
@@ -68,7 +68,7 @@ public final class Workload {
     this.lastNumber = Math.max(0, scenario.data().keySpace() - scenario.listed().orElse(1));
     this.page =
         scenario.operation().hasRange()
-            ? new Request.Page(pageSize(scenario), keys.behindLast())
+            ? new Request.Page(pageSize(scenario), keys.rangeEnd())
             : null;
   }
 
@@ -183,7 +183,7 @@ public final class Workload {
         Consistency.LINEARIZABLE,
         keys.key(0),
         NONE,
-        new Request.Page(limit, keys.behindLast()));
+        new Request.Page(limit, keys.rangeEnd()));
   }
 
   /** Fills a request with the key and value for an index, reusing its buffers. */

@@ -30,37 +30,38 @@ class AccessProfileTest {
 
   @Test
   void readsHowLocalMembersAreSecured() throws ProfileException {
-    assertThat(Reading.plan("etcd: { tls: true }" + ROWS).security())
+    assertThat(TestProfiles.plan("etcd: { tls: true }" + ROWS).security())
         .isEqualTo(new EtcdSecurity(true, false));
-    assertThat(Reading.plan("etcd: { auth: true }" + ROWS, "etcd.tls=true").security())
+    assertThat(TestProfiles.plan("etcd: { auth: true }" + ROWS, "etcd.tls=true").security())
         .isEqualTo(new EtcdSecurity(true, true));
-    assertThat(Reading.plan(ROWS).security()).isEqualTo(EtcdSecurity.NONE);
+    assertThat(TestProfiles.plan(ROWS).security()).isEqualTo(EtcdSecurity.NONE);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"etcd: { tls: true }", "etcd: { auth: true }"})
-  void refusesToSecureMembersThatNothingIsSentTo(String yaml) throws ProfileException {
-    assertThatThrownBy(() -> Reading.plan(yaml + ROWS, "driver=loopback"))
+  void rejectsSecuritySettingsWithTheLoopbackDriver(String yaml) throws ProfileException {
+    assertThatThrownBy(() -> TestProfiles.plan(yaml + ROWS, "driver=loopback"))
         .isInstanceOf(ProfileException.class)
         .hasMessageEndingWith(
             "the loopback driver does not connect to etcd, so etcd.tls and etcd.auth must be false");
-    assertThat(Reading.plan(yaml + ROWS, "driver=loopback", "etcd.tls=false", "etcd.auth=false"))
+    assertThat(
+            TestProfiles.plan(yaml + ROWS, "driver=loopback", "etcd.tls=false", "etcd.auth=false"))
         .extracting(Plan::security)
         .isEqualTo(EtcdSecurity.NONE);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"etcd: { version: 3.5 }", "etcd: { args: ['--snapshot-count=9'] }"})
-  void refusesToEquipMembersThatNothingIsSentTo(String yaml) throws ProfileException {
-    assertThatThrownBy(() -> Reading.plan(yaml + ROWS, "driver=loopback"))
+  void rejectsEtcdSettingsWithTheLoopbackDriver(String yaml) throws ProfileException {
+    assertThatThrownBy(() -> TestProfiles.plan(yaml + ROWS, "driver=loopback"))
         .isInstanceOf(ProfileException.class)
         .hasMessageEndingWith(
             "the loopback driver does not connect to etcd; remove etcd.version and etcd.args");
-    assertThat(Reading.plan(yaml + ROWS)).isNotNull();
+    assertThat(TestProfiles.plan(yaml + ROWS)).isNotNull();
   }
 
   @Test
-  void refusesArgumentsForMembersThatAreThereAlready() throws Exception {
+  void rejectsEtcdArgumentsForAnExistingCluster() throws Exception {
     assertThatThrownBy(() -> access("etcd: { args: ['--snapshot-count=9'] }"))
         .isInstanceOf(ProfileException.class)
         .hasMessageContaining("etcd.args applies only to managed members");
@@ -69,7 +70,7 @@ class AccessProfileTest {
   }
 
   @Test
-  void refusesToKeepMembersApartThatAreThereAlready() throws Exception {
+  void rejectsPeerDelayForAnExistingCluster() throws Exception {
     assertThatThrownBy(() -> access("peer-delay: 1ms"))
         .isInstanceOf(ProfileException.class)
         .hasMessageEndingWith(
@@ -108,13 +109,13 @@ class AccessProfileTest {
   }
 
   @Test
-  void refusesKeysThatDoNotFitEachOtherWhereverItIsRead() {
+  void rejectsConflictingAccessKeys() {
     String yaml = "access: { cert: client.crt }";
 
     assertThatThrownBy(() -> access(yaml))
         .isInstanceOf(ProfileException.class)
         .hasMessageContaining("cert and key must be specified together, got only cert");
-    assertThatThrownBy(() -> Reading.plan(yaml + ROWS))
+    assertThatThrownBy(() -> TestProfiles.plan(yaml + ROWS))
         .isInstanceOf(ProfileException.class)
         .hasMessageContaining("cert and key must be specified together, got only cert");
   }
@@ -128,7 +129,7 @@ class AccessProfileTest {
   }
 
   @Test
-  void refusesToSecureMembersThatAreThereAlready() throws Exception {
+  void rejectsManagedSecurityForAnExistingCluster() throws Exception {
     assertThatThrownBy(() -> access("etcd: { tls: true, auth: true }"))
         .isInstanceOf(ProfileException.class)
         .hasMessageContaining("etcd.tls applies only to managed members")

@@ -16,7 +16,7 @@ class DatabaseLayerTest {
 
   @Test
   void makesOneTestForEachCombinationWithTheSizeVaryingFastest() throws ProfileException {
-    assertThat(Reading.plan(PUT, "db-size=256MiB,1.5Gi", "db-free=0%,25%").scenarios())
+    assertThat(TestProfiles.plan(PUT, "db-size=256MiB,1.5Gi", "db-free=0%,25%").scenarios())
         .extracting(Scenario::database)
         .containsExactly(
             new Database(256L << 20, 1, 0, 1024),
@@ -27,15 +27,15 @@ class DatabaseLayerTest {
 
   @Test
   void leavesTheIdOfATestWithoutADatabaseAsItWas() throws ProfileException {
-    assertThat(Reading.ids(PUT)).containsExactly("m3-put-leader-c1x1-k8-v256-n10000-lean");
-    assertThat(Reading.ids(PUT, "db-size=1024MiB", "db-history=3"))
+    assertThat(TestProfiles.ids(PUT)).containsExactly("m3-put-leader-c1x1-k8-v256-n10000-lean");
+    assertThat(TestProfiles.ids(PUT, "db-size=1024MiB", "db-history=3"))
         .containsExactly("m3-put-leader-c1x1-k8-v256-n10000-d1GiB-h3-f0-s1024-lean");
   }
 
   @Test
   void givesTheRowsOfAMixItsDatabase() throws ProfileException {
     assertThat(
-            Reading.plan("scenarios: [{ mix: { put: 50, range: 50 }, db-size: 1GiB }]")
+            TestProfiles.plan("scenarios: [{ mix: { put: 50, range: 50 }, db-size: 1GiB }]")
                 .scenarios()
                 .get(0)
                 .parts())
@@ -57,7 +57,7 @@ class DatabaseLayerTest {
         "db-size=1GiB driver=loopback|remove db-size"
       })
   void namesWhatIsWrong(String overrides, String message) {
-    assertThat(Reading.problems(PUT, overrides.split(" ", -1)))
+    assertThat(TestProfiles.problems(PUT, overrides.split(" ", -1)))
         .singleElement()
         .asString()
         .contains(message);
@@ -65,10 +65,11 @@ class DatabaseLayerTest {
 
   @Test
   void raisesTheQuotaOnlyIfTheDefaultIsTooSmallAndTheUserSetNone() throws ProfileException {
-    assertThat(Reading.plan(PUT, "db-size=4GiB").etcdArgs()).isEmpty();
-    assertThat(Reading.plan(PUT, "db-size=1GiB,16GiB").etcdArgs())
+    assertThat(TestProfiles.plan(PUT, "db-size=4GiB").etcdArgs()).isEmpty();
+    assertThat(TestProfiles.plan(PUT, "db-size=1GiB,16GiB").etcdArgs())
         .containsExactly("--quota-backend-bytes=" + (24L << 30));
-    assertThat(Reading.plan(PUT, "db-size=16GiB", "etcd.args=--quota-backend-bytes=5").etcdArgs())
+    assertThat(
+            TestProfiles.plan(PUT, "db-size=16GiB", "etcd.args=--quota-backend-bytes=5").etcdArgs())
         .containsExactly("--quota-backend-bytes=5");
   }
 

@@ -1,7 +1,7 @@
 package org.etcdbench.core.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.etcdbench.core.profile.Reading.ids;
+import static org.etcdbench.core.profile.TestProfiles.ids;
 
 import org.junit.jupiter.api.Test;
 
@@ -115,7 +115,7 @@ class ExpansionTest {
   }
 
   @Test
-  void hidesTheTopLevelsLoadBehindConnsAndTheOtherWayRound() throws ProfileException {
+  void connsAndLoadOverrideEachOther() throws ProfileException {
     assertThat(
             ids(
                 """

@@ -31,7 +31,7 @@ class MixProfileTest {
       """;
 
   private static List<Scenario> scenarios(String text) throws ProfileException {
-    return Reading.plan(text).scenarios();
+    return TestProfiles.plan(text).scenarios();
   }
 
   @Test
@@ -69,7 +69,7 @@ class MixProfileTest {
   }
 
   @Test
-  void aPhaseHasMoreOfSomeCallsAndOthersForItselfAlone() throws ProfileException {
+  void aPhaseScalesCallsAndAddsItsOwn() throws ProfileException {
     Scenario small = scenarios(KUBERNETES).get(0);
 
     // 10 for leases, 10 times 2 for pods, and the lists, which use pods too
@@ -81,7 +81,7 @@ class MixProfileTest {
   }
 
   @Test
-  void callsOnTheSameKeysSayTheirSizesOnce() throws ProfileException {
+  void callsOnTheSameKeysShareSizes() throws ProfileException {
     Scenario lists = scenarios(KUBERNETES).get(0).parts().get(2);
 
     assertThat(lists.data().valueSizeBytes()).isEqualTo(10 * 1024);
@@ -89,7 +89,7 @@ class MixProfileTest {
   }
 
   @Test
-  void aMixIsWrittenBeforeSetBySet() throws ProfileException {
+  void eachKeySetOfAMixIsPrefilled() throws ProfileException {
     Mix mix = scenarios(KUBERNETES).get(0).mixed().orElseThrow();
 
     assertThat(mix.prefilled()).extracting(Call::keys).containsExactly("leases", "pods");
@@ -115,7 +115,7 @@ class MixProfileTest {
         "mix: { delete: 100 }|'delete' needs an equal number of 'put' calls on the same keys",
         "nodes: 0, mix: { put: 100 }|nodes must be 1..1000000, got: 0"
       })
-  void whatCannotBeIsNamedBeforeAnythingIsSent(String scenario, String problem) {
+  void rejectsInvalidMixes(String scenario, String problem) {
     assertThatThrownBy(() -> scenarios("scenarios: [{ " + scenario + " }]"))
         .isInstanceOf(ProfileException.class)
         .hasMessageContaining(problem);

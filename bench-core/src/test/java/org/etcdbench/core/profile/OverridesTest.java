@@ -2,9 +2,9 @@ package org.etcdbench.core.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.etcdbench.core.profile.Reading.ids;
-import static org.etcdbench.core.profile.Reading.plan;
-import static org.etcdbench.core.profile.Reading.problems;
+import static org.etcdbench.core.profile.TestProfiles.ids;
+import static org.etcdbench.core.profile.TestProfiles.plan;
+import static org.etcdbench.core.profile.TestProfiles.problems;
 
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +40,7 @@ class OverridesTest {
   }
 
   @Test
-  void ofLoadHideConnsAndClients() throws ProfileException {
+  void loadReplacesConnsAndClients() throws ProfileException {
     assertThat(ids(PROFILE, "load=6/6", "members=3"))
         .containsExactly(
             "m3-put-leader-c6x6-k8-v256-n10000-lean",
@@ -48,7 +48,7 @@ class OverridesTest {
   }
 
   @Test
-  void ofConnsOrClientsHideLoad() throws ProfileException {
+  void connsOrClientsReplaceLoad() throws ProfileException {
     assertThat(ids(PROFILE, "clients=16", "members=3"))
         .containsExactly(
             "m3-put-leader-c1x16-k8-v256-n10000-lean",
@@ -56,7 +56,7 @@ class OverridesTest {
   }
 
   @Test
-  void ofClosedLoadsHideWhateverAnOpenLoadHas() throws ProfileException {
+  void aClosedLoadReplacesOpenLoadSettings() throws ProfileException {
     String open =
         """
         arrival: poisson
@@ -81,7 +81,7 @@ class OverridesTest {
   }
 
   @Test
-  void ofConsistencyLeavePutsAlone() throws ProfileException {
+  void consistencyDoesNotAffectPuts() throws ProfileException {
     assertThat(ids(PROFILE, "consistency=linearizable", "members=3", "load=1/1"))
         .containsExactly(
             "m3-put-leader-c1x1-k8-v256-n10000-lean",
@@ -89,13 +89,13 @@ class OverridesTest {
   }
 
   @Test
-  void ofOperationMakeAConsistencyInTheFileIdle() throws ProfileException {
+  void anOperationOverrideIgnoresUnusedConsistency() throws ProfileException {
     assertThat(ids("scenarios: [{operation: range, consistency: serializable}]", "operation=put"))
         .containsExactly("m3-put-leader-c1x1-k8-v256-n10000-lean");
   }
 
   @Test
-  void ofATimeHideRequestsEverywhereAndKeepTheIterations() throws ProfileException {
+  void timeReplacesRequestsAndKeepsIterations() throws ProfileException {
     Plan plan = plan(PROFILE, "measurement.time=9s", "warmup.time=1s", "warmup.iterations=6");
 
     assertThat(plan.scenarios())
@@ -107,7 +107,7 @@ class OverridesTest {
   }
 
   @Test
-  void ofRequestsHideTimeEverywhere() throws ProfileException {
+  void requestsReplaceTimeEverywhere() throws ProfileException {
     Plan plan = plan(PROFILE, "measurement.requests=77", "measurement.iterations=1");
 
     assertThat(plan.scenarios())
@@ -116,7 +116,7 @@ class OverridesTest {
   }
 
   @Test
-  void reachEverySettingOfTheWhole() throws ProfileException {
+  void applyToEveryTopLevelSetting() throws ProfileException {
     Plan plan =
         plan(
             PROFILE + "etcd: { version: 3.4, args: [--x] }\n",
@@ -162,7 +162,7 @@ class OverridesTest {
   }
 
   @Test
-  void ofASettingTakeOneValue() {
+  void aScalarSettingTakesOneValue() {
     assertThat(problems("scenarios: [{operation: put}]", "runs=1,2"))
         .containsExactly("-p runs=1,2: runs needs a value here, got: a list");
   }
@@ -181,7 +181,7 @@ class OverridesTest {
   }
 
   @Test
-  void doNotHideAMapThatIsNone() {
+  void doNotMaskAMalformedMap() {
     assertThat(problems("warmup: 5s\nscenarios: [{operation: put}]", "warmup.time=1s"))
         .containsExactly("dir/p.yaml:1:9: warmup must be a map, got: a single value");
   }

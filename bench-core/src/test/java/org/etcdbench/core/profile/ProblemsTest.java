@@ -2,7 +2,7 @@ package org.etcdbench.core.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.etcdbench.core.profile.Reading.problems;
+import static org.etcdbench.core.profile.TestProfiles.problems;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +59,7 @@ class ProblemsTest {
   @Test
   void comeAsRecordsToo() {
     ProfileException e =
-        catchThrowableOfType(ProfileException.class, () -> Reading.plan("runs: 0\n" + GOOD));
+        catchThrowableOfType(ProfileException.class, () -> TestProfiles.plan("runs: 0\n" + GOOD));
 
     assertThat(e.problems())
         .containsExactly(new Problem("dir/p.yaml:1:7", "runs must be 1..1000, got: 0"));
@@ -192,7 +192,7 @@ class ProblemsTest {
   }
 
   @Test
-  void nameWarmupsThatAnotherMapGates() {
+  void reportsWarmupCountsThatConflictWithAnInheritedGate() {
     assertThat(
             problems(
                 "warmup: {gate: steady}\nmeasurement: {time: 10s}\nscenarios:\n- {operation: put, warmup: {iterations: 3}}"))
@@ -208,7 +208,7 @@ class ProblemsTest {
   }
 
   @Test
-  void refusesListsThatExplode() {
+  void rejectsTooManyCombinations() {
     String hundred = "[" + "1/1, ".repeat(101) + "1/1]";
     String values = "[" + "1, ".repeat(101) + "1]";
 

@@ -2,7 +2,7 @@ package org.etcdbench.core.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.etcdbench.core.profile.Reading.problems;
+import static org.etcdbench.core.profile.TestProfiles.problems;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +73,7 @@ class ProfileFileTest {
 
   @Test
   void mayBeginWithAByteOrderMark() throws ProfileException {
-    assertThat(Reading.ids("\uFEFFscenarios: [{operation: put}]")).hasSize(1);
+    assertThat(TestProfiles.ids("\uFEFFscenarios: [{operation: put}]")).hasSize(1);
   }
 
   @ParameterizedTest
@@ -92,7 +92,7 @@ class ProfileFileTest {
           'scenarios: {}'      | 1:12 | scenarios must be a non-empty list of maps, got: a map
           'scenarios:'         | 1:11 | scenarios must be a non-empty list of maps, got: nothing
           """)
-  void isNoProfile(String text, String position, String what) {
+  void rejectsMalformedProfiles(String text, String position, String what) {
     assertThat(problems(text.replace('~', '\n')))
         .containsExactly("dir/p.yaml:" + position + ": " + what);
   }
@@ -127,7 +127,7 @@ class ProfileFileTest {
   }
 
   @Test
-  void needsANameWhereItsFilesNameWillNotDo() {
+  void requiresANameIfTheFileNameIsInvalid() {
     assertThatThrownBy(
             () ->
                 Profiles.parse(

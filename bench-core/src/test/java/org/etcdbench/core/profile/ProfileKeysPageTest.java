@@ -166,10 +166,10 @@ class ProfileKeysPageTest {
       explicit = map + ": {" + setting + ", " + required + "}";
     }
 
-    assertThat(Reading.plan(explicit))
+    assertThat(TestProfiles.plan(explicit))
         .usingRecursiveComparison()
         .ignoringFields("source")
-        .isEqualTo(Reading.plan(implicit));
+        .isEqualTo(TestProfiles.plan(implicit));
   }
 
   @Test
@@ -182,10 +182,10 @@ class ProfileKeysPageTest {
   @Test
   void defaultNodesMatchTheCode() throws IOException, ProfileException {
     String profile = "scenarios: [{mix: [{operation: put, rate: 5/node}]}]";
-    Plan explicit = Reading.plan(profile, "nodes=" + defaultOf("nodes"));
+    Plan explicit = TestProfiles.plan(profile, "nodes=" + defaultOf("nodes"));
 
     assertThat(explicit.scenarios().get(0).load())
-        .isEqualTo(Reading.plan(profile).scenarios().get(0).load());
+        .isEqualTo(TestProfiles.plan(profile).scenarios().get(0).load());
   }
 
   private static Stream<Key> literalDefaults() throws IOException {

@@ -81,7 +81,7 @@ class ProfileSchemaTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"operation: putt", "memberz: 3", "members: [3, 12]", "timeout: 10", "runs: 3"})
-  void findsSlips(String entry) {
+  void rejectsMistakes(String entry) {
     assertThat(schema.validate("scenarios: [{ " + entry + " }]", InputFormat.YAML)).isNotEmpty();
   }
 }

@@ -2,7 +2,7 @@ package org.etcdbench.core.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.etcdbench.core.profile.Reading.plan;
+import static org.etcdbench.core.profile.TestProfiles.plan;
 
 import java.time.Duration;
 import java.util.List;
@@ -137,7 +137,7 @@ class ProfilesTest {
   }
 
   @Test
-  void hasTestsShareMembersAndAWarmUpEndByItselfWhereThatIsAskedFor() throws ProfileException {
+  void readsSharedMembersAndSteadyWarmup() throws ProfileException {
     String text = "scenarios: [{operation: put}]";
 
     Plan plan = plan("fresh-members: repetition\ngenerator-warmup: steady\n" + text);

@@ -29,7 +29,7 @@ class ShippedProfilesTest {
 
   @ParameterizedTest
   @MethodSource("shipped")
-  void areGood(Path file) throws ProfileException {
+  void areValid(Path file) throws ProfileException {
     Plan plan = Profiles.read(file, List.of(), MemberNames.ours());
 
     assertThat(file.getFileName()).hasToString(plan.source().name() + ".yaml");
@@ -37,8 +37,8 @@ class ShippedProfilesTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void samplesOfTheReferenceAreGood(String sample) throws ProfileException {
-    assertThat(Reading.plan(sample).scenarios()).isNotEmpty();
+  void referenceExamplesAreValid(String sample) throws ProfileException {
+    assertThat(TestProfiles.plan(sample).scenarios()).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -134,7 +134,7 @@ class ShippedProfilesTest {
   void workedExampleExpandsAsTheReferenceSays() throws IOException, ProfileException {
     String sample =
         samples().filter(s -> s.startsWith("name: read-cost")).findFirst().orElseThrow();
-    List<String> ids = Reading.ids(sample);
+    List<String> ids = TestProfiles.ids(sample);
 
     assertThat(ids).hasSize(20);
     for (String id : ids.subList(0, 4)) {

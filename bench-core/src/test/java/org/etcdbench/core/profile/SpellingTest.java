@@ -22,7 +22,7 @@ class SpellingTest {
   }
 
   @Test
-  void doesNotGuessFromAfar() {
+  void suggestsNothingForDissimilarWords() {
     assertThat(Spelling.nearest("velocity", Keys.SCENARIO)).isEmpty();
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WatchersAndSizesTest {
   private static List<Scenario> scenarios(String entries) throws ProfileException {
-    return Reading.plan("scenarios: [" + entries + "]").scenarios();
+    return TestProfiles.plan("scenarios: [" + entries + "]").scenarios();
   }
 
   @Test
@@ -47,7 +47,7 @@ class WatchersAndSizesTest {
         "{ mix-name: a, mix: [{ operation: put, rate: 1 }] }, { mix-name: a, mix: [{ operation: put,"
             + " rate: 1 }, { operation: range, rate: 1 }] } | would identify two different result rows"
       })
-  void whatCannotBeMeasuredIsNamed(String entries, String message) {
+  void rejectsInvalidSettings(String entries, String message) {
     assertThatThrownBy(() -> scenarios(entries))
         .isInstanceOf(ProfileException.class)
         .hasMessageContaining(message);

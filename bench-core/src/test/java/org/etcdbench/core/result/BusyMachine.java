@@ -7,7 +7,7 @@ import org.etcdbench.core.result.Finding.Code;
 
 /** The findings that unrelated load on the machine can cause, and that tests tolerate. */
 public final class BusyMachine {
-  private static final Set<Code> DOES =
+  private static final Set<Code> TOLERATED =
       Set.of(
           Code.GENERATOR_LIMITED,
           Code.LEADER_CHANGED,
@@ -23,6 +23,6 @@ public final class BusyMachine {
     assertThat(row.verdict().findings())
         .filteredOn(Finding::invalidates)
         .extracting(Finding::code)
-        .isSubsetOf(DOES);
+        .isSubsetOf(TOLERATED);
   }
 }

@@ -47,7 +47,7 @@ class FingerprintTest {
   }
 
   @Test
-  void aRowNamesWhatItsKeysDoNot() {
+  void aRowIncludesSettingsThatAreNotKeys() {
     Scenario put = ResultSamples.put(3);
     Scenario patient =
         new Scenario(
@@ -130,7 +130,7 @@ class FingerprintTest {
   }
 
   @Test
-  void anImportedRowHasNothingThatItsFileDoesNotSay() {
+  void missingSettingsOfAnImportedRowAreUnknown() {
     Scenario put = ResultSamples.put(3);
     ScenarioResult imported =
         ScenarioResult.of(
@@ -160,7 +160,7 @@ class FingerprintTest {
         "existing members at https://a:2379 | existing with TLS",
         "no members: requests end in the generator | none",
       })
-  void aClusterIsOfAKind(String description, String kind) {
+  void derivesTheClusterKindFromItsDescription(String description, String kind) {
     Environment one = ResultSamples.environment("3.6.4");
     Environment environment =
         new Environment(

@@ -16,7 +16,7 @@ class MemberMetricsTest {
   }
 
   @Test
-  void aMemberThatUsedUpItsShareWaitedForNobodyElse() {
+  void throttledPeriodsDoNotCountAsContention() {
     MemberMetrics held =
         member(
             Map.of(
@@ -26,7 +26,7 @@ class MemberMetricsTest {
   }
 
   @Test
-  void itWaitedForOthersInPeriodsWhoseShareItDidNotUse() {
+  void waitingInUnthrottledPeriodsCountsAsContention() {
     MemberMetrics held =
         member(
             Map.of(
@@ -39,7 +39,7 @@ class MemberMetricsTest {
   }
 
   @Test
-  void nothingIsSaidWhereNobodyLooked() {
+  void contentionIsUnknownWithoutTheMetric() {
     assertEquals(OptionalDouble.empty(), member(Map.of()).waitedForOthersPct());
   }
 }

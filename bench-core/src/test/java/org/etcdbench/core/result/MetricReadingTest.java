@@ -55,7 +55,7 @@ class MetricReadingTest {
   }
 
   @Test
-  void hasNoMeanAndNoQuantileOfNothing() {
+  void anEmptyHistogramHasNoMeanOrQuantile() {
     Histogram nothing = new Histogram(0, 0, List.of(new Bucket(0.001, 0)));
 
     assertThat(nothing.mean()).isEmpty();
@@ -69,7 +69,7 @@ class MetricReadingTest {
   }
 
   @Test
-  void refusesQuantilesThatAreNone() {
+  void rejectsQuantilesOutOfRange() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> FSYNC.quantile(0))
         .withMessage("q must be > 0 and <= 1, got: 0.0");
@@ -89,7 +89,7 @@ class MetricReadingTest {
   }
 
   @Test
-  void refusesWhatCannotBe() {
+  void rejectsInvalidValues() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Counter(-1))
         .withMessage("increase must be >= 0 and finite, got: -1.0");

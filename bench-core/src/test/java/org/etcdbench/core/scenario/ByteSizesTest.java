@@ -29,7 +29,7 @@ class ByteSizesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "1MB", "1.5B", "-1", "500m"})
-  void refusesWhatIsNoNumberOfBytes(String text) {
+  void rejectsInvalidSizes(String text) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ByteSizes.parse(text))
         .withMessage(

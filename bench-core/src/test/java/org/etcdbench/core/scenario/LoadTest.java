@@ -98,7 +98,7 @@ class LoadTest {
   }
 
   @Test
-  void keepsItsPhasesWhateverBecomesOfTheList() {
+  void copiesThePhaseList() {
     List<Phase> given = new ArrayList<>(List.of(phase(0, 10, 1, 1)));
     Rate.Phases rate = new Rate.Phases(given);
     given.clear();

@@ -32,14 +32,14 @@ class PeerDelayTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1", "ms", "-1ms", "1m", "1 ms", "1,5ms", "1e3ms", "0.0001ms", ""})
-  void refusesWhatIsNoTime(String text) {
+  void rejectsInvalidTimes(String text) {
     assertThatThrownBy(() -> PeerDelay.parseTime(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("like 1ms or 0.5ms, got: '" + text + "'");
   }
 
   @Test
-  void refusesAJitterOfNoDelay() {
+  void rejectsJitterWithoutDelay() {
     assertThatThrownBy(() -> delay("0ms", "1ms")).hasMessage("peer-jitter needs a peer-delay");
     assertThat(PeerDelay.NONE.none()).isTrue();
   }
@@ -72,7 +72,7 @@ class PeerDelayTest {
   }
 
   @Test
-  void isToldInWords() {
+  void formatsItsLabel() {
     assertThat(delay("1ms", "0ms").label()).isEqualTo("1ms");
     assertThat(delay("1ms", "200us").label()).isEqualTo("1ms + up to 0.2ms");
   }

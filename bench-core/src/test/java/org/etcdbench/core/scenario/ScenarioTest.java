@@ -74,7 +74,7 @@ class ScenarioTest {
   }
 
   @Test
-  void tellsTheValueOfEachKey() {
+  void returnsTheValueOfEachKey() {
     Scenario range =
         scenario(
             5,

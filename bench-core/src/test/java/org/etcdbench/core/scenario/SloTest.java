@@ -47,7 +47,7 @@ class SloTest {
         "erase.p99<1s | the operation of a target must be one of put, range",
         "p99<0ms      | the limit of a target must be > 0"
       })
-  void refusesWhatIsNoTarget(String text, String why) {
+  void rejectsInvalidObjectives(String text, String why) {
     assertThatThrownBy(() -> Slo.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(why);

@@ -25,7 +25,7 @@ class TargetTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", " m1", "-m1", ".m1", "m 1", "m/1", "m:1"})
-  void refusesWhatIsNoName(String name) {
+  void rejectsInvalidNames(String name) {
     assertThatThrownBy(() -> Target.of(name))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(

@@ -81,7 +81,7 @@ class PoissonArrivalsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 10, 100, 1_000, 100_000, 1_000_000})
-  void spreadsItsCountsAsMuchAsItsMeanOnEveryScale(long seconds) {
+  void countVarianceEqualsTheMeanOnEveryScale(long seconds) {
     int windows = 4_000;
     double perSec = 20;
     Schedule schedule = Loads.poisson(perSec, 5);

@@ -42,7 +42,7 @@ class ScheduleContractTest {
 
   @ParameterizedTest
   @MethodSource("shapes")
-  void neverStepsBack(Arrival arrival, Rate rate) {
+  void isMonotonic(Arrival arrival, Rate rate) {
     Schedule schedule = Loads.schedule(rate, arrival, SEED);
     long[] instants = indexes(schedule).map(schedule::intendedNs).toArray();
 
@@ -52,7 +52,7 @@ class ScheduleContractTest {
 
   @ParameterizedTest
   @MethodSource("shapes")
-  void walksThroughWhatItAnswersByIndex(Arrival arrival, Rate rate) {
+  void theCursorMatchesIndexedAccess(Arrival arrival, Rate rate) {
     Schedule schedule = Loads.schedule(rate, arrival, SEED);
     Cursor cursor = schedule.cursor();
 
@@ -144,7 +144,7 @@ class ScheduleContractTest {
   }
 
   @Test
-  void sharesSharesAgain() {
+  void aShareCanBeSubdivided() {
     Schedule whole = Loads.poisson(1000, SEED);
     Schedule part = whole.share(1, 3).share(2, 4);
 
@@ -174,7 +174,7 @@ class ScheduleContractTest {
 
   @ParameterizedTest
   @MethodSource("shapes")
-  void refusesWhatItDoesNotHold(Arrival arrival, Rate rate) {
+  void rejectsOutOfRangeAccess(Arrival arrival, Rate rate) {
     Schedule schedule = Loads.schedule(rate, arrival, SEED);
 
     assertThatThrownBy(() -> schedule.intendedNs(-1)).isInstanceOf(IndexOutOfBoundsException.class);
@@ -206,7 +206,7 @@ class ScheduleContractTest {
   }
 
   @Test
-  void differsByItsSeedWherePoisson() {
+  void poissonArrivalsDependOnTheSeed() {
     SplittableRandom seeds = new SplittableRandom(3);
     assertThat(LongStream.range(0, 100).map(i -> Loads.poisson(1, seeds.nextLong()).intendedNs(9)))
         .doesNotHaveDuplicates();

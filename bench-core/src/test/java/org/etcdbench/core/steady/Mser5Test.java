@@ -35,7 +35,7 @@ class Mser5Test {
   }
 
   @Test
-  void trustsNoFewBatchesAtTheEnd() {
+  void keepsAMinimumNumberOfBatches() {
     SplittableRandom random = new SplittableRandom(1);
     double[] series = values(600, t -> t < 550 ? random.nextGaussian() : 0);
 
@@ -53,7 +53,7 @@ class Mser5Test {
   }
 
   @Test
-  void minimisesWhatItSays() {
+  void minimizesTheMserStatistic() {
     SplittableRandom random = new SplittableRandom(4);
     for (int repetition = 0; repetition < 50; repetition++) {
       double slope = random.nextDouble();

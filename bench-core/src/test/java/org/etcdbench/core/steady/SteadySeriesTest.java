@@ -18,7 +18,7 @@ class SteadySeriesTest {
   }
 
   @Test
-  void refusesWhatCannotBe() {
+  void rejectsInvalidValues() {
     assertRefuses(
         "series must have the same length, got: throughput 2, mean response time 1, error rate 3",
         of(1, 2),
@@ -33,7 +33,7 @@ class SteadySeriesTest {
   }
 
   @Test
-  void keepsItsValuesWhateverBecomesOfTheArrays() {
+  void copiesItsInputArrays() {
     double[] throughput = of(1, 2, 3);
     SteadySeries series = SteadySeries.of(throughput, of(4, Double.NaN, 6), of(0, 1, Double.NaN));
     throughput[1] = 99;

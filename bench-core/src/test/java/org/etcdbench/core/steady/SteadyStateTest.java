@@ -43,7 +43,7 @@ class SteadyStateTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LATE_STEP", "DRIFT"})
-  void rejectsWhatHasNone(Series shape) {
+  void rejectsUnsteadySeries(Series shape) {
     assertThat(steady(shape)).isZero();
   }
 
@@ -112,7 +112,7 @@ class SteadyStateTest {
 
   @ParameterizedTest
   @CsvSource({"60, 170", "120, 190", "240, 192", "600, 200"})
-  void condemnsFewShortRecordings(int seconds, long least) {
+  void rarelyRejectsShortRecordings(int seconds, long least) {
     long steady =
         IntStream.range(0, REPETITIONS)
             .filter(seed -> RULE.verdict(Series.FLAT.at(seed).slice(0, seconds)).steady())

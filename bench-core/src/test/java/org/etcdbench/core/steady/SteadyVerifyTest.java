@@ -21,14 +21,14 @@ class SteadyVerifyTest {
   }
 
   @Test
-  void acceptsWhatOnlyGoesUpAndDown() {
+  void acceptsOscillation() {
     assertThat(passes(Series.FLAT, 100)).isEqualTo(200);
     assertThat(passes(Series.SAW_TOOTH, 100)).isEqualTo(200);
     assertThat(passes(Series.SPIKES, 100)).isEqualTo(200);
   }
 
   @Test
-  void judgesADayToo() {
+  void handlesADayLongRecording() {
     double[] growing = IntStream.range(0, 86_400).mapToDouble(t -> 1000 + t / 864.0).toArray();
     double[] flat = new double[86_400];
     Arrays.fill(flat, 1000);

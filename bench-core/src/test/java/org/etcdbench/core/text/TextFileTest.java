@@ -50,12 +50,12 @@ class TextFileTest {
   }
 
   @Test
-  void keepsLinesThatWereDrawnAnew() {
+  void keepsCarriageReturnsWithinALine() {
     assertThat(TextFile.plain("1 %\r2 %\r\nend")).isEqualTo("1 %\r2 %\nend");
   }
 
   @Test
-  void takesBlanksThatLookAlikeForBlanksButNotInASecret() throws IOException {
+  void normalizesUnicodeSpacesExceptInSecrets() throws IOException {
     Path file = file("a:\u00a0b\u3000c\u200b".getBytes(StandardCharsets.UTF_8));
 
     assertThat(TextFile.read(file, ENOUGH)).isEqualTo("a: b c");
@@ -80,14 +80,14 @@ class TextFileTest {
     "d0cf11e0a1b11ae1, is a legacy Microsoft Office document",
     "610062006300000000, is not text: it contains NUL bytes",
   })
-  void namesWhatIsNoText(String hex, String what) throws IOException {
+  void identifiesBinaryFiles(String hex, String what) throws IOException {
     Path file = file(HexFormat.of().parseHex(hex));
 
     assertThatThrownBy(() -> TextFile.read(file, ENOUGH)).hasMessageStartingWith(what);
   }
 
   @Test
-  void refusesMoreThanTheCallerWants() throws IOException {
+  void enforcesTheSizeLimit() throws IOException {
     Path file = file(new byte[ENOUGH + 1]);
 
     assertThatThrownBy(() -> TextFile.read(file, ENOUGH))

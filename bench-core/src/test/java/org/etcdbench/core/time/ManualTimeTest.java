@@ -11,7 +11,7 @@ class ManualTimeTest {
   private final ManualTime time = new ManualTime();
 
   @Test
-  void standsStillUntilItIsMoved() {
+  void doesNotAdvanceOnItsOwn() {
     assertThat(time.nanoTime()).isNotZero().isEqualTo(time.nanoTime());
     assertThat(time.now()).isEqualTo(time.now());
   }

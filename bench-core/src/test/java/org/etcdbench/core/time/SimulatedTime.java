@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * {@link #letAnotherThreadGoOn} is called.
  */
 public final class SimulatedTime implements Time {
-  private static final long PATIENCE_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = 30;
 
   private record Event(long dueNs, long number, Runnable what) implements Comparable<Event> {
     @Override
@@ -26,7 +26,7 @@ public final class SimulatedTime implements Time {
   private final Thread owner = Thread.currentThread();
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private final Semaphore anotherSleeps = new Semaphore(0);
-  private final Semaphore anotherMayGoOn = new Semaphore(0);
+  private final Semaphore wakeSignal = new Semaphore(0);
   private long passedNs;
   private long eventsSoFar;
   private volatile Duration anothersSleep = Duration.ZERO;
@@ -81,7 +81,7 @@ public final class SimulatedTime implements Time {
   private void sleepOfAnother() throws InterruptedException {
     anotherSleeps.release();
     try {
-      anotherMayGoOn.acquire();
+      wakeSignal.acquire();
     } catch (InterruptedException e) {
       anotherSleeps.acquire();
       throw e;
@@ -102,13 +102,13 @@ public final class SimulatedTime implements Time {
   /** Wakes the other thread that sleeps, and waits until it sleeps again. */
   public void letAnotherThreadGoOn() {
     acquireSleeper();
-    anotherMayGoOn.release();
+    wakeSignal.release();
     awaitAnotherThreadsSleep();
   }
 
   private void acquireSleeper() {
     try {
-      if (!anotherSleeps.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!anotherSleeps.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         throw new AssertionError("no other thread sleeps");
       }
     } catch (InterruptedException e) {

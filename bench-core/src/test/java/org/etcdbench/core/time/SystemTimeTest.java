@@ -20,7 +20,7 @@ class SystemTimeTest {
   }
 
   @Test
-  void tellsTheWallClock() {
+  void readsTheWallClock() {
     Instant before = Instant.now();
 
     assertThat(Time.SYSTEM.now()).isBetween(before, Instant.now());
@@ -35,7 +35,7 @@ class SystemTimeTest {
   }
 
   @Test
-  void tellsAnInterruptedThreadAlsoWhereNothingIsLeftToWaitFor() {
+  void throwsIfInterruptedEvenAfterTheDeadline() {
     long pastNs = Time.SYSTEM.nanoTime();
     Thread.currentThread().interrupt();
 

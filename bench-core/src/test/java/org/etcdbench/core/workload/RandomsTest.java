@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RandomsTest {
 
   @Test
-  void givesWhatTheJavaLibrarysSplitMix64Gives() {
+  void matchesTheJdkSplitMix64() {
     SplittableRandom library = new SplittableRandom(-42);
 
     for (int i = 0; i < 1000; i++) {

@@ -10,7 +10,7 @@ class TurnoverTest {
   private static final long COUNT = 10;
 
   @Test
-  void thereAreAlwaysAsManyKeysAndEachDeletionFindsOne() {
+  void theKeyCountIsConstantAndEveryDeletionFindsAKey() {
     Turnover turnover = new Turnover(COUNT, 3, 5, WorkerShare.ALL);
     Set<Long> existing = new HashSet<>();
     for (long number = 0; number < COUNT; number++) {
@@ -24,7 +24,7 @@ class TurnoverTest {
       assertThat(makes ? existing.add(number) : existing.remove(number)).isTrue();
       assertThat(existing).hasSizeBetween((int) COUNT, (int) COUNT + 1);
       for (long place = 0; place < COUNT; place++) {
-        assertThat(existing).contains(turnover.living(place));
+        assertThat(existing).contains(turnover.liveKeyNumber(place));
       }
     }
   }

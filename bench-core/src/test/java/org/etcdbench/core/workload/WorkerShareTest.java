@@ -69,7 +69,7 @@ class WorkerShareTest {
                   ? there.add(one.numberOf(turn))
                   : there.remove(one.numberOf(turn)))
           .isTrue();
-      assertThat(there).contains(one.living(random.nextInt(101)));
+      assertThat(there).contains(one.liveKeyNumber(random.nextInt(101)));
     }
   }
 }

@@ -15,7 +15,7 @@ class ZipfTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 10, 10_000})
-  void drawsEachRankAsOftenAsItsLawSays(int count) {
+  void rankFrequenciesFollowZipfsLaw(int count) {
     Zipf zipf = new Zipf(count);
     double all = IntStream.rangeClosed(1, count).mapToDouble(rank -> Math.pow(rank, -0.99)).sum();
     int[] times = new int[count + 1];

@@ -28,7 +28,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
   private static final double RISK_MARGIN_MS = 2;
 
   /** Times within this factor are shown as their mean instead of a range. */
-  private static final double ALIKE = 1.25;
+  private static final double SIMILARITY_FACTOR = 1.25;
 
   private static final double WHOLE_FROM_MS = 10;
 
@@ -170,7 +170,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
 
   private static String range(List<MemberTiming> members, ToDoubleFunction<MemberTiming> value) {
     DoubleSummaryStatistics all = members.stream().mapToDouble(value).summaryStatistics();
-    return all.getMax() <= ALIKE * all.getMin()
+    return all.getMax() <= SIMILARITY_FACTOR * all.getMin()
         ? ms(all.getAverage())
         : number(all.getMin()) + " to " + ms(all.getMax());
   }

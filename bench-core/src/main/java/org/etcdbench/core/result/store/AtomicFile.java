@@ -37,7 +37,7 @@ public final class AtomicFile {
     Path partial;
     try {
       Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
-      partial = ownPartial(target);
+      partial = createUniquePartial(target);
     } catch (IOException e) {
       throw IoErrors.describe("write", target, e);
     }
@@ -45,7 +45,7 @@ public final class AtomicFile {
   }
 
   /** Claims the first unused temporary name; file creation is atomic across processes. */
-  private static Path ownPartial(Path target) throws IOException {
+  private static Path createUniquePartial(Path target) throws IOException {
     for (int number = 1; ; number++) {
       Path partial = target.resolveSibling(target.getFileName() + "." + number + PARTIAL_SUFFIX);
       try {

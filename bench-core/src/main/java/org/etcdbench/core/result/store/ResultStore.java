@@ -48,7 +48,7 @@ public final class ResultStore implements Closeable {
   private static final Pattern NOT_IN_NAMES = Pattern.compile("[^A-Za-z0-9_.-]");
 
   /** Leaves room for the timestamp on file systems that limit names to 143 characters. */
-  private static final int LONGEST_PROFILE_NAME = 100;
+  private static final int MAX_PROFILE_NAME_LENGTH = 100;
 
   private final Path directory;
   private final Instant startedAt;
@@ -92,7 +92,7 @@ public final class ResultStore implements Closeable {
     String legal = NOT_IN_NAMES.matcher(profileName).replaceAll("-");
     return STAMP.format(startedAt)
         + "-"
-        + legal.substring(0, Math.min(LONGEST_PROFILE_NAME, legal.length()));
+        + legal.substring(0, Math.min(MAX_PROFILE_NAME_LENGTH, legal.length()));
   }
 
   private static boolean createDirectory(Path directory) throws IOException {

@@ -59,8 +59,8 @@ final class RunJson {
       MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
   /** Skips duplicate detection, which would keep every field name of an object in memory. */
-  private static final WithoutBulk SUMMARIES =
-      new WithoutBulk(MAPPER.reader().without(StreamReadFeature.STRICT_DUPLICATE_DETECTION));
+  private static final SummaryOnlyParser SUMMARIES =
+      new SummaryOnlyParser(MAPPER.reader().without(StreamReadFeature.STRICT_DUPLICATE_DETECTION));
 
   private RunJson() {}
 
@@ -92,9 +92,9 @@ final class RunJson {
    * @throws ResultFormatException if the file is missing, malformed or from a newer version
    */
   static BenchResult read(Path file) throws IOException {
-    Content content = Content.of(file);
+    RunJsonSource content = RunJsonSource.of(file);
     try {
-      Optional<BenchResult> usual = readUsual(content);
+      Optional<BenchResult> usual = readCurrentFormat(content);
       if (usual.isPresent()) {
         return usual.get();
       }
@@ -119,8 +119,8 @@ final class RunJson {
   }
 
   /** Reads a current-format file in one pass; empty if the file is different or malformed. */
-  private static Optional<BenchResult> readUsual(Content content) throws IOException {
-    if (!UsualFile.isUsual(content.file())) {
+  private static Optional<BenchResult> readCurrentFormat(RunJsonSource content) throws IOException {
+    if (!FastRunJsonReader.supports(content.file())) {
       return Optional.empty();
     }
     try (Reader text = content.text()) {
@@ -131,7 +131,7 @@ final class RunJson {
   }
 
   /** Returns the schema version. Scans the whole file to reject bad JSON before loading it. */
-  private static int version(Content content) throws IOException {
+  private static int version(RunJsonSource content) throws IOException {
     try (Reader text = content.text();
         JsonParser parser = SKIMMER.createParser(text)) {
       JsonNode version = MissingNode.getInstance();
@@ -163,7 +163,7 @@ final class RunJson {
    *     a derived field
    */
   static ResultSummary readSummary(Path file) throws IOException {
-    try (InputStream content = Content.of(file).bytes()) {
+    try (InputStream content = RunJsonSource.of(file).bytes()) {
       return summary(file, content);
     } catch (JsonProcessingException e) {
       throw new ResultFormatException(file, reason(e), e);
@@ -175,12 +175,12 @@ final class RunJson {
   static ResultSummary summary(Path file, InputStream content) throws IOException {
     JsonNode root = SUMMARIES.read(content);
     SchemaUpgrade.apply(root, checkedVersion(file, root.path(SCHEMA_VERSION)));
-    leaveOutImported(root);
+    removeImportedRows(root);
     return MAPPER.treeToValue(root, ResultSummary.class);
   }
 
   /** Removes imported rows, which lack the derived totals. */
-  private static void leaveOutImported(JsonNode root) {
+  private static void removeImportedRows(JsonNode root) {
     Iterator<JsonNode> rows = root.path("scenarios").iterator();
     while (rows.hasNext()) {
       if (rows.next().hasNonNull("imported")) {
@@ -227,8 +227,8 @@ final class RunJson {
 
   /** Prefers the message of a record's validation error to Jackson's. */
   private static String what(JsonProcessingException e) {
-    String theirs = e.getCause() == null ? null : e.getCause().getMessage();
-    return theirs == null ? e.getOriginalMessage() : theirs;
+    String causeMessage = e.getCause() == null ? null : e.getCause().getMessage();
+    return causeMessage == null ? e.getOriginalMessage() : causeMessage;
   }
 
   private static String path(JsonMappingException e) {
@@ -240,24 +240,25 @@ final class RunJson {
 
   private static JsonMapper mapper() {
     SimpleModule module = new SimpleModule("run.json");
-    TextForm.add(module, Instant.class, Instant::toString, Instant::parse);
-    TextForm.add(module, Duration.class, Durations::format, Durations::parse);
-    TextForm.add(module, Target.class, Target::label, Target::of);
-    TextForm.add(module, Slo.class, Slo::text, Slo::parse);
-    IterationLengthForm.add(module);
-    FamilyForm.add(module, Load.class, "rate", OpenLoad.class, ClosedLoad.class);
-    FamilyForm.add(
+    StringMapping.add(module, Instant.class, Instant::toString, Instant::parse);
+    StringMapping.add(module, Duration.class, Durations::format, Durations::parse);
+    StringMapping.add(module, Target.class, Target::label, Target::of);
+    StringMapping.add(module, Slo.class, Slo::text, Slo::parse);
+    IterationLengthMapping.add(module);
+    SealedTypeMapping.add(module, Load.class, "rate", OpenLoad.class, ClosedLoad.class);
+    SealedTypeMapping.add(
         module,
         MetricReading.class,
         Map.of("increase", MetricReading.Counter.class, "buckets", MetricReading.Histogram.class),
         MetricReading.Gauge.class);
-    FamilyForm.add(module, Rate.class, "phases", Rate.Phases.class, Rate.Constant.class);
+    SealedTypeMapping.add(module, Rate.class, "phases", Rate.Phases.class, Rate.Constant.class);
     module.setSerializerModifier(new DerivedValues());
     module.setDeserializerModifier(new LatencyCheck());
     return JsonMapper.builder()
         .addModule(module)
         .annotationIntrospector(
-            AnnotationIntrospector.pair(new RecordForm(), new JacksonAnnotationIntrospector()))
+            AnnotationIntrospector.pair(
+                new RecordIntrospector(), new JacksonAnnotationIntrospector()))
         .defaultPropertyInclusion(NO_NULLS)
         .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

@@ -14,7 +14,7 @@ final class ShallowPrinter extends DefaultPrettyPrinter {
   private static final long serialVersionUID = 1;
 
   /** The depth of {@code scenarios[].runs[].observed.members[].metrics}. */
-  private static final int DEEPEST = 9;
+  private static final int MAX_INDENTED_DEPTH = 9;
 
   private static final Separators SEPARATORS =
       Separators.createDefaultInstance()
@@ -35,7 +35,7 @@ final class ShallowPrinter extends DefaultPrettyPrinter {
   }
 
   private boolean inOneLine() {
-    return _nesting > DEEPEST;
+    return _nesting > MAX_INDENTED_DEPTH;
   }
 
   @Override

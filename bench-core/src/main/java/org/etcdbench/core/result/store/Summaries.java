@@ -96,18 +96,18 @@ public final class Summaries {
       return cached.get();
     }
     Optional<ResultSummary> skimmed =
-        UsualFile.skimSummary(directory.resolve(ResultStore.RUN_JSON));
+        FastRunJsonReader.skimSummary(directory.resolve(ResultStore.RUN_JSON));
     ResultSummary summary =
         skimmed.isPresent() ? skimmed.get() : ResultStore.loadSummary(directory);
     return summary.status() == Status.PARTIAL
         ? summary
-        : decode(ByteBuffer.wrap(keep(directory, summary)));
+        : decode(ByteBuffer.wrap(writeCache(directory, summary)));
   }
 
   private Optional<ResultSummary> cached(Path directory) {
     try {
       ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(directory.resolve(FILE)));
-      return in.remaining() > Long.BYTES && in.getLong() == seal(directory, in.slice())
+      return in.remaining() > Long.BYTES && in.getLong() == cacheChecksum(directory, in.slice())
           ? Optional.of(decode(in))
           : Optional.empty();
     } catch (IOException e) {
@@ -115,14 +115,14 @@ public final class Summaries {
     }
   }
 
-  private static byte[] keep(Path directory, ResultSummary summary) throws IOException {
+  private static byte[] writeCache(Path directory, ResultSummary summary) throws IOException {
     byte[] content = encode(summary);
     try {
       // No sync is needed, because the checksum detects a partial write.
       Files.write(
           directory.resolve(FILE),
           ByteBuffer.allocate(Long.BYTES + content.length)
-              .putLong(seal(directory, ByteBuffer.wrap(content)))
+              .putLong(cacheChecksum(directory, ByteBuffer.wrap(content)))
               .put(content)
               .array(),
           StandardOpenOption.CREATE,
@@ -135,7 +135,7 @@ public final class Summaries {
   }
 
   /** Checksums the cache content with the size and modification time of {@code run.json}. */
-  private static long seal(Path directory, ByteBuffer content) throws IOException {
+  private static long cacheChecksum(Path directory, ByteBuffer content) throws IOException {
     BasicFileAttributes source =
         Files.readAttributes(directory.resolve(ResultStore.RUN_JSON), BasicFileAttributes.class);
     CRC32 crc = new CRC32();

@@ -38,19 +38,19 @@ class DataHashesTest {
   }
 
   @Test
-  void cannotTellWhereCompactionsDiffer() {
+  void isUnknownIfCompactRevisionsDiffer() {
     assertThat(of(hash(1L, 4L), hash(2L, 5L))).isEqualTo(Verdict.UNKNOWN);
     assertThat(of(hash(1L, null), hash(1L, 5L))).isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test
-  void cannotTellWhereAMemberIsSilent() {
+  void isUnknownIfAMemberDoesNotRespond() {
     assertThat(of(hash(1L, 5L), hash(null, null))).isEqualTo(Verdict.UNKNOWN);
     assertThat(of(hash(null, null))).isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test
-  void wantsAHashOrAReason() {
+  void requiresAHashOrAnError() {
     assertThatThrownBy(() -> new MemberHash("http://m", null, null, ""))
         .hasMessage("exactly one of hash and error must be set, got: null and ''");
     assertThatThrownBy(() -> new MemberHash("http://m", 1L, null, "silent"))

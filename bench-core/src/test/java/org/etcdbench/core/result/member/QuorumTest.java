@@ -117,7 +117,7 @@ class QuorumTest {
   }
 
   @Test
-  void blamesNobodyForOrdinaryDifferencesOrForOneBadRun() {
+  void ignoresOrdinaryDifferencesAndOneBadRun() {
     Quorum usual = withSyncs(1.4, 0.5, 2.6);
 
     assertThat(text(usual).cause()).isEmpty();

@@ -37,7 +37,7 @@ class AtomicFileTest {
   }
 
   @Test
-  void saysWhatIsInTheWayAndLeavesNothing() throws IOException {
+  void reportsABlockedPathAndCleansUp() throws IOException {
     Path target = Files.createDirectories(directory.resolve("file/child")).getParent();
     Path below = Files.writeString(directory.resolve("plain"), "").resolve("file");
 

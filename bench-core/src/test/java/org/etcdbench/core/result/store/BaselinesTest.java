@@ -32,7 +32,7 @@ class BaselinesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[1]", "null", "{"})
-  void refusesAFileThatIsNoneOfOurs(String content) throws IOException {
+  void rejectsAMalformedFile(String content) throws IOException {
     Files.writeString(folder.resolve("baselines.json"), content);
 
     assertThatThrownBy(() -> new Baselines(folder).find("nightly"))
@@ -42,7 +42,7 @@ class BaselinesTest {
   }
 
   @Test
-  void losesNoneOfTwoProcessesThatPinAtATime() throws Exception {
+  void concurrentProcessesLoseNoUpdates() throws Exception {
     Process one = pinning("a");
     Process other = pinning("b");
 
@@ -78,7 +78,7 @@ class BaselinesTest {
   }
 
   @Test
-  void refusesWhatIsNoName() {
+  void rejectsInvalidNames() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Baselines(folder).pin("../up", "a"))
         .withMessageContaining("got: '../up'");

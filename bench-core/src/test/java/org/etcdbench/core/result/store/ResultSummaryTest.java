@@ -35,7 +35,7 @@ class ResultSummaryTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void saysOfAResultWhatTheWholeResultSays(BenchResult whole) throws IOException {
+  void matchesTheFullResult(BenchResult whole) throws IOException {
     ResultSummary summary = summary(json(whole));
 
     assertThat(summary.id()).isEqualTo(whole.id());
@@ -106,7 +106,7 @@ class ResultSummaryTest {
   }
 
   @Test
-  void readsNeitherHalfAFileNorOneWithSomethingBehindIt() throws IOException {
+  void rejectsTruncatedAndTrailingContent() throws IOException {
     String json = json(ResultSamples.twoSizes());
 
     assertThatThrownBy(() -> summary(json.substring(0, json.length() / 2)))
@@ -121,7 +121,7 @@ class ResultSummaryTest {
   }
 
   @Test
-  void refusesWhatIsNoResultOfThisVersion() throws IOException {
+  void rejectsUnsupportedFiles() throws IOException {
     String json = json(ResultSamples.twoSizes());
 
     assertThatThrownBy(() -> summary(""))

@@ -89,7 +89,7 @@ class RunJsonTest {
   }
 
   @Test
-  void readsWhatAFileOfSchemaVersion1Says() throws IOException {
+  void readsSchemaVersion1() throws IOException {
     assertThat(read(resource("run-v1.json")))
         .usingRecursiveComparison()
         .withEqualsForType(RunJsonTest::sameValues, Latency.class)
@@ -97,7 +97,7 @@ class RunJsonTest {
   }
 
   @Test
-  void readsWhatAFileOfSchemaVersion2Says() throws IOException {
+  void readsSchemaVersion2() throws IOException {
     assertThat(read(resource("run-v2.json")))
         .usingRecursiveComparison()
         .withEqualsForType(RunJsonTest::sameValues, Latency.class)
@@ -105,7 +105,7 @@ class RunJsonTest {
   }
 
   @Test
-  void readsWhatAFileOfSchemaVersion3Says() throws IOException {
+  void readsSchemaVersion3() throws IOException {
     assertThat(read(resource("run-v3.json")))
         .usingRecursiveComparison()
         .withEqualsForType(RunJsonTest::sameValues, Latency.class)
@@ -359,7 +359,7 @@ class RunJsonTest {
   }
 
   @Test
-  void readsWhatAnEditorSavedAnew() throws IOException {
+  void readsAFileResavedByAnEditor() throws IOException {
     String marked = "\ufeff" + golden().replace("\n", "\r\n");
 
     assertThat(read(marked)).isEqualTo(read(golden()));

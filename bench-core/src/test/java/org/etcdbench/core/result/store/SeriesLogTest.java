@@ -76,7 +76,7 @@ class SeriesLogTest {
   }
 
   @Test
-  void readsBackWhatMembersOfAnyNameDid() throws IOException {
+  void roundTripsAnyMemberName() throws IOException {
     List<String> names = List.of("m1", "a,b", "\"quoted\", or not", "", "two\nlines");
     try (ResultStore store = ResultStore.create(root, StoreSamples.STARTED_AT, "quick")) {
       Map<SeriesColumn, Double> values = Map.of(SeriesColumn.CPU_PCT, 12.5);

@@ -121,7 +121,7 @@ class SeriesReaderTest {
   }
 
   @Test
-  void refusesAFileThatIsNone() throws IOException {
+  void rejectsAMalformedFile() throws IOException {
     Path file = root.resolve("timeseries.csv");
     Files.writeString(file, "hello\nworld\n");
 

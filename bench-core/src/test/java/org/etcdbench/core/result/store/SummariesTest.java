@@ -27,7 +27,7 @@ class SummariesTest {
   }
 
   @Test
-  void sayWhatTheResultDoesWithoutReadingItAgain() throws IOException {
+  void servesSummariesFromTheCache() throws IOException {
     assertThat(first)
         .usingRecursiveComparison()
         .ignoringFields("scenarios.verdict")
@@ -40,14 +40,14 @@ class SummariesTest {
   }
 
   @Test
-  void followAResultThatWasChanged() throws IOException {
+  void refreshesAStaleCache() throws IOException {
     Files.writeString(json, Files.readString(json).replace(first.id(), "other"));
 
     assertThat(new Summaries().load(directory).id()).isEqualTo("other");
   }
 
   @Test
-  void doWithoutAFileThatIsCutShortOrCannotBeWritten() throws IOException {
+  void toleratesATruncatedOrUnwritableCache() throws IOException {
     Path cache = directory.resolve(Summaries.FILE);
     Files.write(cache, Arrays.copyOf(Files.readAllBytes(cache), 500));
     assertThat(new Summaries().load(directory)).isEqualTo(first);
@@ -58,7 +58,7 @@ class SummariesTest {
   }
 
   @Test
-  void leaveOutTheOtherTimesForWhoeverWantsResponseTimesAlone() throws IOException {
+  void canLoadResponseTimesOnly() throws IOException {
     ResultSummary slim = Summaries.ofResponseTimes().load(directory);
     assertThat(slim)
         .usingRecursiveComparison()

@@ -11,7 +11,7 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Selects the call of a mix as a function of the request index. Immutable. */
-final class Shares {
+final class CallSelector {
   /** 2⁶⁴ ÷ the golden ratio, whose multiples form an evenly spread Weyl sequence. */
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
@@ -24,7 +24,7 @@ final class Shares {
   private final boolean random;
   private final long seed;
 
-  Shares(Scenario scenario, Mix mix) {
+  CallSelector(Scenario scenario, Mix mix) {
     List<Phase> phases = scenario.phases();
     this.upTo =
         phases.isEmpty()

@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Deserializes sealed types, choosing the subtype by a field that is unique to it. */
-final class FamilyForm {
-  private FamilyForm() {}
+final class SealedTypeMapping {
+  private SealedTypeMapping() {}
 
   /** Registers two subtypes, chosen by the presence of {@code field}. */
   static <T> void add(

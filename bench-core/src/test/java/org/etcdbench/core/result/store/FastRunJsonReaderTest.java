@@ -7,17 +7,20 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-class UsualFileTest {
+class FastRunJsonReaderTest {
   private static final String BEGIN = "\n      \"runs\": [\n";
   private static final String END = "\n      ]";
 
   private static String skimmed(String text) throws IOException {
-    return new String(UsualFile.withoutRuns(new ByteArrayInputStream(text.getBytes(UTF_8))), UTF_8);
+    return new String(
+        FastRunJsonReader.withoutRuns(new ByteArrayInputStream(text.getBytes(UTF_8))), UTF_8);
   }
 
   @Test
-  void leavesOutRunsWhereverAPieceEnds() throws IOException {
-    for (int before = UsualFile.PIECE_BYTES - 90; before <= UsualFile.PIECE_BYTES; before++) {
+  void skipsRunsAtAnyBufferBoundary() throws IOException {
+    for (int before = FastRunJsonReader.BUFFER_BYTES - 90;
+        before <= FastRunJsonReader.BUFFER_BYTES;
+        before++) {
       String head = "h".repeat(before);
       assertThat(
               skimmed(head + BEGIN + "run" + END + "between" + BEGIN + END.substring(1) + "tail"))
@@ -26,8 +29,8 @@ class UsualFileTest {
   }
 
   @Test
-  void leavesOutRunsOfManyPieces() throws IOException {
-    assertThat(skimmed(BEGIN + "\n        ]".repeat(UsualFile.PIECE_BYTES) + END + "}"))
+  void skipsRunsThatSpanSeveralBuffers() throws IOException {
+    assertThat(skimmed(BEGIN + "\n        ]".repeat(FastRunJsonReader.BUFFER_BYTES) + END + "}"))
         .isEqualTo(BEGIN + END + "}");
   }
 }

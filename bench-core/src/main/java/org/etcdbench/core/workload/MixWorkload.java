@@ -11,18 +11,18 @@ import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /** Assigns each request of a mix to the workload of one call. Thread-safe. */
-final class Mixture {
+final class MixWorkload {
   private final List<Workload> kinds;
-  private final Shares shares;
+  private final CallSelector shares;
   private final List<Call> calls;
   private final Map<Optional<String>, Turnover> turnovers = new HashMap<>();
 
   /** Turnovers indexed by call, to avoid a map lookup per request. */
   private final @Nullable Turnover[] ofKinds;
 
-  Mixture(Scenario scenario, Mix mix, String keyPrefix, WorkerShare share) {
+  MixWorkload(Scenario scenario, Mix mix, String keyPrefix, WorkerShare share) {
     this.calls = mix.calls();
-    this.shares = new Shares(scenario, mix);
+    this.shares = new CallSelector(scenario, mix);
     for (Call user : calls) {
       if (user.operation().usesUpKeys()) {
         int maker = calls.indexOf(mix.maker(user));
@@ -70,7 +70,7 @@ final class Mixture {
       return requests.fill(kind, index, kinds.get(kind).numberFor(index));
     }
     if (!turnover.isOf(kind)) {
-      return requests.fill(kind, index, turnover.living(kinds.get(kind).numberFor(index)));
+      return requests.fill(kind, index, turnover.liveKeyNumber(kinds.get(kind).numberFor(index)));
     }
     long turn = turnover.next();
     return requests.fill(turnover.kindOf(turn), index, turnover.numberOf(turn));

@@ -17,12 +17,12 @@ import java.util.Set;
  * Parses {@code run.json} into a tree, skipping large fields to save time and memory. Skipped
  * fields are checked only for syntax.
  */
-final class WithoutBulk {
-  private static final Set<String> BULK = Set.of("runs", "histogram", "cause");
+final class SummaryOnlyParser {
+  private static final Set<String> SKIPPED_FIELDS = Set.of("runs", "histogram", "cause");
 
   private final ObjectReader reader;
 
-  WithoutBulk(ObjectReader reader) {
+  SummaryOnlyParser(ObjectReader reader) {
     // Values are read from the middle of the document, so trailing tokens are expected.
     this.reader = reader.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   }
@@ -56,7 +56,7 @@ final class WithoutBulk {
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String name = parser.currentName();
       parser.nextToken();
-      if (BULK.contains(name)) {
+      if (SKIPPED_FIELDS.contains(name)) {
         parser.skipChildren();
       } else {
         object.set(name, value(parser));

@@ -8,28 +8,28 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the YAML parser's multi-line error into a one-line problem. */
-final class YamlFault {
+final class YamlSyntaxError {
   /** The position in the message; the exception's location points at the previous token. */
   private static final Pattern MARK = Pattern.compile("in 'reader', line (\\d+), column (\\d+)");
 
-  private YamlFault() {}
+  private YamlSyntaxError() {}
 
   static Problem of(String file, JsonProcessingException e) {
     return new Problem(place(file, e).where(), "invalid YAML: " + sentence(e.getOriginalMessage()));
   }
 
-  private static Place place(String file, JsonProcessingException e) {
+  private static SourceLocation place(String file, JsonProcessingException e) {
     return MARK.matcher(e.getOriginalMessage())
         .results()
         .reduce((first, last) -> last)
-        .map(mark -> Place.inFile(file, group(mark, 1), group(mark, 2)))
+        .map(mark -> SourceLocation.inFile(file, group(mark, 1), group(mark, 2)))
         .orElseGet(() -> place(file, e.getLocation()));
   }
 
-  private static Place place(String file, @Nullable JsonLocation location) {
+  private static SourceLocation place(String file, @Nullable JsonLocation location) {
     return location == null
-        ? Place.of(file)
-        : Place.inFile(file, location.getLineNr(), location.getColumnNr());
+        ? SourceLocation.of(file)
+        : SourceLocation.inFile(file, location.getLineNr(), location.getColumnNr());
   }
 
   private static int group(MatchResult mark, int number) {

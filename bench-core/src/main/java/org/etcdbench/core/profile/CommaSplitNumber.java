@@ -10,19 +10,19 @@ import java.util.regex.Pattern;
  *
  * @param place location of the first item
  */
-record PartedNumber(Place place, String first, String second) {
+record CommaSplitNumber(SourceLocation place, String first, String second) {
   private static final Pattern FIRST = Pattern.compile("[1-9]\\d{0,2}");
   private static final Pattern THREE_DIGITS = Pattern.compile("\\d{3}");
 
   /** Finds the first comma-split number in a list. */
-  static Optional<PartedNumber> in(List<Node> items) {
+  static Optional<CommaSplitNumber> in(List<Node> items) {
     for (int i = 0; i + 1 < items.size(); i++) {
       if (items.get(i) instanceof ScalarNode first
           && items.get(i + 1) instanceof ScalarNode second
           && FIRST.matcher(first.text()).matches()
           && THREE_DIGITS.matcher(second.text()).matches()
           && (second.text().startsWith("0") || (joined(first, second) && !allJoined(items)))) {
-        return Optional.of(new PartedNumber(first.place(), first.text(), second.text()));
+        return Optional.of(new CommaSplitNumber(first.place(), first.text(), second.text()));
       }
     }
     return Optional.empty();
@@ -30,8 +30,8 @@ record PartedNumber(Place place, String first, String second) {
 
   /** Returns whether the items are separated by a comma with no space. */
   private static boolean joined(ScalarNode first, ScalarNode second) {
-    Place place = first.place();
-    return place.origin() == Place.Origin.FILE
+    SourceLocation place = first.place();
+    return place.origin() == SourceLocation.Origin.FILE
         && place.major() == second.place().major()
         && place.minor() + first.text().length() + 1 == second.place().minor();
   }
@@ -48,7 +48,7 @@ record PartedNumber(Place place, String first, String second) {
     return true;
   }
 
-  String sentence() {
+  String message() {
     return first
         + ","
         + second

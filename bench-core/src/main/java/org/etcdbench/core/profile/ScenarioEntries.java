@@ -15,7 +15,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Merges each {@code scenarios} entry with the top level and expands it into scenarios. */
-final class Rows {
+final class ScenarioEntries {
   /** More scenarios would run for weeks, and indicate a mistake in a list. */
   static final int MAX = 10_000;
 
@@ -23,16 +23,17 @@ final class Rows {
   private final MemberNames names;
   private final Problems problems;
 
-  private record Entry(Layer layer, Place place) {}
+  private record Entry(Layer layer, SourceLocation place) {}
 
-  private Rows(MemberNames names, Problems problems) {
+  private ScenarioEntries(MemberNames names, Problems problems) {
     this.names = names;
     this.problems = problems;
   }
 
   /** Reads and checks all entries. */
-  static Rows read(Section top, MemberNames names, Duration shortestLease, Problems problems) {
-    Rows rows = new Rows(names, problems);
+  static ScenarioEntries read(
+      Section top, MemberNames names, Duration shortestLease, Problems problems) {
+    ScenarioEntries rows = new ScenarioEntries(names, problems);
     Layer base = Layer.read(top);
     for (Node item : items(top, problems)) {
       if (item instanceof MapNode map) {
@@ -59,10 +60,11 @@ final class Rows {
             unused ->
                 problems.add(
                     unused.place(),
-                    Contradictions.belongsToOpen(unused.key()) + ", and this profile has none"));
+                    ConflictChecker.requiresOpenLoad(unused.key())
+                        + ", and this profile has none"));
   }
 
-  private record Unused(String key, Place place) {}
+  private record Unused(String key, SourceLocation place) {}
 
   private static List<Node> items(Section top, Problems problems) {
     Optional<Node> node = top.node("scenarios");
@@ -81,7 +83,7 @@ final class Rows {
   private void entry(Section section, Layer base) {
     Layer own = Layer.read(section);
     Layer layer = own.over(base);
-    Contradictions.find(layer, own, section.place(), names, problems);
+    ConflictChecker.find(layer, own, section.place(), names, problems);
     if (Expansion.size(layer) > MAX) {
       problems.add(
           section.place(), "the lists expand to more than " + MAX + " scenarios; shorten them");
@@ -104,7 +106,7 @@ final class Rows {
           Optional<Scenario> merged = longer(earlier, scenario).filter(test -> overridden);
           merged.ifPresentOrElse(
               test -> byId.put(test.id(), test),
-              () -> problems.add(entry.place(), indistinct(scenario)));
+              () -> problems.add(entry.place(), duplicateIdMessage(scenario)));
         } else if (earlier == null) {
           scenario.parts().stream()
               .filter(part -> !parts.add(part.id()))
@@ -137,9 +139,9 @@ final class Rows {
     try {
       List<Scenario> scenarios = Expansion.of(entry.layer(), seed);
       scenarios.stream()
-          .flatMap(scenario -> WatchLayer.objection(scenario).stream())
+          .flatMap(scenario -> WatchLayer.settingsError(scenario).stream())
           .findFirst()
-          .ifPresent(objection -> problems.add(entry.place(), objection));
+          .ifPresent(settingsError -> problems.add(entry.place(), settingsError));
       return scenarios;
     } catch (IllegalArgumentException e) {
       problems.add(entry.place(), String.valueOf(e.getMessage()));
@@ -158,7 +160,7 @@ final class Rows {
               .ifPresent(
                   ttl ->
                       problems.add(
-                          ttl.place().equals(Place.DEFAULT) ? entry.place() : ttl.place(),
+                          ttl.place().equals(SourceLocation.DEFAULT) ? entry.place() : ttl.place(),
                           tooShort(ttl.value(), shortest)));
         }
       }
@@ -172,7 +174,7 @@ final class Rows {
         + Durations.format(ttl);
   }
 
-  private static String indistinct(Scenario scenario) {
+  private static String duplicateIdMessage(Scenario scenario) {
     return scenario.id()
         + " occurs twice and differs only in key-order, warmup, measurement, timeout, max-in-flight, prev-kv or"
         + " the shape of its phases,"

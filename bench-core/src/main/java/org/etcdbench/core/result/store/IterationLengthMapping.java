@@ -16,13 +16,13 @@ import org.etcdbench.core.scenario.IterationLength;
  * Maps iteration lengths to JSON: {@code {"requests": 10000}}, {@code {"time": "1500ms"}} or, for a
  * steady-state warm-up, {@code {"window": "60s", "limit": "10m"}}.
  */
-final class IterationLengthForm {
+final class IterationLengthMapping {
   private static final String REQUESTS = "requests";
   private static final String TIME = "time";
   private static final String WINDOW = "window";
   private static final String LIMIT = "limit";
 
-  private IterationLengthForm() {}
+  private IterationLengthMapping() {}
 
   static void add(SimpleModule module) {
     module.addSerializer(IterationLength.class, new Writer());

@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  * The content of a {@code run.json}, readable more than once. The size is limited to the maximum
  * heap, because a result must fit in memory.
  */
-final class Content {
+final class RunJsonSource {
   private final Path file;
 
   /** Buffered content of a source that can be read only once; null for a regular file. */
-  private final byte @Nullable [] kept;
+  private final byte @Nullable [] buffered;
 
-  private Content(Path file, byte @Nullable [] kept) {
+  private RunJsonSource(Path file, byte @Nullable [] buffered) {
     this.file = file;
-    this.kept = kept;
+    this.buffered = buffered;
   }
 
   /**
@@ -34,12 +34,12 @@ final class Content {
    *
    * @throws ResultFormatException if the source is missing, too large or not text
    */
-  static Content of(Path file) throws IOException {
+  static RunJsonSource of(Path file) throws IOException {
     if (Files.isRegularFile(file)) {
-      return new Content(file, null);
+      return new RunJsonSource(file, null);
     }
-    try (InputStream in = new Content(file, null).bytes()) {
-      return new Content(file, in.readAllBytes());
+    try (InputStream in = new RunJsonSource(file, null).bytes()) {
+      return new RunJsonSource(file, in.readAllBytes());
     }
   }
 
@@ -49,8 +49,8 @@ final class Content {
 
   /** Opens the content as UTF-8 bytes. */
   InputStream bytes() throws IOException {
-    if (kept != null) {
-      return new ByteArrayInputStream(kept);
+    if (buffered != null) {
+      return new ByteArrayInputStream(buffered);
     }
     try {
       return TextFile.open(file, Runtime.getRuntime().maxMemory());

@@ -11,8 +11,8 @@ import java.time.DateTimeException;
 import java.util.function.Function;
 
 /** Maps value types to JSON strings. */
-final class TextForm {
-  private TextForm() {}
+final class StringMapping {
+  private StringMapping() {}
 
   /** Registers the functions that format and parse a type. */
   static <T> void add(

@@ -11,7 +11,7 @@ import org.etcdbench.core.scenario.Phase;
  * the denominator shrinks with x, which keeps times monotonic in floating point. This form also
  * avoids cancellation for small slopes.
  */
-final class Stretch {
+final class PhaseRamp {
 
   private final long beginNs;
   private final long lastNs;
@@ -21,7 +21,7 @@ final class Stretch {
   private final double greaterPerSec;
   private final double doubleFall;
 
-  Stretch(Phase phase) {
+  PhaseRamp(Phase phase) {
     beginNs = phase.at().toNanos();
     lastNs = phase.end().toNanos() - 1;
     lengthNs = phase.length().toNanos();

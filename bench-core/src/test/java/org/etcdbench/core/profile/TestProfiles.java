@@ -8,8 +8,8 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Helpers that parse profile text in tests. */
-final class Reading {
-  private Reading() {}
+final class TestProfiles {
+  private TestProfiles() {}
 
   static Plan plan(String text, String... overrides) throws ProfileException {
     return Profiles.parse("dir/p.yaml", text, overrides(overrides), MemberNames.ours());

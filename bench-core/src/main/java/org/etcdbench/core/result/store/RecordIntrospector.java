@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Supplies JSON rules so that records need no Jackson annotations. Components are required unless
  * {@code @Nullable}. Enum names are lowercase, except finding codes, which match the tables.
  */
-final class RecordForm extends NopAnnotationIntrospector {
+final class RecordIntrospector extends NopAnnotationIntrospector {
 
   @Override
   public Version version() {

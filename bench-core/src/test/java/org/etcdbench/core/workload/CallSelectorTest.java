@@ -21,7 +21,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.junit.jupiter.api.Test;
 
-class SharesTest {
+class CallSelectorTest {
   private static final int REQUESTS = 10_000;
   private static final Mix MIX =
       new Mix(List.of(call("a", 70, null), call("b", 29.5, null), call("c", 0.5, null)), null);
@@ -51,7 +51,7 @@ class SharesTest {
   }
 
   private static double[] shares(Scenario scenario, Mix mix, int phase) {
-    Shares shares = new Shares(scenario, mix);
+    CallSelector shares = new CallSelector(scenario, mix);
     double[] counts = new double[mix.calls().size()];
     for (long i = 0; i < REQUESTS; i++) {
       counts[shares.kindAt(i, phase)] += 100.0 / REQUESTS;
@@ -60,14 +60,14 @@ class SharesTest {
   }
 
   @Test
-  void eachKindHasItsShareOfFewRequestsToo() {
+  void sharesAreAccurateForFewRequests() {
     double[] pct = shares(of(MIX, new ClosedLoad(1, 1), Duration.ofSeconds(1)), MIX, 0);
 
     assertThat(pct).containsExactly(new double[] {70, 29.5, 0.5}, within(0.05));
   }
 
   @Test
-  void ofPoissonArrivalsEachKindComesAtRandom() {
+  void poissonArrivalsSelectCallsRandomly() {
     OpenLoad load = new OpenLoad(1, new Rate.Constant(100), Arrival.POISSON, 10);
     double[] pct = shares(of(MIX, load, Duration.ofSeconds(1)), MIX, 0);
 

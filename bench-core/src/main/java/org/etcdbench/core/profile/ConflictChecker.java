@@ -19,12 +19,12 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 
 /** Finds settings of a scenario that are valid separately but conflict with each other. */
-final class Contradictions {
+final class ConflictChecker {
   private final Layer layer;
   private final MemberNames names;
   private final Problems problems;
 
-  private Contradictions(Layer layer, MemberNames names, Problems problems) {
+  private ConflictChecker(Layer layer, MemberNames names, Problems problems) {
     this.layer = layer;
     this.names = names;
     this.problems = problems;
@@ -35,8 +35,9 @@ final class Contradictions {
    *
    * @param own the entry's own settings, without those inherited from the top level
    */
-  static void find(Layer layer, Layer own, Place entry, MemberNames names, Problems problems) {
-    Contradictions self = new Contradictions(layer, names, problems);
+  static void find(
+      Layer layer, Layer own, SourceLocation entry, MemberNames names, Problems problems) {
+    ConflictChecker self = new ConflictChecker(layer, names, problems);
     self.operation(own, entry);
     self.target();
     self.load();
@@ -50,7 +51,7 @@ final class Contradictions {
     self.phasesExist();
   }
 
-  private void operation(Layer own, Place entry) {
+  private void operation(Layer own, SourceLocation entry) {
     if (layer.mix().calls().given()) {
       mixes(entry);
       return;
@@ -62,22 +63,22 @@ final class Contradictions {
               + Operation.alone().stream().map(Operation::label).collect(Collectors.joining(", "))
               + ", or set mix");
     }
-    belongsTo(
+    requireOperation(
         Operation::hasConsistency,
         own.consistency(),
         "consistency applies only to reads, and this scenario has none");
-    belongsTo(
+    requireOperation(
         Operation::hasLimit,
         own.limit(),
         "limit applies only to list, list-all and keys, and this scenario uses none of them");
   }
 
   /** Builds each mix to find conflicts between its calls. */
-  private void mixes(Place entry) {
+  private void mixes(SourceLocation entry) {
     if (layer.mix().calls().broken()) {
       return;
     }
-    Place place = layer.mix().calls().values().get(0).place().orLater(entry);
+    SourceLocation place = layer.mix().calls().values().get(0).place().orLater(entry);
     for (int nodes : layer.nodes().orDefault(1).plain()) {
       try {
         var unused = layer.mix().mix(layer, Defaults.DATA, nodes);
@@ -117,12 +118,12 @@ final class Contradictions {
   }
 
   private void watchers(WatchLayer own) {
-    belongsTo(
+    requireOperation(
         operation ->
             operation == Operation.WATCH || operation.makesEvent() || operation.usesUpKeys(),
         own.watchers(),
         "watchers requires an operation that writes values, and this scenario has none");
-    belongsTo(
+    requireOperation(
         Operation::makesEvent,
         own.apiServers(),
         "api-servers requires an operation that updates keys, and this scenario has none");
@@ -151,7 +152,7 @@ final class Contradictions {
     }
   }
 
-  private void belongsTo(Predicate<Operation> any, Axis<?> key, String message) {
+  private void requireOperation(Predicate<Operation> any, Axis<?> key, String message) {
     Axis<Operation> operation = layer.operation();
     boolean known = operation.given() && !operation.broken();
     boolean overridden = operation.values().stream().anyMatch(o -> o.place().overrides());
@@ -163,7 +164,7 @@ final class Contradictions {
   private void target() {
     for (Located<Target> target : layer.target().values()) {
       for (Located<Integer> members : layer.members().orDefault(Defaults.MEMBERS).values()) {
-        Place place = target.place().orLater(members.place());
+        SourceLocation place = target.place().orLater(members.place());
         int size = members.value();
         String label = target.value().label();
         if (target.value().equals(Target.FOLLOWERS) && size == 1) {
@@ -205,8 +206,8 @@ final class Contradictions {
   /** Checks settings that require an open load or conflict with one. */
   private void openLoad(LoadLayer own) {
     if (!layer.load().open()) {
-      own.arrival().values().forEach(a -> belongsToOpen("arrival", a.place()));
-      own.maxInFlight().values().forEach(a -> belongsToOpen("max-in-flight", a.place()));
+      own.arrival().values().forEach(a -> requiresOpenLoad("arrival", a.place()));
+      own.maxInFlight().values().forEach(a -> requiresOpenLoad("max-in-flight", a.place()));
       return;
     }
     for (Located<Integer> conns : layer.load().conns().values()) {
@@ -233,20 +234,20 @@ final class Contradictions {
     }
   }
 
-  private void belongsToOpen(String key, Place place) {
-    problems.add(place, belongsToOpen(key));
+  private void requiresOpenLoad(String key, SourceLocation place) {
+    problems.add(place, requiresOpenLoad(key));
   }
 
-  static String belongsToOpen(String key) {
+  static String requiresOpenLoad(String key) {
     return key + " applies only to an open load (a scenario with rate or phases)";
   }
 
   private void lengths(LengthLayer own) {
     if (layer.load().phases().given()) {
-      own.length().values().forEach(length -> phasesSay("measurement", length.place()));
+      own.length().values().forEach(length -> reportPhaseConflict("measurement", length.place()));
       own.iterations()
           .values()
-          .forEach(count -> phasesSay("measurement.iterations", count.place()));
+          .forEach(count -> reportPhaseConflict("measurement.iterations", count.place()));
       overridden(layer.measurement().length(), "measurement");
       overridden(layer.measurement().iterations(), "measurement.iterations");
       return;
@@ -260,21 +261,21 @@ final class Contradictions {
           .length()
           .orDefault(Defaults.MEASUREMENT_LENGTH)
           .values()
-          .forEach(this::mustShowASteadyState);
+          .forEach(this::checkSteadyStateLength);
     }
   }
 
-  private void mustShowASteadyState(Located<IterationLength> measured) {
+  private void checkSteadyStateLength(Located<IterationLength> measured) {
     Duration least = Steady.SHORTEST_WINDOW;
     boolean enough =
         measured.value() instanceof IterationLength.Time time
             && time.duration().compareTo(least) >= 0;
     if (!enough) {
-      Place gate =
+      SourceLocation gate =
           layer.warmup().length().values().stream()
               .map(Located::place)
               .findFirst()
-              .orElse(Place.DEFAULT);
+              .orElse(SourceLocation.DEFAULT);
       problems.add(
           measured.place().orLater(gate),
           "warmup.gate steady needs measurement.time >= "
@@ -296,11 +297,11 @@ final class Contradictions {
   private void overridden(Axis<?> axis, String key) {
     axis.values().stream()
         .map(Located::place)
-        .filter(Place::overrides)
-        .forEach(place -> phasesSay(key, place));
+        .filter(SourceLocation::overrides)
+        .forEach(place -> reportPhaseConflict(key, place));
   }
 
-  private void phasesSay(String key, Place place) {
+  private void reportPhaseConflict(String key, SourceLocation place) {
     problems.add(
         place,
         key + " cannot be combined with phases, which define the measurement time; remove it");
@@ -322,16 +323,16 @@ final class Contradictions {
     }
   }
 
-  private void leases(Layer own, Place entry) {
-    belongsTo(
+  private void leases(Layer own, SourceLocation entry) {
+    requireOperation(
         Operation::hasLeases,
         own.ttl(),
         "ttl applies only to grant, keep-alive, lock, election, takeover and expiry; this scenario uses no leases");
-    belongsTo(
+    requireOperation(
         Operation::hasKeys,
         own.keySpace(),
         "key-space does not apply to this scenario, which has no configurable keys");
-    belongsTo(
+    requireOperation(
         Operation::hasValues,
         own.valueSize(),
         "value-size does not apply to this scenario, which writes no values");
@@ -369,7 +370,7 @@ final class Contradictions {
     for (Located<Integer> limit : layer.limit().orDefault(Scenario.DEFAULT_LIMIT).values()) {
       for (Located<ValueSize> size : layer.valueSize().orDefault(Defaults.VALUE_SIZE).values()) {
         try {
-          Bounds.list(limit.value(), size.value().mostBytes());
+          Bounds.list(limit.value(), size.value().maxBytes());
         } catch (IllegalArgumentException e) {
           problems.add(limit.place().orLater(size.place()), String.valueOf(e.getMessage()));
         }

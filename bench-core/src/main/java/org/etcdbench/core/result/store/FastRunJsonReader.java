@@ -13,26 +13,26 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSummary;
 
 /** A fast path for small {@code run.json} files in exactly the layout this version writes. */
-final class UsualFile {
-  private static final long USUAL_BYTES = 16 << 20;
-  private static final byte[] USUAL_START =
+final class FastRunJsonReader {
+  private static final long MAX_BYTES = 16 << 20;
+  private static final byte[] EXPECTED_START =
       ("{\n  \"schemaVersion\": " + BenchResult.SCHEMA_VERSION + ",\n")
           .getBytes(StandardCharsets.UTF_8);
   private static final Mark RUNS = new Mark("\n      \"runs\": [\n");
   private static final Mark END_OF_RUNS = new Mark("\n      ]");
 
   /** Read buffer size, small enough to stay in the CPU cache. */
-  static final int PIECE_BYTES = 64 << 10;
+  static final int BUFFER_BYTES = 64 << 10;
 
-  private UsualFile() {}
+  private FastRunJsonReader() {}
 
-  static boolean isUsual(Path file) {
+  static boolean supports(Path file) {
     if (!Files.isRegularFile(file)) {
       return false;
     }
     try (InputStream in = Files.newInputStream(file)) {
-      return Files.size(file) <= USUAL_BYTES
-          && Arrays.equals(in.readNBytes(USUAL_START.length), USUAL_START);
+      return Files.size(file) <= MAX_BYTES
+          && Arrays.equals(in.readNBytes(EXPECTED_START.length), EXPECTED_START);
     } catch (IOException e) {
       return false;
     }
@@ -43,7 +43,7 @@ final class UsualFile {
    * Returns empty if the fast path does not apply.
    */
   static Optional<ResultSummary> skimSummary(Path file) {
-    if (!isUsual(file)) {
+    if (!supports(file)) {
       return Optional.empty();
     }
     try (InputStream in = Files.newInputStream(file)) {
@@ -56,7 +56,7 @@ final class UsualFile {
   /** Returns the JSON with its runs arrays emptied. Truncated input gives truncated output. */
   static byte[] withoutRuns(InputStream in) throws IOException {
     ByteArrayOutputStream rest = new ByteArrayOutputStream();
-    byte[] piece = new byte[PIECE_BYTES];
+    byte[] piece = new byte[BUFFER_BYTES];
     boolean inRuns = false;
     int held = 0;
     while (true) {
