@@ -171,6 +171,7 @@ class ArchitectureTest {
         "org.etcdbench.report.format.jmh",
         "org.etcdbench.report.html",
         "org.etcdbench.report.imported",
+        "org.etcdbench.report.internal.view.run",
         "org.etcdbench.report.operator",
         "org.etcdbench.report.text");
   }

@@ -22,7 +22,7 @@ class CompareCommandTest {
 
     assertThat(run.out())
         .contains("By result (baseline: 20260101T000000Z)")
-        .containsPattern("20260103T000000Z vs 20260101T000000Z +0\\.6\\dx");
+        .containsPattern("20260103T000000Z vs 20260101T000000Z +-3\\d%");
     assertThat(run.err()).contains("WARNING started: 2026-01-01T00:00:00Z against 2026-01-03");
   }
 
@@ -35,12 +35,12 @@ class CompareCommandTest {
         .contains("etcd_version: 3.5.21 against 3.6.4", "--ignore-fingerprint");
     assertThat(compare(old, fresh, "--by", "etcd_version").endsWith(ExitCode.OK).out())
         .contains("By etcd_version (baseline: 3.5.21)")
-        .containsPattern("3\\.6\\.4 vs 3\\.5\\.21 +0\\.6\\dx");
+        .containsPattern("3\\.6\\.4 vs 3\\.5\\.21 +-3\\d%");
     assertThat(
             compare(old, fresh, "--by", "etcd_version", "--base", "3.6.4")
                 .endsWith(ExitCode.OK)
                 .out())
-        .containsPattern("3\\.5\\.21 vs 3\\.6\\.4 +1\\.5\\dx");
+        .containsPattern("3\\.5\\.21 vs 3\\.6\\.4 +\\+5\\d%");
     compare(old, fresh, "--ignore-fingerprint").endsWith(ExitCode.OK);
   }
 
@@ -50,7 +50,7 @@ class CompareCommandTest {
     Path seven = keep(2, new ResultSamples().row(ResultSamples.put(7), 5, 2.4).build());
 
     assertThat(compare(three, seven, "--by", "members").endsWith(ExitCode.OK).out())
-        .contains("From 3 to 7 members:\n- writes to the leader with 1 client: 0.6");
+        .contains("From 3 to 7 members:\n\n- writes to the leader with 1 client: 0.6");
     assertThat(compare(three, three, "--by", "members").endsWith(ExitCode.USAGE).err())
         .contains("both have 'put leader 1/1' with members 3");
   }
@@ -63,7 +63,7 @@ class CompareCommandTest {
     assertThat(compare(both, one).endsWith(ExitCode.OK).out())
         .containsSubsequence(
             "Not compared (present in only one result):",
-            "  range linearizable all 100/100 (result 20260101T000000Z)");
+            "- range linearizable all 100/100 (result 20260101T000000Z)");
   }
 
   @Test

@@ -89,7 +89,7 @@ class DockerRunIT {
     assertThat(kept.environment().memberCpus())
         .isNotNull()
         .satisfies(cpus -> assertThat(cpus.share()).isEqualTo(0.5));
-    assertThat(run.out()).contains("containers of Docker ", "image " + image);
+    assertThat(run.out()).containsIgnoringWhitespaces("containers of Docker ", "image " + image);
     assertThat(run.err()).contains("# etcd from image " + image);
   }
 
@@ -116,7 +116,8 @@ class DockerRunIT {
     CliRun run = CliRun.run(args.toArray(String[]::new)).measures(directory.resolve("results"));
 
     Path result = Repo.list(directory.resolve("results")).get(0);
-    assertThat(run.out()).contains("TLS with client certificates, users and passwords");
+    assertThat(run.out())
+        .containsIgnoringWhitespaces("TLS with client certificates, users and passwords");
     assertThat(ResultStore.load(result).scenarios())
         .singleElement()
         .satisfies(row -> assertThat(row.ok().count()).isEqualTo(100))

@@ -49,10 +49,8 @@ class ImportCommandTest {
         .contains(
             "# Result: " + kept, "# 6 of 14 imported tests are invalid; use --full for details");
     assertThat(run.out())
-        .contains(
-            "# Imported from: ",
-            "# etcd version: 3.5",
-            "the latency or the throughput is off by 6.5x");
+        .containsIgnoringWhitespaces(
+            "Imported from: ", "etcd version: 3.5", "the latency or the throughput is off by 6.5x");
     assertThat(result.valid()).isFalse();
     assertThat(result.scenarios()).hasSize(14);
     assertThat(Files.readString(kept.resolve("results.csv")).lines().skip(6).findFirst())

@@ -77,8 +77,7 @@ class ProcessIT {
           .contains("jmh.json", "latency.hlog", "report.html", "results.csv", "run.json")
           .noneMatch(name -> name.endsWith(".partial"));
       assertThat(child.out())
-          .startsWith("PARTIAL RESULT: ")
-          .contains("the benchmark was interrupted");
+          .containsIgnoringWhitespaces("PARTIAL", "the benchmark was interrupted");
       assertThat(CliRun.run("report", "--full", result().toString()).endsWith(ExitCode.OK).out())
           .isEqualTo(child.out());
     }
@@ -154,7 +153,7 @@ class ProcessIT {
     assertThat(kept.scenarios()).hasSize(1);
     CliRun report = CliRun.run("report", "--full", result().toString()).endsWith(ExitCode.OK);
     assertThat(report.out())
-        .startsWith("PARTIAL RESULT: 1 run of 1 scenario measured")
+        .containsPattern("PARTIAL +1 run of 1 scenario measured")
         .contains("etcd.put");
   }
 

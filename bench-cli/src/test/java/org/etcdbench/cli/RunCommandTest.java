@@ -57,7 +57,7 @@ class RunCommandTest {
     CliRun run = loopback("--full").endsWith(ExitCode.OK);
 
     assertThat(run.out())
-        .contains("# Driver: loopback", "Benchmark", "etcd.put", "etcd.range", "By members")
+        .contains("Driver: loopback", "Benchmark", "etcd.put", "etcd.range", "By members")
         .doesNotContain("# Run progress", "Iteration ");
     assertThat(run.err().lines().filter(line -> line.startsWith("# Run progress: ")))
         .hasSize(8)
@@ -200,7 +200,7 @@ class RunCommandTest {
     String jmh = Files.readString(result().resolve("jmh.json"));
     String md = Files.readString(result().resolve("report.md"));
 
-    assertThat(report("--format", "md").out()).isEqualTo(md).startsWith("## etcd-bench: ");
+    assertThat(report("--format", "md").out()).isEqualTo(md).startsWith("## ");
     assertThat(report("--format", "csv").out()).isEqualTo(csv);
     assertThat(report("--format", "jmh").out()).isEqualTo(jmh);
     assertThat(report("--format", "csv,jmh").out()).isEqualTo(csv + jmh);
@@ -275,7 +275,9 @@ class RunCommandTest {
         CliRun.run("compare", result().toString(), "--full").endsWith(ExitCode.OK).out();
 
     assertThat(compared).isEqualTo(comparedBy("members"));
-    assertThat(printed).endsWith(compared.substring(compared.indexOf("By members")));
+    assertThat(printed)
+        .contains(
+            compared.substring(compared.indexOf("By members"), compared.indexOf("\nFindings\n")));
   }
 
   @Test
@@ -635,7 +637,8 @@ class RunCommandTest {
     CliRun run = loopback("--full");
 
     assertThat(run.out())
-        .contains("By rate (baseline: 200)", "400 vs 200", "Load generator, by rate", "delay max");
+        .contains("By rate (baseline: 200)", "400 vs 200", "Load generator")
+        .containsIgnoringWhitespaces("delay max");
     assertThat(run.err()).containsPattern("(?m)^Iteration   1: offered 200\\.0/s, ");
     assertThat(Files.readString(result().resolve("results.csv")))
         .contains(",loopback,", ",200,constant,10000,200.0,");

@@ -153,7 +153,8 @@ class RunIT {
             .measures(results);
 
     assertThat(run.out())
-        .contains("local members on loopback, TLS with client certificates, users and passwords");
+        .containsIgnoringWhitespaces(
+            "local members on loopback, TLS with client certificates, users and passwords");
     assertThat(ResultStore.load(result()).scenarios())
         .hasSize(2)
         .allSatisfy(row -> assertThat(row.errors()).isZero());

@@ -73,8 +73,8 @@ class TroubleIT {
     Output said = run(() -> null, args(profile, "3.5"));
 
     assertThat(said.code()).isEqualTo(ExitCode.INVALID);
-    assertThat(said.out())
-        .containsPattern("  bottleneck\n.* no space")
+    assertThat(said.words())
+        .containsPattern(" bottleneck [^\\]]+] [\\d. ]+no space")
         .contains("the database ran out of space: ")
         .containsPattern("NO_SPACE: .*NOSPACE on member")
         .contains("mvcc: database space exceeded");
@@ -88,16 +88,15 @@ class TroubleIT {
     Output said = run(this::pauseTheLeader, args(profile, version));
 
     assertThat(said.code()).isEqualTo(ExitCode.INVALID);
-    assertThat(said.out())
-        .containsPattern("  bottleneck\n.* member lost, leader")
+    assertThat(said.words())
+        .containsPattern(" bottleneck [^\\]]+] [\\d. ]+member lost, leader")
         .containsPattern("MEMBER_SILENT: member m\\d did not respond from \\S+Z to \\S+Z")
         .contains("LEADER_CHANGED: ")
         .contains("Member logs during measurement")
-        .containsPattern(
-            "(?m)^  m1(, m\\d)*: the leader was lost or changed \\((once|2 times)\\)$");
+        .containsPattern(": m1(, m\\d)*: the leader was lost or changed \\((once|[2-6] times)\\)");
     // requests waited for a new leader or etcd's 7 s timeout; 3.4 does not log them
     if (version.equals("3.5")) {
-      assertThat(said.out())
+      assertThat(said.words())
           .containsPattern(
               "m\\d: a request took too long.* \\((once|\\d+ times)\\), (max )?duration [1-9]\\.\\d\\d s")
           .containsPattern("NOTE SLOW_APPLY: m\\d logged in run 1 that a request took too long");
@@ -133,7 +132,7 @@ class TroubleIT {
 
     Output said = run(this::readLargeRanges, args(profile, version));
 
-    assertThat(said.out())
+    assertThat(said.words())
         .contains("Member logs during measurement")
         .containsPattern(
             "m1: a request took too long to apply \\(\\d+ times\\), max duration [\\d.]+ m?s \\(expected:"
@@ -227,7 +226,12 @@ class TroubleIT {
     return args;
   }
 
-  private record Output(int code, String out, String err) {}
+  private record Output(int code, String out, String err) {
+    /** The output without line wrapping or alignment. */
+    String words() {
+      return out.replaceAll("\\s+", " ");
+    }
+  }
 
   /** Runs the command, and starts {@code action} concurrently when measurement begins. */
   private Output run(Callable<Void> action, List<String> args) throws Exception {

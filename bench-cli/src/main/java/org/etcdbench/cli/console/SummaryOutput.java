@@ -50,7 +50,7 @@ public final class SummaryOutput {
   public void print(BenchResult result) {
     write(
         (width, colors, to) ->
-            new TerminalWriter(width, colors).writeSummary(Views.of(result).orElseThrow(), to));
+            new TerminalWriter(width, colors).writeSummary(Views.of(result), to));
   }
 
   /** Prints the impact of each event. */

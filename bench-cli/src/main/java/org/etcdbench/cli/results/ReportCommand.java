@@ -23,6 +23,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -137,9 +138,7 @@ public final class ReportCommand implements Callable<Integer> {
       }
       Path path = results.get(i);
       Path directory = Files.isDirectory(path) ? path : path.resolveSibling("");
-      if (loaded.get(i).disturbed().isPresent()) {
-        output.printDisturbed(loaded.get(i));
-      } else if (loaded.get(i).searches().isEmpty()) {
+      if (Views.specialized(loaded.get(i)).isEmpty()) {
         output.print(summaries.get(i), List.of(loaded.get(i)), List.of(path));
       } else {
         output.print(loaded.get(i));

@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
-import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.html.HtmlReport;
-import org.etcdbench.report.html.Remarks;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.run.PageData;
+import org.etcdbench.report.internal.view.run.ReportContext;
+import org.etcdbench.report.internal.view.run.RunNotes;
+import org.etcdbench.report.internal.write.HtmlWriter;
 
 /** One page in one file, for a browser: what {@link TextFormat} says, with drawings. */
 final class HtmlFormat implements ReportFormat {
@@ -56,19 +59,9 @@ final class HtmlFormat implements ReportFormat {
   public void write(
       BenchResult result, List<SeriesEntry> series, Set<String> beside, Appendable out)
       throws IOException {
-    HtmlReport.write(title, result, series, comparison -> remarks(result, comparison), beside, out);
-  }
-
-  private static Remarks remarks(BenchResult result, Comparison comparison) {
-    return new Remarks(
-        ComparisonText.whatIsLacking(result).orElse(""),
-        new Preamble(result)
-            .facts().entrySet().stream()
-                .map(fact -> new Remarks.Named(fact.getKey(), fact.getValue()))
-                .toList(),
-        GeneratorText.sentences(comparison),
-        new ClusterText(result).lines(),
-        new MemberLogText(result).lines(),
-        new FindingsText(result).remarks());
+    ReportContext context = ReportContext.of(result);
+    Document page = Views.page(result, context, RunNotes.of(result), series, beside);
+    String tool = "etcd-bench " + result.environment().toolVersion();
+    HtmlWriter.write(page.titled(title), PageData.of(result, context), tool, out);
   }
 }

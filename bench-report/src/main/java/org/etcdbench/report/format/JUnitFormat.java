@@ -7,12 +7,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.internal.view.run.EnvironmentFacts;
+import org.etcdbench.report.internal.view.run.FindingNotes;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.text.JUnitXml;
@@ -44,7 +48,7 @@ final class JUnitFormat implements ReportFormat {
     }
     String profile = result.profile().name();
     String className = "etcd-bench." + NOT_IN_CLASSES.matcher(profile).replaceAll("_");
-    FindingsText findings = new FindingsText(result);
+    RowLabels shortLabels = RowLabels.of(result.scenarios(), Set.of());
     List<JUnitXml.Case> cases = new ArrayList<>();
     cases.add(completeness(result, className));
     cases.add(sufficiency(result, className));
@@ -55,7 +59,7 @@ final class JUnitFormat implements ReportFormat {
               className,
               labels.of(row),
               loaded(row),
-              outcome(row, findings),
+              outcome(row, shortLabels),
               !row.measuredAnything() ? Map.of() : RowFigures.of(row).texts()));
     }
     Duration time = Duration.between(result.startedAt(), result.endedAt());
@@ -66,13 +70,13 @@ final class JUnitFormat implements ReportFormat {
   private static Map<String, String> properties(BenchResult result) {
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("Result", result.id());
-    properties.putAll(new Preamble(result).facts());
+    properties.putAll(new EnvironmentFacts(result).facts());
     return properties;
   }
 
   /** Prevents a run that stopped after its first scenarios from passing. */
   private static JUnitXml.Case completeness(BenchResult result, String className) {
-    Optional<String> lack = ComparisonText.whatIsLacking(result);
+    Optional<String> lack = FindingNotes.whyIncomplete(result);
     JUnitXml.Outcome outcome =
         lack.isEmpty()
             ? new JUnitXml.Outcome.Passed()
@@ -100,7 +104,7 @@ final class JUnitFormat implements ReportFormat {
         className, "there are enough runs for a decision", Duration.ZERO, outcome, Map.of());
   }
 
-  private static JUnitXml.Outcome outcome(ScenarioResult row, FindingsText findings) {
+  private static JUnitXml.Outcome outcome(ScenarioResult row, RowLabels labels) {
     if (!row.verdict().valid()) {
       String first =
           row.verdict().findings().stream()
@@ -108,8 +112,7 @@ final class JUnitFormat implements ReportFormat {
               .findFirst()
               .map(Finding::message)
               .orElse("");
-      return new JUnitXml.Outcome.Failed(
-          row.verdict().label(), first, String.join("\n", findings.reasons(row)));
+      return new JUnitXml.Outcome.Failed(row.verdict().label(), first, reasons(row, labels));
     }
     return !row.measuredAnything()
         ? new JUnitXml.Outcome.Skipped("nothing was measured")
@@ -123,5 +126,24 @@ final class JUnitFormat implements ReportFormat {
             .flatMap(run -> run.iterations().stream())
             .mapToLong(IterationResult::windowNs)
             .sum());
+  }
+
+  /** The findings that invalidate a row, one per line, with the runs that they come from. */
+  private static String reasons(ScenarioResult row, RowLabels labels) {
+    List<String> lines = new ArrayList<>(List.of("INVALID " + labels.of(row)));
+    for (RunResult run : row.runs()) {
+      run.findings().stream()
+          .filter(Finding::invalidates)
+          .forEach(finding -> lines.add("run " + run.run() + ": " + text(finding)));
+    }
+    Set<Finding> ofRuns = FindingNotes.ofRuns(row);
+    row.verdict().findings().stream()
+        .filter(finding -> finding.invalidates() && !ofRuns.contains(finding))
+        .forEach(finding -> lines.add(text(finding)));
+    return String.join("\n  ", lines);
+  }
+
+  private static String text(Finding finding) {
+    return finding.code() + ": " + FindingNotes.message(finding);
   }
 }

@@ -3,11 +3,13 @@ package org.etcdbench.report.format;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.format.jmh.JmhTable;
 import org.etcdbench.report.format.terminal.Tint;
 import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.summary.Figures;
+import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 
@@ -45,7 +47,13 @@ final class JmhTableFormat implements ReportFormat {
         }
       }
     }
-    notes.addAll(MarkText.of(summary));
+    for (Mark mark : summary.marks()) {
+      notes.add(
+          summary.tests().stream()
+              .filter(test -> test.marks().contains(mark))
+              .map(TestRow::label)
+              .collect(Collectors.joining("; ", mark.footnote() + " Affected: ", ".")));
+    }
     notes.addAll(summary.caveats());
     notes.add(
         "Error treats the samples of a run as independent, as JMH does. To compare tests, use the intervals in the summary.");

@@ -18,6 +18,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.internal.view.run.FindingNotes;
 import org.etcdbench.report.stats.EffectSize;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -122,7 +123,7 @@ final class JsonFormat implements ReportFormat {
     row.put("valid", verdict.valid());
     ArrayNode findings = row.putArray("findings");
     result.runs().forEach(run -> run.findings().forEach(f -> add(findings, f, run)));
-    Set<Finding> ofRuns = FindingsText.ofRuns(result);
+    Set<Finding> ofRuns = FindingNotes.ofRuns(result);
     result.verdict().findings().stream()
         .filter(finding -> !ofRuns.contains(finding))
         .forEach(finding -> add(findings, finding).putNull("run"));

@@ -2,11 +2,9 @@ package org.etcdbench.report.format;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.etcdbench.report.format.terminal.TextGrid;
-import org.etcdbench.report.format.terminal.Tint;
-import org.etcdbench.report.format.terminal.Wrap;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.table.PlainTable;
 
 /** Writes {@link PlainTable}s for a terminal. */
@@ -20,18 +18,7 @@ public final class PlainTableText {
    */
   public static void write(List<PlainTable> tables, Appendable out) throws IOException {
     for (PlainTable table : tables) {
-      out.append(table.title()).append('\n');
-      if (!table.note().isEmpty()) {
-        Wrap.writeProse(table.note(), out);
-      }
-      out.append('\n');
-      TextGrid grid =
-          new TextGrid(
-              table.headings().size(),
-              IntStream.range(0, table.textColumns()).boxed().collect(Collectors.toSet()));
-      grid.addCells(table.headings());
-      table.rows().forEach(row -> grid.addCells(row.stream().map(Tint::plain).toList()));
-      grid.write(out);
+      TerminalWriter.PLAIN.writeFull(Document.of("", List.of(Table.of(table))), out);
       out.append('\n');
     }
   }

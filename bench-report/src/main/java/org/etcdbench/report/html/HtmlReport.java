@@ -1,7 +1,6 @@
 package org.etcdbench.report.html;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -9,12 +8,13 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.internal.doc.Block;
-import org.etcdbench.report.internal.doc.Section;
-import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.Views;
-import org.etcdbench.report.internal.view.summary.SummaryView;
+import org.etcdbench.report.internal.view.run.FindingNotes;
+import org.etcdbench.report.internal.view.run.PageData;
+import org.etcdbench.report.internal.view.run.ReportContext;
+import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.write.HtmlWriter;
-import org.etcdbench.report.table.HostTables;
 
 /**
  * One page about one result, in one file: no network, nothing that scripts or styles are needed
@@ -72,43 +72,25 @@ public final class HtmlReport {
       Set<String> beside,
       Appendable out)
       throws IOException {
-    Reading reading = Reading.of(result, series, remarks, beside);
-    HtmlWriter.write(
-        Views.of(result)
-            .map(own -> own.titled(title).withContext(SummaryView.context(result)))
-            .orElseGet(() -> SummaryView.of(reading.summary(), result).titled(title))
-            .plus(() -> sections(reading)),
-        DataPart.of(reading),
-        "etcd-bench " + result.environment().toolVersion(),
-        out);
+    ReportContext context = ReportContext.of(result);
+    Document page =
+        Views.page(result, context, notes(remarks.apply(context.comparison())), series, beside);
+    String tool = "etcd-bench " + result.environment().toolVersion();
+    HtmlWriter.write(page.titled(title), PageData.of(result, context), tool, out);
   }
 
-  private static List<Section> sections(Reading reading) {
-    List<Section> sections = new ArrayList<>();
-    if (reading.rows().findAny().isPresent()) {
-      sections.add(ComparisonPart.of(reading));
-      QuorumPart.of(reading).ifPresent(sections::add);
-      PercentilePart.of(reading).ifPresent(sections::add);
-      Section time = TimePart.of(reading);
-      // what happened when is what a disturbance is about
-      boolean open = reading.result().disturbed().isPresent();
-      sections.add(open ? time.opened() : time);
-      PhasePart.of(reading).ifPresent(sections::add);
-      HeatPart.of(reading).ifPresent(sections::add);
-      CausePart.of(reading).ifPresent(sections::add);
-      sections.add(CheckPart.of(reading));
-    }
-    List<Block> hosts =
-        HostTables.of(reading.result()).stream().<Block>map(table -> Table.of(table)).toList();
-    if (!hosts.isEmpty()) {
-      sections.add(
-          new Section(
-              "hosts",
-              "Hosts",
-              "Where the members ran, and how much of each host's CPU, disk and network they used.",
-              hosts));
-    }
-    sections.add(EnvironmentPart.of(reading));
-    return sections;
+  private static RunNotes notes(Remarks remarks) {
+    List<Block.Note> findings =
+        remarks.findings().stream()
+            .map(one -> FindingNotes.note(one.invalidates(), one.code(), one.text(), one.scope()))
+            .toList();
+    return new RunNotes(
+        remarks.environment().stream()
+            .map(fact -> new Block.Fact(fact.name(), fact.value()))
+            .toList(),
+        remarks.generator(),
+        remarks.clusters(),
+        remarks.logs().isEmpty() ? List.of() : List.of(new Block.Items(remarks.logs())),
+        List.of(FindingNotes.list(findings)));
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.internal.view.run.BottleneckSectionTest;
 import org.junit.jupiter.api.Test;
 
 class JsonFormatTest {
@@ -53,7 +54,7 @@ class JsonFormatTest {
 
   @Test
   void includesTheBottleneck() throws IOException {
-    JsonNode row = rows(CauseTableTest.twoSizes()).get(1);
+    JsonNode row = rows(BottleneckSectionTest.twoSizes()).get(1);
 
     assertThat(row.path("cause").asText()).isEqualTo("cpu");
     assertThat(row.path("cause_also").get(0).asText()).isEqualTo("backend_commit");

@@ -6,13 +6,14 @@ import java.io.IOException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.report.internal.view.run.BottleneckSectionTest;
 import org.junit.jupiter.api.Test;
 
 class MarkdownFormatTest {
 
   @Test
   void tellsWhatHeldSizesBackWithTheEvidence() throws IOException {
-    Resources.assertIsGolden(write(CauseTableTest.twoSizes()), "causes-report.md");
+    Resources.assertIsGolden(write(BottleneckSectionTest.twoSizes()), "causes-report.md");
   }
 
   @Test
@@ -20,27 +21,26 @@ class MarkdownFormatTest {
     Finding hostile = new Finding(Finding.Code.ERRORS, "</details><img src=x> | `a` *b*\n# c");
 
     assertThat(write(new ResultSamples().row(ResultSamples.put(3), 1, 1.6, hostile).build()))
-        .contains("ERRORS: &lt;/details&gt;&lt;img src=x&gt; \\| \\`a\\` \\*b\\* # c\n")
+        .contains("ERRORS: &lt;/details&gt;&lt;img src=x&gt; \\| \\`a\\` \\*b\\* # c (")
         .doesNotContain("<img");
   }
 
   @Test
   void theHeadlineComparesValidRowsOnly() throws IOException {
     assertThat(write(ReportFormatsTest.sample("drivers")))
-        .contains("jetcd compared with lean (1 client):\n\n- **Writes**: ");
-    assertThat(write(ReportFormatsTest.sample("troubled"))).doesNotContain("- **Writes**");
+        .contains("jetcd compared with lean (1 client)\n\n- **Writes:** ");
+    assertThat(write(ReportFormatsTest.sample("troubled"))).doesNotContain("- **Writes");
   }
 
   @Test
   void theHeadlineSaysWhatMayBeChance() throws IOException {
     assertThat(write(ReportFormatsTest.sample("drivers")))
-        .containsPattern("(?m)^- \\*\\*Writes\\*\\*: maybe 8% .*\\(3% to 13%\\)$");
+        .containsPattern("(?m)^- \\*\\*Writes:\\*\\* maybe 8% .*\\(3% to 13%\\)$");
   }
 
   @Test
-  void sentencesStandFirstWhereSizesAreCompared() throws IOException {
-    assertThat(write(ResultSamples.twoSizes()))
-        .containsSubsequence("\nFrom 3 to 7 members:\n\n- writes to the leader", "| members |");
+  void theHeadlinePrecedesTheTable() throws IOException {
+    assertThat(write(ResultSamples.twoSizes())).containsSubsequence("- **Writes", "| members |");
   }
 
   private static String write(BenchResult result) throws IOException {

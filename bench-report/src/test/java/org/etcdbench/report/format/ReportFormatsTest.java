@@ -88,7 +88,7 @@ public class ReportFormatsTest {
   void writesAResultOfNothing(String format) throws IOException {
     ReportFormat reportFormat = ReportFormats.byName(format);
     String ours = write(reportFormat, new ResultSamples().build());
-    if (List.of("md", "json", "junit", "perfdash", "jmh-table").contains(format)) {
+    if (List.of("text", "md", "json", "junit", "perfdash", "jmh-table").contains(format)) {
       Resources.assertIsGolden(ours, "nothing-" + reportFormat.fileName());
       return;
     }
@@ -104,9 +104,7 @@ public class ReportFormatsTest {
               """;
           case "otava" -> "time,id,etcd_version,tool_version\n";
           case "csv" -> Resources.read("two-sizes-results.csv").split("(?<=\n)", 2)[0];
-          default ->
-              Resources.read("two-sizes-report.txt").split("\n\n", 2)[0]
-                  + "\n\nNothing was measured.\n\nThere is nothing to compare.\n\nNo findings.\n";
+          default -> throw new AssertionError(format);
         };
 
     assertThat(ours).isEqualTo(expected);

@@ -1,20 +1,52 @@
 package org.etcdbench.report.internal.view;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.capacity.CapacityView;
 import org.etcdbench.report.internal.view.disturb.DisturbView;
 import org.etcdbench.report.internal.view.disturb.StorageView;
+import org.etcdbench.report.internal.view.run.ReportContext;
+import org.etcdbench.report.internal.view.run.RunNotes;
+import org.etcdbench.report.internal.view.run.RunView;
+import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.StorageAnswer;
+import org.etcdbench.report.summary.Summary;
 
 /** Chooses the view for a result. No other report code asks for a result's kind. */
 public final class Views {
   private Views() {}
 
-  /** Empty for an ordinary run. */
-  public static Optional<Document> of(BenchResult result) {
+  /** The report for a terminal or Markdown. */
+  public static Document of(BenchResult result) {
+    return specialized(result)
+        .orElseGet(() -> SummaryView.of(Summary.of(result), result))
+        .plus(() -> RunView.forText(result));
+  }
+
+  /**
+   * The report for the HTML page.
+   *
+   * @param files the names of the files in the page's directory; empty if unknown
+   */
+  public static Document page(
+      BenchResult result,
+      ReportContext context,
+      RunNotes notes,
+      List<SeriesEntry> series,
+      Set<String> files) {
+    return specialized(result)
+        .orElseGet(() -> SummaryView.of(context.summary(), result))
+        .withContext(SummaryView.context(result))
+        .plus(() -> RunView.forPage(result, context, notes, series, files));
+  }
+
+  /** The view of a capacity, storage or disturb result; empty for an ordinary run. */
+  public static Optional<Document> specialized(BenchResult result) {
     if (!result.searches().isEmpty()) {
       return Optional.of(CapacityView.of(result));
     }

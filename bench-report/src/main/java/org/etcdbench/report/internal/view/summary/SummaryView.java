@@ -5,7 +5,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
@@ -14,11 +13,9 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.Headline;
-import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
-import org.etcdbench.report.summary.TestRow;
 
 /** The first screen of a run or comparison: the answer, targets, figures and caveats. */
 public final class SummaryView {
@@ -82,11 +79,7 @@ public final class SummaryView {
 
   /** Bars on the page, and a table in the terminal. Full text reports have their own tables. */
   private static Block figures(Summary summary) {
-    List<Block> footnotes =
-        summary.marks().stream()
-            .<Block>map(mark -> new Block.Prose(mark.footnote() + affectedTests(summary, mark)))
-            .toList();
-    Block bars = new Block.Graphic(new SummaryBars(summary)::blocks, footnotes);
+    Block bars = new Block.Graphic(new SummaryBars(summary)::blocks, List.of());
     SummaryRows rows = new SummaryRows(summary);
     return summary.tests().isEmpty()
         ? bars
@@ -94,13 +87,6 @@ public final class SummaryView {
             List.of(bars),
             rows.variants(),
             variant -> new SummaryTable(summary, rows, variant).blocks());
-  }
-
-  private static String affectedTests(Summary summary, Mark mark) {
-    return summary.tests().stream()
-        .filter(test -> test.marks().contains(mark))
-        .map(TestRow::label)
-        .collect(Collectors.joining("; ", " Affected: ", "."));
   }
 
   private Document document(Block figures, boolean suggestNextStep) {

@@ -1,0 +1,111 @@
+package org.etcdbench.report.internal.view.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ClusterChange;
+import org.etcdbench.core.result.ClusterChange.MemberChange;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.compare.RowLabels;
+
+/**
+ * What runs did to their clusters, where it is worth a line: databases that became unlike in size,
+ * members that stay behind, and much that a defragmentation would give back.
+ */
+final class ClusterNotes {
+  /** A database that is emptier than this, in percent, and larger than {@link #SMALL_BYTES}. */
+  private static final long MUCH_FREE_PCT = 50;
+
+  /** Of smaller ones nobody minds the free part. */
+  private static final long SMALL_BYTES = 100L << 20;
+
+  private static final long PERCENT = 100;
+
+  private final List<ScenarioResult> rows;
+  private final RowLabels labels;
+
+  ClusterNotes(BenchResult result) {
+    this.rows = result.scenarios();
+    this.labels = RowLabels.of(rows, Set.of());
+  }
+
+  /** One for each remark, with the row and the run that it is about. */
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    for (ScenarioResult row : rows) {
+      for (RunResult run : row.runs()) {
+        for (String remark : remarks(run)) {
+          lines.add(labels.of(row) + ", run " + run.run() + ": " + remark);
+        }
+      }
+    }
+    return lines;
+  }
+
+  private static List<String> remarks(RunResult run) {
+    List<String> remarks = new ArrayList<>();
+    run.clusterChange()
+        .ifPresent(
+            change -> {
+              if (change.sizesDiverge()) {
+                remarks.add(divergence(run, change));
+              }
+              if (staysBehind(run)) {
+                change.members().forEach(member -> lag(member, remarks));
+              }
+            });
+    run.after().answered().forEach(member -> free(member, remarks));
+    return remarks;
+  }
+
+  private static String divergence(RunResult run, ClusterChange change) {
+    List<String> sizes =
+        run.after().answered().stream()
+            .map(
+                member ->
+                    member.name()
+                        + " "
+                        + Units.bytes(member.dbSizeBytes())
+                        + " ("
+                        + Units.bytes(member.dbSizeInUseBytes())
+                        + " in use)")
+            .toList();
+    return "databases differ in size: "
+        + String.join(", ", sizes)
+        + (change.inUseDiverges()
+            ? "; the sizes in use also differ, so the members have compacted or written different amounts"
+            : "; the sizes in use match, so defragmentation would remove the difference");
+  }
+
+  /**
+   * Whether a member had not caught up when it was waited for. Members of a cluster that others
+   * write to are asked at slightly different moments: some then seem to be behind.
+   */
+  private static boolean staysBehind(RunResult run) {
+    return run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.MEMBER_LAGS);
+  }
+
+  private static void lag(MemberChange member, List<String> remarks) {
+    if (member.lag() > 0) {
+      remarks.add(member.name() + " was " + member.lag() + " entries behind when the run ended");
+    }
+  }
+
+  private static void free(MemberStatus member, List<String> remarks) {
+    long bytes = member.dbSizeBytes();
+    if (bytes > SMALL_BYTES && PERCENT * member.freeBytes() > MUCH_FREE_PCT * bytes) {
+      remarks.add(
+          "defragmenting "
+              + member.name()
+              + " would free about "
+              + Units.bytes(member.freeBytes())
+              + " of "
+              + Units.bytes(bytes));
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package org.etcdbench.report.internal.view.run;
+
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.ClusterChange;
+import org.etcdbench.core.result.ClusterChange.MemberChange;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.member.DataHashes;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Table.Cell;
+import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.table.Row;
+
+/** What the runs of each row did to their clusters: the most that a member had, or a run did. */
+final class ClusterTable {
+  private ClusterTable() {}
+
+  static Block of(ReportContext context) {
+    return new RowTable(context)
+        .texts(Head.figures("size before"), bytes(RunResult::before, MemberStatus::dbSizeBytes))
+        .texts(Head.figures("size after"), bytes(RunResult::after, MemberStatus::dbSizeBytes))
+        .texts(Head.figures("in use"), bytes(RunResult::after, MemberStatus::dbSizeInUseBytes))
+        .texts(
+            Head.figures("reclaimable", "space that defragmentation would free"),
+            bytes(RunResult::after, MemberStatus::freeBytes))
+        .texts(
+            Head.figures("new revisions", "revisions created in one run"),
+            row ->
+                most(
+                    changes(row)
+                        .flatMap(change -> Optional.ofNullable(change.revisions()).stream())))
+        .texts(
+            Head.figures("apply lag", "entries that a member had not applied when the run ended"),
+            row ->
+                most(
+                    changes(row)
+                        .flatMap(change -> change.members().stream())
+                        .map(MemberChange::lag)))
+        .cells(Head.text("member hashes"), ClusterTable::data)
+        .build("Member databases", "Each value is the maximum across members and runs.");
+  }
+
+  private static Stream<ClusterChange> changes(Row row) {
+    return row.result().runs().stream().flatMap(run -> run.clusterChange().stream());
+  }
+
+  private static String most(Stream<Long> numbers) {
+    return numbers.max(Long::compare).map(most -> Long.toString(most)).orElse("");
+  }
+
+  /** Nothing where no member answered before and after. */
+  private static Function<Row, String> bytes(
+      Function<RunResult, ClusterSnapshot> when, ToLongFunction<MemberStatus> of) {
+    return row ->
+        row.result().runs().stream()
+            .filter(run -> run.clusterChange().isPresent())
+            .flatMap(run -> when.apply(run).answered().stream())
+            .mapToLong(of)
+            .boxed()
+            .max(Long::compare)
+            .map(most -> Units.bytes(most))
+            .orElse("");
+  }
+
+  /** Whether members' hashes over their data were equal. */
+  private static Cell data(Row row) {
+    Set<DataHashes.Verdict> verdicts =
+        row.result().runs().stream()
+            .flatMap(run -> run.after().data().stream())
+            .map(DataHashes::verdict)
+            .collect(Collectors.toCollection(() -> EnumSet.noneOf(DataHashes.Verdict.class)));
+    String text =
+        verdicts.stream()
+            .map(verdict -> verdict.name().toLowerCase(Locale.ROOT))
+            .collect(Collectors.joining(", "));
+    boolean equal = verdicts.equals(EnumSet.of(DataHashes.Verdict.EQUAL));
+    boolean differs = verdicts.contains(DataHashes.Verdict.DIFFERENT);
+    return new Cell(text, "", differs ? Tone.BAD : equal ? Tone.GOOD : Tone.NEUTRAL);
+  }
+}

@@ -1,0 +1,199 @@
+package org.etcdbench.report.internal.view.run;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.Cause;
+import org.etcdbench.report.chart.Call;
+import org.etcdbench.report.chart.Interval;
+import org.etcdbench.report.chart.IntervalChart;
+import org.etcdbench.report.compare.Bottlenecks;
+import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.digits.ComparedFigures;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table.Cell;
+import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.internal.view.summary.ValueLabels;
+import org.etcdbench.report.metric.Measured;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.summary.Change;
+import org.etcdbench.report.table.FigureColumn;
+import org.etcdbench.report.table.Pair;
+import org.etcdbench.report.table.Row;
+
+/** All figures, how they compare, and within which limits. */
+final class ComparisonSection {
+  /** A change of less hardly matters, in percent. */
+  static final int TOLERANCE_PCT = 5;
+
+  private ComparisonSection() {}
+
+  static Section of(ReportContext context) {
+    boolean compared = context.pairs().findAny().isPresent();
+    List<Block> blocks =
+        List.of(table(context), new Block.Graphic(() -> intervals(context), List.of()));
+    return compared
+        ? new Section(
+            "comparison",
+            "Comparison",
+            "All metrics, with a confidence interval for each change.",
+            blocks)
+        : new Section("comparison", "All metrics", "", blocks);
+  }
+
+  private static Block table(ReportContext context) {
+    RowTable table = new RowTable(context);
+    table.texts(
+        Head.figures(FigureColumn.OFFERED.heading(), "scheduled requests per second"),
+        row -> FigureColumn.OFFERED.cell(row.measured()));
+    table.compared(
+        Head.figures(FigureColumn.QPS.heading()),
+        row -> checkable(context, row, FigureColumn.QPS),
+        // at a rate it is what was asked for
+        pair -> pair.base().open() ? Cell.EMPTY : change(pair, Metrics.QPS));
+    table.texts(
+        Head.figures("\u00b1", "margin of error of requests/s, at 95% confidence"),
+        ComparisonSection::marginOfError);
+    FigureColumn.ALL.stream()
+        .filter(FigureColumn::isLatency)
+        .forEach(c -> latency(context, table, c));
+    table.texts(
+        Head.figures("Little", "deviation of throughput \u00d7 mean latency from the client count"),
+        ComparisonSection::littlesLaw);
+    table.texts(
+        Head.figures("errors").asOptional(),
+        row -> row.hasData() ? Units.fixed(row.measured().errors(), 0) : "");
+    table.texts(Head.figures("runs").asOptional(), row -> "" + row.result().runCount());
+    table.texts(Head.text("bottleneck").asOptional(), ComparisonSection::bottleneck);
+    table.cells(Head.text("verdict"), ComparisonSection::verdict);
+    List<String> values = context.comparison().values();
+    String baseline = (values.size() == 1 ? "only " : "baseline: ") + values.get(0);
+    return table.build(
+        "By " + context.comparison().key().label() + " (" + baseline + ")",
+        ComparisonNotes.of(context));
+  }
+
+  private static String marginOfError(Row row) {
+    double pct = row.qpsErrorPct();
+    return pct > 100 ? Units.error(pct) : Units.percent(pct, 1);
+  }
+
+  private static String littlesLaw(Row row) {
+    return Units.signedPercent(row.result().littlesLawPct(), 1)
+        + (row.result().breaksLittlesLaw() ? "!" : "");
+  }
+
+  private static void latency(ReportContext context, RowTable table, FigureColumn column) {
+    Head head = Head.figures(column.heading());
+    table.compared(
+        column.equals(FigureColumn.P999) ? head.asOptional() : head,
+        row -> checkable(context, row, column),
+        pair -> change(pair, column.metric()));
+  }
+
+  /** The figure, with the digits that it takes to check the changes of its group. */
+  private static String checkable(ReportContext context, Row row, FigureColumn column) {
+    for (ReportContext.Group group : context.groups()) {
+      List<Measured> rows = group.rows().stream().map(Row::measured).toList();
+      if (rows.contains(row.measured())
+          && Differences.COMPARED.contains(column.metric())
+          && group.pairs().stream()
+              .anyMatch(pair -> pair.change(column.metric()).printedAsNumber())) {
+        double[] values = rows.stream().mapToDouble(column::value).toArray();
+        List<String> texts =
+            column.isLatency() ? ComparedFigures.ms(values) : ComparedFigures.rates(values);
+        return texts.get(rows.indexOf(row.measured()));
+      }
+    }
+    return column.cell(row.measured());
+  }
+
+  private static Cell change(Pair pair, Metric metric) {
+    Change change = pair.change(metric);
+    if (!pair.valid()) {
+      return Cell.EMPTY;
+    }
+    String interval =
+        pair.by(metric)
+            .estimate()
+            .flatMap(RatioEstimate::interval95)
+            .map(range -> Units.change(range.low()) + " to " + Units.change(range.high()))
+            .orElse("");
+    String mark = change.kind() == Change.Kind.PRELIMINARY ? "?" : "";
+    return new Cell(change.text() + mark, interval, Tone.of(change));
+  }
+
+  private static String bottleneck(Row row) {
+    boolean known =
+        row.result().foundCause().filter(cause -> cause.kind() != Cause.Kind.UNKNOWN).isPresent();
+    return known ? String.join(", ", Bottlenecks.labels(row.result())) : "";
+  }
+
+  private static Cell verdict(Row row) {
+    // spaces let a list of codes wrap
+    return row.valid()
+        ? Cell.EMPTY
+        : new Cell(row.verdict().replace("+", " + "), "", row.unusable() ? Tone.BAD : Tone.NEUTRAL);
+  }
+
+  /** One chart for each compared value and metric that has confidence intervals. */
+  private static List<Block> intervals(ReportContext context) {
+    Map<String, List<IntervalChart.Row>> charts = new LinkedHashMap<>();
+    for (ReportContext.Group group : context.groups()) {
+      for (Pair pair : group.pairs()) {
+        String step =
+            " (95% confidence interval), "
+                + ValueLabels.step(context.key(), pair.base().value(), pair.other().value());
+        if (!pair.base().open()) {
+          add(charts, "Change in requests per second" + step, group, pair, Pair::throughput);
+        }
+        add(charts, "Change in p99 latency" + step, group, pair, Pair::tail);
+      }
+    }
+    List<Figure> drawings = new ArrayList<>();
+    charts.forEach(
+        (title, rows) ->
+            drawings.add(
+                new Figure(
+                    new IntervalChart(title, TOLERANCE_PCT, rows), "changes-" + drawings.size())));
+    return drawings.isEmpty() ? List.of() : List.of(new Block.Plots(drawings));
+  }
+
+  private static void add(
+      Map<String, List<IntervalChart.Row>> charts,
+      String title,
+      ReportContext.Group group,
+      Pair pair,
+      Function<Pair, Change> of) {
+    Change change = of.apply(pair);
+    if (pair.valid() && Double.isFinite(change.low())) {
+      charts
+          .computeIfAbsent(title, t -> new ArrayList<>())
+          .add(
+              new IntervalChart.Row(
+                  group.name(),
+                  change.ratio(),
+                  new Interval(change.low(), change.high()),
+                  call(change)));
+    }
+  }
+
+  /** What a chart says of a change. */
+  private static Call call(Change change) {
+    return switch (change.kind()) {
+      case BETTER -> Call.BETTER;
+      case WORSE -> Call.WORSE;
+      case SAME -> Call.SAME;
+      case UNCLEAR -> Call.UNSURE;
+      case PRELIMINARY, UNKNOWN -> Call.TOO_FEW_RUNS;
+    };
+  }
+}

@@ -1,0 +1,88 @@
+package org.etcdbench.report.internal.view.run;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.ResultNames;
+import org.etcdbench.report.compare.SizeSentence;
+import org.etcdbench.report.compare.SizeSentences;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.table.Row;
+
+/** The full report of a comparison, within one result or across several. */
+public final class ComparisonView {
+  private ComparisonView() {}
+
+  public static Document of(Comparison comparison, List<BenchResult> results) {
+    boolean several = results.size() > 1;
+    Comparison shown = several ? comparison.shared() : comparison;
+    List<Block> opening = new ArrayList<>();
+    opening.add(
+        new Block.Notes(
+            results.stream()
+                .flatMap(
+                    result -> FindingNotes.partial(result, several ? result.id() : "").stream())
+                .toList()));
+    SizeSentences.of(shown).stream()
+        .collect(
+            Collectors.groupingBy(
+                SizeSentence::step,
+                LinkedHashMap::new,
+                Collectors.mapping(SizeSentence::item, Collectors.toList())))
+        .forEach(
+            (step, items) ->
+                opening.add(new Block.Group(step + ":", List.of(new Block.Items(items)))));
+    if (shown.groups().isEmpty()) {
+      opening.add(new Block.Prose("There is nothing to compare."));
+    }
+    if (several) {
+      opening.add(unmatched(comparison));
+    }
+    return Document.of("", opening).plus(() -> sections(shown, results));
+  }
+
+  private static Block unmatched(Comparison comparison) {
+    String key = comparison.key().label();
+    List<String> tests =
+        comparison.alone().stream()
+            .map(group -> group.label() + " (" + key + " " + group.rows().get(0).value() + ")")
+            .toList();
+    return new Block.Group(
+        "Not compared (present in only one result):", List.of(new Block.Items(tests)));
+  }
+
+  private static List<Section> sections(Comparison comparison, List<BenchResult> results) {
+    ReportContext context = ReportContext.of(comparison, Summary.of(comparison, results));
+    List<Section> sections = new ArrayList<>();
+    if (!context.groups().isEmpty()) {
+      sections.add(ComparisonSection.of(context));
+    }
+
+    List<Block.Fact> common = new ArrayList<>(new EnvironmentFacts(results.get(0)).list());
+    results.forEach(result -> common.retainAll(new EnvironmentFacts(result).list()));
+    List<Block> findings = new ArrayList<>();
+    List<Block> environments = new ArrayList<>();
+    List<String> names = ResultNames.of(results);
+    for (int i = 0; i < names.size(); i++) {
+      String title = results.size() == 1 ? "" : "Findings for " + names.get(i);
+      findings.add(new Block.Group(title, new FindingNotes(results.get(i)).findings()));
+      List<Block.Fact> own = new ArrayList<>(new EnvironmentFacts(results.get(i)).list());
+      own.removeAll(common);
+      environments.add(new Block.Group(names.get(i), List.of(new Block.Facts(own))));
+    }
+    sections.add(CheckSection.findings(findings));
+    QuorumSection.of(context).ifPresent(sections::add);
+    BottleneckSection.of(context).ifPresent(sections::add);
+    List<String> generator = GeneratorNotes.sentences(context.rows().map(Row::result).toList());
+    sections.add(
+        CheckSection.of(context, new RunNotes(common, generator, List.of(), List.of(), findings)));
+    sections.add(EnvironmentSection.of(common, environments));
+    return sections;
+  }
+}

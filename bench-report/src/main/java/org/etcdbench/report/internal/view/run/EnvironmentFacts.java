@@ -1,0 +1,121 @@
+package org.etcdbench.report.internal.view.run;
+
+import static org.etcdbench.core.internal.Units.BYTES_PER_GIB;
+
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.HostSetup;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.PeerDelayResult;
+import org.etcdbench.report.internal.doc.Block;
+import org.jspecify.annotations.Nullable;
+
+/** Where and with what a result was measured; what is unknown is left out. */
+public final class EnvironmentFacts {
+
+  private final Map<String, String> facts = new LinkedHashMap<>();
+
+  private final String resultId;
+
+  public EnvironmentFacts(BenchResult result) {
+    resultId = result.id();
+    Environment environment = result.environment();
+    add("etcd-bench version", environment.toolVersion());
+    add("etcd version", join(", ", environment.etcdVersion(), environment.etcdOrigin()));
+    addDrivers(environment);
+    add("Cluster", environment.cluster());
+    add("What if", Objects.requireNonNullElse(environment.whatIf(), ""));
+    add("Between members", apart(environment.peerDelay()));
+    add(environment.hosts() == null ? "Host" : "Generator host", host(environment));
+    add("Member hosts", environment.hostSetup().map(HostSetup::overview).orElse(""));
+    add("Member CPUs", environment.sharesOfMembers().map(MemberCpus::sentence).orElse(""));
+    add("VM version", environment.jvm());
+    add("VM options", String.join(" ", environment.jvmArgs()));
+    add(result.imported() ? "Imported from" : "Profile", profile(result.profile()));
+    add(
+        // when it was measured, another tool does not say
+        result.imported() ? "Imported at" : "Started at",
+        result.startedAt().truncatedTo(ChronoUnit.SECONDS).toString());
+  }
+
+  /** The facts, followed by the result's ID. */
+  List<Block.Fact> list() {
+    List<Block.Fact> list = new ArrayList<>();
+    facts.forEach((name, value) -> list.add(new Block.Fact(name, value)));
+    list.add(new Block.Fact("Result", resultId));
+    return list;
+  }
+
+  /** The facts by name, in display order. JUnit reports use them as properties. */
+  public Map<String, String> facts() {
+    return Collections.unmodifiableMap(facts);
+  }
+
+  private void add(String name, String value) {
+    if (!value.isBlank()) {
+      facts.put(name, value);
+    }
+  }
+
+  /** The detail of several drivers names each of them. */
+  private void addDrivers(Environment environment) {
+    if (environment.driver().contains(",") && !environment.driverDetail().isBlank()) {
+      add("Drivers", environment.driverDetail());
+    } else {
+      add("Driver", join(", ", environment.driver(), environment.driverDetail()));
+    }
+  }
+
+  private static String host(Environment environment) {
+    String kernel =
+        join(" ", environment.osName(), environment.osVersion(), environment.arch()).strip();
+    String of = environment.cpuLimit() == null ? "" : environment.usableCpus() + " of ";
+    String cpus = environment.cpus() > 0 ? of + environment.cpus() + " CPUs" : "";
+    String model = environment.cpuModel().isBlank() ? "" : "(" + environment.cpuModel() + ")";
+    String memory = environment.memoryBytes() > 0 ? gib(environment.memoryBytes()) : "";
+    String disk =
+        environment.dataFileSystem().isBlank() || environment.hosts() != null
+            ? ""
+            : "data on " + environment.dataFileSystem();
+    return join(", ", join(" ", cpus, model), memory, kernel, disk);
+  }
+
+  /** How far members were kept from each other, and what that cost. */
+  private static String apart(@Nullable PeerDelayResult delay) {
+    if (delay == null) {
+      return "";
+    }
+    String reached =
+        delay.reachedMs() == null
+            ? ""
+            : String.format(Locale.ROOT, " (measured: %.3gms)", delay.reachedMs());
+    return String.format(
+        Locale.ROOT,
+        "%s round trip%s, added by a relay that used %.0f%% of a CPU",
+        delay.asked(),
+        reached,
+        delay.relayCpuPct());
+  }
+
+  private static String gib(long bytes) {
+    return String.format(Locale.ROOT, "%.1f GiB memory", bytes / BYTES_PER_GIB);
+  }
+
+  private static String profile(BenchResult.ProfileSource profile) {
+    return profile.overrides().isEmpty()
+        ? profile.name()
+        : profile.name() + " with " + String.join(", ", profile.overrides());
+  }
+
+  private static String join(String separator, String... parts) {
+    return String.join(separator, List.of(parts).stream().filter(p -> !p.isBlank()).toList());
+  }
+}

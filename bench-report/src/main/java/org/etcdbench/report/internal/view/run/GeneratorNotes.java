@@ -1,0 +1,114 @@
+package org.etcdbench.report.internal.view.run;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.GeneratorPauses;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.ServerCount;
+import org.etcdbench.report.compare.RowLabels;
+
+/**
+ * How far the generator can be trusted, in a sentence each over all rows of a comparison: for how
+ * long it stood still, and whether members counted the requests that it did. Rows are only named
+ * where they disagree.
+ */
+final class GeneratorNotes {
+  /** How far the two counts may lie apart, in percent, without being named. */
+  private static final double AGREEMENT_PCT = 0.5;
+
+  private static final double PERCENT = 100;
+
+  private final List<ScenarioResult> rows;
+
+  private GeneratorNotes(List<ScenarioResult> rows) {
+    this.rows = rows;
+  }
+
+  /** Empty if the generator was not observed. */
+  static List<String> sentences(List<ScenarioResult> rows) {
+    GeneratorNotes text = new GeneratorNotes(rows);
+    List<String> sentences = new ArrayList<>();
+    text.pauses(sentences);
+    text.counts(sentences);
+    return sentences;
+  }
+
+  private void pauses(List<String> sentences) {
+    List<GeneratorPauses> all =
+        rows.stream()
+            .flatMap(row -> row.measuredRuns().stream())
+            .flatMap(run -> run.observations().stream())
+            .flatMap(observed -> observed.generatorPauses().stream())
+            .toList();
+    most(all, GeneratorPauses::hiccupPct)
+        .ifPresent(
+            pct ->
+                sentences.add(
+                    "The load generator was paused for up to "
+                        + Units.fixed(pct, 2)
+                        + "% of a run (garbage collection: "
+                        + Units.fixed(most(all, GeneratorPauses::gcPct).orElse(0), 2)
+                        + "%). The longest pause was "
+                        + ms(most(all, GeneratorPauses::longestNs).orElse(0))
+                        + ", and the p99.9 pause was "
+                        + ms(most(all, pauses -> pauses.hiccups().p999Ns()).orElse(0))
+                        + "."));
+  }
+
+  private static OptionalDouble most(
+      List<GeneratorPauses> all, ToDoubleFunction<GeneratorPauses> of) {
+    return all.stream().mapToDouble(of).filter(value -> !Double.isNaN(value)).max();
+  }
+
+  private static String ms(double ns) {
+    return Units.fixed(ns / Units.NS_PER_MS, 1) + " ms";
+  }
+
+  private void counts(List<String> sentences) {
+    RowLabels labels = RowLabels.of(rows, Set.of());
+    List<Double> agreeing = new ArrayList<>();
+    for (ScenarioResult row : rows) {
+      for (RunResult run : row.measuredRuns()) {
+        Optional<ServerCount> count = run.observations().flatMap(Observations::countedByServer);
+        double offPct = count.map(GeneratorNotes::offPct).orElse(Double.NaN);
+        if (offPct > AGREEMENT_PCT && beyondEdges(row, run, count.orElseThrow())) {
+          sentences.add(labels.of(row) + ", run " + run.run() + ": " + apart(count.orElseThrow()));
+        } else if (!Double.isNaN(offPct)) {
+          agreeing.add(offPct);
+        }
+      }
+    }
+    if (!agreeing.isEmpty()) {
+      sentences.add(
+          "Client and server request counts match, within "
+              + Units.percent(Collections.max(agreeing), 2)
+              + ".");
+    }
+  }
+
+  /** What is under way at the end of an iteration may be counted by one side alone. */
+  private static boolean beyondEdges(ScenarioResult row, RunResult run, ServerCount count) {
+    long underWay = (long) row.clients().orElse(0) * run.measured().size();
+    return Math.abs(count.server() - count.client()) > underWay;
+  }
+
+  private static String apart(ServerCount count) {
+    return "members counted "
+        + count.server()
+        + " requests but the generator counted "
+        + count.client()
+        + ": other clients used the cluster, or requests were lost or sent twice.";
+  }
+
+  private static double offPct(ServerCount count) {
+    return Math.abs(count.ratio() - 1) * PERCENT;
+  }
+}

@@ -1,0 +1,98 @@
+package org.etcdbench.report.internal.view.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.view.summary.ValueLabels;
+import org.etcdbench.report.summary.Mark;
+import org.etcdbench.report.summary.Objective;
+import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.TestRow;
+import org.etcdbench.report.table.Pair;
+import org.etcdbench.report.table.Row;
+import org.etcdbench.report.table.RowGroup;
+
+/**
+ * The compared rows that the sections of a report are built from.
+ *
+ * @param groups the tests, in the comparison's order
+ */
+public record ReportContext(Comparison comparison, Summary summary, List<Group> groups) {
+  /**
+   * The rows of one test, which differ only in the compared key.
+   *
+   * @param label the short name that {@code --rows} matches
+   * @param name the name in words, as in the summary
+   * @param rows the rows, baseline first
+   * @param pairs each other row paired with the baseline
+   */
+  public record Group(String label, String name, List<Row> rows, List<Pair> pairs) {}
+
+  /** Compares the rows of a result by its default key. */
+  public static ReportContext of(BenchResult result) {
+    Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
+    return of(comparison, Summary.of(result, comparison, result.profile().objectives()));
+  }
+
+  static ReportContext of(Comparison comparison, Summary summary) {
+    List<Group> groups = new ArrayList<>();
+    for (RowGroup group : RowGroup.of(comparison)) {
+      // the summary has a test for each group
+      String name = name(summary.tests().get(groups.size()));
+      groups.add(new Group(group.label(), name, group.rows(), group.pairs()));
+    }
+    return new ReportContext(comparison, summary, groups);
+  }
+
+  /** Every table and chart below the first screen uses this name, so it spells out the marks. */
+  private static String name(TestRow test) {
+    return test.label()
+        + (test.marks().contains(Mark.THROTTLED) ? " (latency throttled)" : "")
+        + (test.marks().contains(Mark.SHARED_CPUS) ? " (shared CPUs)" : "");
+  }
+
+  /** Names a row by its test and its value of the compared key. */
+  String name(Group group, Row row) {
+    return group.name() + ": " + value(row) + (row.unusable() ? " (invalid)" : "");
+  }
+
+  /** The row's value of the compared key, such as {@code 3 members}. */
+  String value(Row row) {
+    return comparison
+        .key()
+        .ofScenario()
+        .map(key -> ValueLabels.value(key, row.value()))
+        .orElse(row.value());
+  }
+
+  Stream<Row> rows() {
+    return groups.stream().flatMap(group -> group.rows().stream());
+  }
+
+  Stream<Pair> pairs() {
+    return groups.stream().flatMap(group -> group.pairs().stream());
+  }
+
+  /** The user's targets that apply to a row. */
+  List<Slo> slos(Row row) {
+    return summary.objectives().stream()
+        .filter(objective -> !objective.loadReduced())
+        .map(Objective::slo)
+        .filter(slo -> slo.only().filter(only -> only != row.scenario().operation()).isEmpty())
+        .toList();
+  }
+
+  /** The compared key for charts, which always compare the scenarios of a single result. */
+  ScenarioKey key() {
+    return comparison.key().ofScenario().orElseThrow();
+  }
+
+  /** The compared key as a column heading. */
+  String keyName() {
+    return comparison.key().label().replace('_', ' ');
+  }
+}
