@@ -7,28 +7,21 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.internal.view.run.ComparisonView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 
-/**
- * A comparison with all that must be known to use it: whether the results are whole, where and with
- * what they were measured, what sizes cost in sentences, the tables, and the findings.
- */
+/** Writes the full report of a comparison for a terminal. */
 public final class ComparisonText {
   private final List<BenchResult> results;
 
-  /** Comparisons inside this result. */
+  /** Creates a writer for comparisons within one result. */
   public ComparisonText(BenchResult result) {
     this(List.of(result));
   }
 
-  /** Comparisons of these results, at least one. */
+  /** Creates a writer for comparisons of one or more results. */
   public ComparisonText(List<BenchResult> results) {
     this.results = List.copyOf(results);
   }
 
-  /**
-   * Writes a comparison of these results, or of some of their rows.
-   *
-   * @throws IOException if {@code out} does
-   */
+  /** Writes a comparison of the results, or of some of their rows. */
   public void write(Comparison comparison, Appendable out) throws IOException {
     TerminalWriter.PLAIN.writeFull(ComparisonView.of(comparison, results), out);
   }

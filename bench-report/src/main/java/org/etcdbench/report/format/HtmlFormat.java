@@ -12,7 +12,7 @@ import org.etcdbench.report.internal.view.run.ReportContext;
 import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.write.HtmlWriter;
 
-/** One page in one file, for a browser: what {@link TextFormat} says, with drawings. */
+/** The full report with charts, as a self-contained HTML page. */
 final class HtmlFormat implements ReportFormat {
   private final String title;
 

@@ -5,11 +5,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.write.MarkdownWriter;
 
-/**
- * {@code report.md}, for pull requests, job summaries and wikis: the answer first, then the
- * comparison by the most telling key, the bottlenecks, and the findings. Circumstances, and the
- * tables that few will ask for, are folded.
- */
+/** The full report as Markdown, for pull requests, job summaries and wikis. */
 final class MarkdownFormat implements ReportFormat {
 
   @Override

@@ -11,11 +11,7 @@ import org.etcdbench.report.table.PlainTable;
 public final class PlainTableText {
   private PlainTableText() {}
 
-  /**
-   * Writes each with its title and note, and a blank line after it.
-   *
-   * @throws IOException if {@code out} does
-   */
+  /** Writes each table with its title and note, followed by a blank line. */
   public static void write(List<PlainTable> tables, Appendable out) throws IOException {
     for (PlainTable table : tables) {
       TerminalWriter.PLAIN.writeFull(Document.of("", List.of(Table.of(table))), out);

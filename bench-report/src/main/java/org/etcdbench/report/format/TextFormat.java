@@ -5,11 +5,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.write.TerminalWriter;
 
-/**
- * The full report for a terminal: all capacity trials or disturb events, the environment, JMH's
- * table of primary metrics, the comparison by the most telling key, the phases of loads that have
- * them, what runs did to their clusters, what members logged meanwhile, and the findings.
- */
+/** The full report for a terminal, as printed by {@code --full}. */
 final class TextFormat implements ReportFormat {
 
   @Override

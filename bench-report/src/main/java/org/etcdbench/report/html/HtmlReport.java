@@ -17,20 +17,18 @@ import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.write.HtmlWriter;
 
 /**
- * One page about one result, in one file: no network, nothing that scripts or styles are needed
- * for. Has no state, so is safe for several threads.
+ * Writes a result as a self-contained HTML page that is readable without a network, scripts or
+ * styles. Thread-safe.
  */
 public final class HtmlReport {
   private HtmlReport() {}
 
   /**
-   * Writes the page, of whatever there is: complete or partial, with or without scenarios, runs and
-   * series.
+   * Writes the page of a complete or partial result.
    *
-   * @param series what was observed over time; may be empty
-   * @param remarks what is to be said of the result in words
-   * @param beside the names of the files that lie beside the page; empty if nobody knows
-   * @throws IOException if {@code out} does
+   * @param series the time series; may be empty
+   * @param remarks the environment, findings and other notes to show
+   * @param beside the names of the files in the page's directory; empty if unknown
    */
   public static void write(
       BenchResult result,
@@ -42,12 +40,7 @@ public final class HtmlReport {
     write("", result, series, remarks, beside, out);
   }
 
-  /**
-   * Writes the page under another title.
-   *
-   * @param title instead of what was measured; empty for that
-   * @throws IOException if {@code out} does
-   */
+  /** Writes the page with a custom title, or with the default one if {@code title} is empty. */
   public static void write(
       String title,
       BenchResult result,
@@ -59,11 +52,7 @@ public final class HtmlReport {
     write(title, result, series, comparison -> remarks, beside, out);
   }
 
-  /**
-   * Writes the page with remarks that depend on the comparison it shows.
-   *
-   * @throws IOException if {@code out} does
-   */
+  /** Writes the page with remarks that depend on the comparison it shows. */
   public static void write(
       String title,
       BenchResult result,

@@ -3,14 +3,14 @@ package org.etcdbench.report.html;
 import java.util.List;
 
 /**
- * What is to be said of a result in words, which all formats for people share.
+ * The textual notes that {@link HtmlReport} shows with a result.
  *
- * @param partial why it is not whole; empty if it is
- * @param environment where and with what it was measured
- * @param generator how far the generator can be trusted
- * @param clusters what runs did to their clusters, where it is worth a line
- * @param logs what members logged meanwhile
- * @param findings what must be known of the figures
+ * @param partial why the result is incomplete; empty if it is complete
+ * @param environment the machine, versions and profile
+ * @param generator the results of the load generator's self-checks
+ * @param clusters notable changes in the state of the clusters
+ * @param logs the events in the members' logs
+ * @param findings the problems and conditions that affect the figures
  */
 public record Remarks(
     String partial,
@@ -28,16 +28,14 @@ public record Remarks(
     findings = List.copyOf(findings);
   }
 
-  /** Something and its name. */
+  /** A name and its value. */
   public record Named(String name, String value) {}
 
   /**
-   * A finding.
+   * A finding, ready for display.
    *
-   * @param invalidates whether figures must not be used
-   * @param code what kind of thing
-   * @param text what happened
-   * @param scope the rows and runs that it holds for; empty for all
+   * @param invalidates whether the affected figures are invalid
+   * @param scope the affected tests and runs; empty for all
    */
   public record FindingRemark(boolean invalidates, String code, String text, String scope) {}
 }

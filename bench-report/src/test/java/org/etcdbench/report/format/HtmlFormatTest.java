@@ -52,7 +52,7 @@ class HtmlFormatTest {
     Locale.setDefault(before);
   }
 
-  /** Styles, script and drawings are left out: those of charts have golden files of their own. */
+  /** Ignores styles, scripts and charts. Charts have their own golden files. */
   @ParameterizedTest
   @ValueSource(strings = {"", "de", "ru", "ar-EG-u-nu-arab"})
   void writesTheSameInEveryLocale(String locale) throws Exception {
@@ -307,7 +307,7 @@ class HtmlFormatTest {
         .toList();
   }
 
-  /** One row's, in which everything happens. */
+  /** One row's series, with a leader change, slow applies and a generator pause. */
   static List<SeriesEntry> series() {
     return series(ResultSamples.put(3), 2, 5);
   }
@@ -362,7 +362,7 @@ class HtmlFormatTest {
     return text.toString();
   }
 
-  /** The page is well-formed XML, but for what stands within styles and scripts. */
+  /** Parses the page as XML, after removing the contents of styles and scripts. */
   static Document parse(String html) throws Exception {
     String xml = html;
     for (Pattern bulk : List.of(STYLE, SCRIPT)) {

@@ -9,13 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Golden files; with {@code -Dgolden.write} what the code writes now becomes what is expected. */
+/** Reads golden files, or rewrites them when run with {@code -Dgolden.write}. */
 public final class Resources {
   private static final Path SOURCES = Path.of("src/test/resources/org/etcdbench/report/format");
 
   private Resources() {}
 
-  /** Asserts that this is what the file holds. */
+  /** Asserts that the text equals the golden file. */
   public static void assertIsGolden(String ours, String name) {
     if (System.getProperty("golden.write") != null) {
       try {

@@ -20,11 +20,11 @@ import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.table.BottleneckColumns;
 import org.etcdbench.report.table.Row;
 
-/** Shows where the time of requests went, and what the bottleneck was concluded from. */
+/** Shows the breakdown of latency and the evidence for each bottleneck. */
 final class BottleneckSection {
   private BottleneckSection() {}
 
-  /** Empty where nobody looked for causes. */
+  /** Empty if bottlenecks were not analyzed. */
   static Optional<Section> of(ReportContext context) {
     if (context.rows().allMatch(row -> row.result().foundCause().isEmpty())) {
       return Optional.empty();
@@ -45,7 +45,7 @@ final class BottleneckSection {
             blocks));
   }
 
-  /** A drawing for each test of which members tell it; a part has the same colour in all. */
+  /** One chart per test with member metrics. Each part has the same color in every chart. */
   private static List<Block> split(ReportContext context) {
     List<String> names =
         context

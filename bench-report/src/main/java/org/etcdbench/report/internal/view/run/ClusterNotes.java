@@ -13,15 +13,12 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
 
-/**
- * What runs did to their clusters, where it is worth a line: databases that became unlike in size,
- * members that stay behind, and much that a defragmentation would give back.
- */
+/** Reports diverging database sizes, lagging members and large amounts of reclaimable space. */
 final class ClusterNotes {
-  /** A database that is emptier than this, in percent, and larger than {@link #SMALL_BYTES}. */
+  /** Free space is reported when it exceeds this percentage of the database. */
   private static final long MUCH_FREE_PCT = 50;
 
-  /** Of smaller ones nobody minds the free part. */
+  /** Free space is not reported for databases up to this size. */
   private static final long SMALL_BYTES = 100L << 20;
 
   private static final long PERCENT = 100;
@@ -34,7 +31,7 @@ final class ClusterNotes {
     this.labels = RowLabels.of(rows, Set.of());
   }
 
-  /** One for each remark, with the row and the run that it is about. */
+  /** One line per remark, prefixed with its test and run. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     for (ScenarioResult row : rows) {
@@ -83,8 +80,8 @@ final class ClusterNotes {
   }
 
   /**
-   * Whether a member had not caught up when it was waited for. Members of a cluster that others
-   * write to are asked at slightly different moments: some then seem to be behind.
+   * Whether a member failed to catch up in time. The indexes alone can mislead: members are polled
+   * at slightly different moments, while other clients may be writing.
    */
   private static boolean staysBehind(RunResult run) {
     return run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.MEMBER_LAGS);

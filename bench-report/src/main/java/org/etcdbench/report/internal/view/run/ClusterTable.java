@@ -21,7 +21,7 @@ import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.table.Row;
 
-/** What the runs of each row did to their clusters: the most that a member had, or a run did. */
+/** Tabulates each row's database state, as the maximum across members and runs. */
 final class ClusterTable {
   private ClusterTable() {}
 
@@ -58,7 +58,7 @@ final class ClusterTable {
     return numbers.max(Long::compare).map(most -> Long.toString(most)).orElse("");
   }
 
-  /** Nothing where no member answered before and after. */
+  /** The largest size; empty unless a member responded both before and after a run. */
   private static Function<Row, String> bytes(
       Function<RunResult, ClusterSnapshot> when, ToLongFunction<MemberStatus> of) {
     return row ->
@@ -72,7 +72,7 @@ final class ClusterTable {
             .orElse("");
   }
 
-  /** Whether members' hashes over their data were equal. */
+  /** The result of comparing the members' data hashes. */
   private static Cell data(Row row) {
     Set<DataHashes.Verdict> verdicts =
         row.result().runs().stream()

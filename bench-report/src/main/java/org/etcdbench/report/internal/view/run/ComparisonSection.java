@@ -29,9 +29,9 @@ import org.etcdbench.report.table.FigureColumn;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
 
-/** All figures, how they compare, and within which limits. */
+/** Shows every test's figures, and each change with its confidence interval. */
 final class ComparisonSection {
-  /** A change of less hardly matters, in percent. */
+  /** Changes below this percentage are considered negligible. */
   static final int TOLERANCE_PCT = 5;
 
   private ComparisonSection() {}
@@ -57,7 +57,7 @@ final class ComparisonSection {
     table.compared(
         Head.figures(FigureColumn.QPS.heading()),
         row -> checkable(context, row, FigureColumn.QPS),
-        // at a rate it is what was asked for
+        // an open load's throughput is an input, so it is not compared
         pair -> pair.base().open() ? Cell.EMPTY : change(pair, Metrics.QPS));
     table.texts(
         Head.figures("\u00b1", "margin of error of requests/s, at 95% confidence"),
@@ -99,7 +99,7 @@ final class ComparisonSection {
         pair -> change(pair, column.metric()));
   }
 
-  /** The figure, with the digits that it takes to check the changes of its group. */
+  /** Formats a figure with enough digits for a reader to recompute its group's changes. */
   private static String checkable(ReportContext context, Row row, FigureColumn column) {
     for (ReportContext.Group group : context.groups()) {
       List<Measured> rows = group.rows().stream().map(Row::measured).toList();
@@ -186,7 +186,6 @@ final class ComparisonSection {
     }
   }
 
-  /** What a chart says of a change. */
   private static Call call(Change change) {
     return switch (change.kind()) {
       case BETTER -> Call.BETTER;

@@ -18,7 +18,7 @@ import org.etcdbench.core.result.PeerDelayResult;
 import org.etcdbench.report.internal.doc.Block;
 import org.jspecify.annotations.Nullable;
 
-/** Where and with what a result was measured; what is unknown is left out. */
+/** The machine, versions and profile of a result. Unknown values are omitted. */
 public final class EnvironmentFacts {
 
   private final Map<String, String> facts = new LinkedHashMap<>();
@@ -41,7 +41,7 @@ public final class EnvironmentFacts {
     add("VM options", String.join(" ", environment.jvmArgs()));
     add(result.imported() ? "Imported from" : "Profile", profile(result.profile()));
     add(
-        // when it was measured, another tool does not say
+        // imported data does not record when it was measured
         result.imported() ? "Imported at" : "Started at",
         result.startedAt().truncatedTo(ChronoUnit.SECONDS).toString());
   }
@@ -65,7 +65,7 @@ public final class EnvironmentFacts {
     }
   }
 
-  /** The detail of several drivers names each of them. */
+  /** With several drivers, the detail already includes their names. */
   private void addDrivers(Environment environment) {
     if (environment.driver().contains(",") && !environment.driverDetail().isBlank()) {
       add("Drivers", environment.driverDetail());
@@ -88,7 +88,7 @@ public final class EnvironmentFacts {
     return join(", ", join(" ", cpus, model), memory, kernel, disk);
   }
 
-  /** How far members were kept from each other, and what that cost. */
+  /** Describes the simulated delay between members and the relay's CPU cost. */
   private static String apart(@Nullable PeerDelayResult delay) {
     if (delay == null) {
       return "";

@@ -10,7 +10,7 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Block.Fact;
 import org.etcdbench.report.internal.doc.Section;
 
-/** Where and with what it was measured, how to measure it again, and which files there are. */
+/** Shows a result's environment, its files and how to reproduce it. */
 final class EnvironmentSection {
   private static final String RUN_JSON = "run.json";
   private static final String LATENCY_LOG = "latency.hlog";
@@ -95,7 +95,7 @@ final class EnvironmentSection {
                 there.map(file -> new Fact(file.name(), file.value(), file.name(), "")).toList())));
   }
 
-  /** Whether results like this have it. */
+  /** Whether the result's directory normally contains this file. */
   private static boolean belongs(Fact file, BenchResult result, boolean hasSeries) {
     return switch (file.name()) {
       case LATENCY_LOG -> !result.imported();

@@ -16,12 +16,11 @@ import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.report.compare.RowLabels;
 
 /**
- * How far the generator can be trusted, in a sentence each over all rows of a comparison: for how
- * long it stood still, and whether members counted the requests that it did. Rows are only named
- * where they disagree.
+ * Summarizes the load generator's pauses, and whether its request counts match the members'. Only
+ * runs with a mismatch are named.
  */
 final class GeneratorNotes {
-  /** How far the two counts may lie apart, in percent, without being named. */
+  /** The tolerated difference between the two request counts, in percent. */
   private static final double AGREEMENT_PCT = 0.5;
 
   private static final double PERCENT = 100;
@@ -94,7 +93,7 @@ final class GeneratorNotes {
     }
   }
 
-  /** What is under way at the end of an iteration may be counted by one side alone. */
+  /** Requests in flight at the end of an iteration may be counted by only one side. */
   private static boolean beyondEdges(ScenarioResult row, RunResult run, ServerCount count) {
     long underWay = (long) row.clients().orElse(0) * run.measured().size();
     return Math.abs(count.server() - count.client()) > underWay;

@@ -12,13 +12,12 @@ import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
 
-/** The comparison's figures as JSON, for whoever calculates with them. */
+/** The comparison's figures as JSON, embedded in the page for scripts. */
 public final class PageData {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private PageData() {}
 
-  /** In one line, free of what could end a {@code script}. */
   public static String of(BenchResult result, ReportContext context) {
     ObjectNode root = JSON.createObjectNode();
     root.put("id", result.id());
@@ -77,7 +76,7 @@ public final class PageData {
     to.put("design", estimate.design().name().toLowerCase(Locale.ROOT));
   }
 
-  /** What is not known is left out: JSON has no NaN. */
+  /** Omits an unknown value, because JSON has no NaN. */
   private static void put(ObjectNode to, String name, double value) {
     if (Double.isFinite(value)) {
       to.put(name, value);

@@ -17,19 +17,19 @@ import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.table.Row;
 
-/** Draws the response time by percentile, the values of the compared key over one another. */
+/** Plots response time by percentile, with one curve for each compared value. */
 final class PercentileSection {
   private static final double[] PERCENTILES = {
     0, 10, 20, 30, 40, 50, 60, 70, 75, 80, 85, 90, 92.5, 95, 97, 98, 99, 99.3, 99.5, 99.7, 99.8,
     99.9, 99.93, 99.95, 99.97, 99.98, 99.99, 99.995, 99.999, 99.9995, 99.9999
   };
 
-  /** What the table shows of {@link #PERCENTILES}. */
+  /** The subset of {@link #PERCENTILES} that the table shows. */
   private static final List<Double> TABLED = List.of(0.0, 50.0, 90.0, 99.0, 99.9, 99.99, 99.999);
 
   private PercentileSection() {}
 
-  /** Empty where no latency is known but a few figures. */
+  /** Empty if no row has a latency histogram. */
   static Optional<Section> of(ReportContext context) {
     List<Figure> drawings = new ArrayList<>();
     List<Table.Body> bodies = new ArrayList<>();
@@ -73,7 +73,7 @@ final class PercentileSection {
         List.of(new Block.Plots(drawings), new Block.Folded("As a table", List.of(table))));
   }
 
-  /** Empty where it is not of a percentile. */
+  /** Empty unless the target limits a percentile. */
   private static Optional<PercentileChart.Target> target(Slo slo) {
     Optional<Double> percentile =
         switch (slo.figure()) {
@@ -124,7 +124,7 @@ final class PercentileSection {
   }
 
   private static boolean supported(long count, double percentile) {
-    // a hair of room: 100 - 99.9 is less than 0.1 in doubles
+    // allow for rounding: 100 - 99.9 is less than 0.1 in doubles
     return count * (100 - percentile) / 100 >= Metrics.LEAST_BEYOND_QUANTILE - 1e-6;
   }
 }

@@ -9,11 +9,11 @@ import org.etcdbench.report.table.FigureColumn;
 import org.etcdbench.report.table.PhaseLine;
 import org.etcdbench.report.table.Row;
 
-/** The phases of loads that have them, each over all runs. */
+/** Shows the figures of each load phase, combined across runs. */
 final class PhaseSection {
   private PhaseSection() {}
 
-  /** Empty where no load has phases. */
+  /** Empty if no load has phases. */
   static Optional<Section> of(ReportContext context) {
     List<Table.Body> bodies = new ArrayList<>();
     for (ReportContext.Group group : context.groups()) {

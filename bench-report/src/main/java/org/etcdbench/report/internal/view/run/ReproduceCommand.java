@@ -38,7 +38,7 @@ final class ReproduceCommand {
     return withDriver(withVersion(command)).text();
   }
 
-  /** What else is needed, a sentence each. */
+  /** Further steps needed to reproduce the result, one sentence each. */
   List<String> remarks() {
     List<String> remarks = new ArrayList<>();
     Invocation invocation = result.profile().invocation();

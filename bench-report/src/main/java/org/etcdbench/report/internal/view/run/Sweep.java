@@ -15,11 +15,11 @@ import org.etcdbench.report.table.Row;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two keys that a result varies, and what lies over them.
+ * The heat maps of a result that varies two keys.
  *
- * @param across varies from left to right
- * @param down varies from top to bottom
- * @param maps what is alike in all else; at least one
+ * @param across the key on the horizontal axis
+ * @param down the key on the vertical axis
+ * @param maps one for each combination of the other keys; at least one
  */
 record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
   private static final List<ScenarioKey> AXES =
@@ -37,7 +37,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
           ScenarioKey.DB_FREE,
           ScenarioKey.MEMBERS);
 
-  /** Keys whose values tell what they are. */
+  /** Keys whose values are clear without the key's name. */
   private static final Set<ScenarioKey> SPEAKING =
       Set.of(
           ScenarioKey.OPERATION,
@@ -48,7 +48,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
           ScenarioKey.KEY_SET,
           ScenarioKey.MIX);
 
-  /** Values of a key that make a sweep of it where the other one is what is compared anyway. */
+  /** The number of values that one axis needs if the compared key is an axis. */
   private static final int LEAST_STEPS = 3;
 
   Sweep {
@@ -56,16 +56,16 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
   }
 
   /**
-   * Rows that differ in the two keys.
+   * The rows of one heat map.
    *
-   * @param name what they are, and what they are set against
+   * @param name describes the rows and their baseline
    */
   record Area(String name, List<Spot> spots) {
     Area {
       spots = List.copyOf(spots);
     }
 
-    /** Whether the load is open, under which the throughput is what was asked for. */
+    /** Whether the load is open, in which case throughput is an input. */
     boolean open() {
       return spots.get(0).row().open();
     }
@@ -81,9 +81,9 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
   }
 
   /**
-   * A row, and how it stands to its base.
+   * One cell of a heat map.
    *
-   * @param pair null of the base itself
+   * @param pair the row's comparison with its baseline; null for the baseline itself
    */
   record Spot(Row row, @Nullable Pair pair) {
     Optional<String> key(ScenarioKey key) {
@@ -91,12 +91,12 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
     }
   }
 
-  // rates of phases are none
+  // the rate of a phased load is not a single number
   private static boolean isNumber(String value) {
     return value.matches("\\d+(\\.\\d+)?");
   }
 
-  /** The first two keys that rows are crossed in; the compared one is taken last. */
+  /** Finds the first two keys whose values form a grid. The compared key is tried last. */
   static Optional<Sweep> of(ReportContext context) {
     List<ScenarioKey> keys = new ArrayList<>(AXES);
     if (comparesAny(context)) {
@@ -123,7 +123,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
     return context.rows().map(row -> row.result().key(key)).distinct().count() > 1;
   }
 
-  /** Rows by two keys. */
+  /** Arranges rows along two candidate axes. */
   private record Cross(ReportContext context, ScenarioKey across, ScenarioKey down) {
 
     List<Area> maps() {
@@ -166,7 +166,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
       spots.computeIfAbsent(String.join(", ", words), name -> new ArrayList<>()).add(spot);
     }
 
-    /** What differs besides makes another map. */
+    /** The other varying keys. Each combination of their values gets its own map. */
     private Stream<ScenarioKey> rest() {
       return Stream.of(ScenarioKey.values())
           .filter(key -> key != across && key != down)
@@ -175,7 +175,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
           .filter(key -> key != ScenarioKey.CONNS || !connsGoWithClients());
     }
 
-    /** Whether an axis tells the connections too. */
+    /** Whether the client count is an axis and determines the connection count. */
     private boolean connsGoWithClients() {
       boolean axis = across == ScenarioKey.CLIENTS || down == ScenarioKey.CLIENTS;
       return axis
@@ -196,7 +196,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
       return columns > 1 && rows > 1 && Math.max(columns, rows) >= steps;
     }
 
-    /** Nothing is compared in this result, so one of its rows must do as the base. */
+    /** Uses the first cell as the baseline, for a result without a comparison. */
     private Optional<Area> againstTheFirst(Map.Entry<String, List<Spot>> entry) {
       Area area = new Area(entry.getKey(), entry.getValue());
       if (!isCrossed(area, 2)) {

@@ -23,12 +23,12 @@ import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.report.chart.Marker;
 import org.etcdbench.report.chart.TimeChart;
 
-/** What happened while a scenario was measured, and when: what explains a dent in its curves. */
+/** Finds the events to mark on a scenario's time chart, such as elections and pauses. */
 final class TimeEvents {
-  /** Members log one election each, and it needs one mark only. */
+  /** Events closer than this share a marker, because every member logs the same election. */
   private static final double APART_SEC = 1;
 
-  /** Shorter pauses of the generator are in every run, and in the self-checks. */
+  /** Shorter generator pauses occur in every run, and the Checks section covers them. */
   private static final double PAUSE_MS = 40;
 
   private final ScenarioResult row;
@@ -43,10 +43,10 @@ final class TimeEvents {
   }
 
   /**
-   * What is drawn, and what is not.
+   * The events selected for a chart.
    *
-   * @param drawn in the order of time
-   * @param left how many more there were, by kind
+   * @param drawn the marked events, in chronological order
+   * @param left the number of omitted events, by kind
    */
   record Found(List<Marked> drawn, Map<String, Long> left) {
     Found {
@@ -59,22 +59,22 @@ final class TimeEvents {
     }
   }
 
-  /** An event, and in which run it was. */
+  /** An event and the number of its run. */
   record Marked(int run, TimeChart.Event event) {}
 
-  /** An event, and how bad it was, to choose by. */
+  /** An event and its severity, which decides whether it is marked. */
   private record Candidate(Marked marked, double weight) {
     private boolean near(Candidate other) {
       return Math.abs(marked.event().atSec() - other.marked.event().atSec()) < APART_SEC;
     }
   }
 
-  /** Events of one sort. */
+  /** The candidates of one kind of event. */
   private static final class Kind {
     private final List<Candidate> candidates = new ArrayList<>();
     private long counted;
 
-    /** The worst ones, those that are apart from one another first. */
+    /** Selects the most severe events, skipping any that is close to a selected one. */
     private List<Candidate> chosen(int most) {
       List<Candidate> worstFirst =
           candidates.stream()
@@ -91,19 +91,15 @@ final class TimeEvents {
   }
 
   /**
-   * Finds what happened in a scenario.
+   * Finds a scenario's events.
    *
-   * @param mostOfAKind how many of one kind are drawn at most: more would hide the curves
+   * @param mostOfAKind the marker limit for each kind, so that the curves stay visible
    */
   static Found of(ScenarioResult row, Timeline timeline, int mostOfAKind) {
     return of(row, timeline, mostOfAKind, List.of());
   }
 
-  /**
-   * The same of a cluster that was disturbed.
-   *
-   * @param steps what was done to it
-   */
+  /** Finds a scenario's events, including the steps of a disturbance. */
   static Found of(ScenarioResult row, Timeline timeline, int mostOfAKind, List<DisturbStep> steps) {
     return new TimeEvents(row, timeline, mostOfAKind).found(steps);
   }
@@ -134,7 +130,7 @@ final class TimeEvents {
     return row.runs().stream().filter(run -> run.run() == number).findFirst();
   }
 
-  /** Each is a kind of its own, as all of them are to be seen. */
+  /** Each step counts as its own kind, so that the marker limit never hides one. */
   private void steps(Timeline.Part part, RunResult run, List<DisturbStep> steps) {
     for (DisturbStep step : steps) {
       if (step.runNumber() != run.run()) {
@@ -193,7 +189,7 @@ final class TimeEvents {
     for (MemberEvents member : run.observations().map(Observations::logs).orElse(List.of())) {
       for (LogEvents events : member.events()) {
         events.samples().forEach(sample -> logged(part, member.member(), events.kind(), sample));
-        // of what was logged often only some are kept
+        // a result keeps only a few samples of a frequent event
         kind(name(events.kind())).counted += events.count() - events.samples().size();
       }
     }
@@ -208,7 +204,7 @@ final class TimeEvents {
     add(part, sample.at(), marker, name(kind), text, tookMs);
   }
 
-  /** In few words, as it is printed beside the mark. */
+  /** The short label beside a marker. */
   private static String name(LogEvents.Kind kind) {
     return switch (kind) {
       case SLOW_APPLY -> "slow apply";

@@ -12,18 +12,14 @@ import org.etcdbench.report.chart.TimeChart.Line;
 import org.etcdbench.report.chart.TimeChart.Range;
 import org.etcdbench.report.chart.TimeChart.Summary;
 
-/** Makes lines of what one source did over time, of at most so many points. */
+/** Builds chart lines from a time series, downsampled to a limited number of points. */
 final class TimeLines {
   private static final int LEAST_POINTS_OF_A_RUN = 5;
 
   private final Timeline timeline;
   private final int pointSec;
 
-  /**
-   * Lines of these runs.
-   *
-   * @param mostPoints of a line, about
-   */
+  /** Limits each line to about {@code maxPoints} points. */
   TimeLines(Timeline timeline, int mostPoints) {
     this.timeline = timeline;
     int runs = Math.max(1, timeline.parts().size());
@@ -33,7 +29,7 @@ final class TimeLines {
     this.pointSec = (int) Math.max(1, Math.ceil(longestSec / mostOfARun));
   }
 
-  /** How many seconds a point stands for, of the runs' series of one point a second. */
+  /** The number of seconds that each chart point covers. */
   int pointSec() {
     return pointSec;
   }
@@ -46,7 +42,7 @@ final class TimeLines {
     return line.build();
   }
 
-  /** What the member that leads in a run did, or the first one that does not. */
+  /** The line of each run's leader, or of its first follower. */
   Line member(String label, boolean leader, SeriesColumn column) {
     Builder line = new Builder(label, Summary.MEAN);
     for (Timeline.Part part : timeline.parts()) {
@@ -60,7 +56,7 @@ final class TimeLines {
     return line.build();
   }
 
-  /** What was measured, each second by itself. */
+  /** The per-second values, without downsampling. */
   static List<Point> exact(Timeline.Part part, String source, SeriesColumn column) {
     List<Point> exact = new ArrayList<>();
     for (SeriesPoint point : part.of(source)) {
@@ -73,7 +69,6 @@ final class TimeLines {
     return exact;
   }
 
-  /** Puts a line together, run by run. */
   private final class Builder {
     private final String label;
     private final Summary summary;
@@ -85,7 +80,7 @@ final class TimeLines {
       this.summary = summary;
     }
 
-    /** Adds a run; runs are not joined: there is a gap before each but the first. */
+    /** Appends a run, separated from the previous one by a gap. */
     private void add(Timeline.Part part, List<Point> exact) {
       if (!points.isEmpty() && !exact.isEmpty()) {
         points.add(new Point(part.fromSec(), Double.NaN));

@@ -29,15 +29,15 @@ import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.table.Row;
 
-/** Draws what load, generator and members did over time, a drawing for each row. */
+/** Plots load, generator and member metrics over time, with one chart per row. */
 final class TimeSection {
-  /** Of a line; more cannot be told apart, and make the page large. */
+  /** More points per line would be indistinguishable and would enlarge the page. */
   private static final int MOST_POINTS = 150;
 
-  /** Of one kind in a drawing, the worst ones. */
+  /** The number of events of each kind that a chart marks, the most severe first. */
   private static final int MOST_EVENTS = 4;
 
-  /** Drawings; where there are more rows, each has fewer points, panels and events too. */
+  /** The chart limit. A result with more rows also gets fewer points, panels and events. */
   private static final int MOST = 20;
 
   private final ReportContext context;
@@ -145,7 +145,7 @@ final class TimeSection {
     return new TimeChart(name, panels, timeline.sections(), found.events(), lines.pointSec());
   }
 
-  /** What the user asked of these figures. */
+  /** The user's targets for the given figures. */
   private List<TimeChart.Target> targets(Row row, Set<Slo.Figure> figures) {
     return context.slos(row).stream()
         .filter(slo -> figures.contains(slo.figure()))

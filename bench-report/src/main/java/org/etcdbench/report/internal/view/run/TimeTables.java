@@ -14,14 +14,14 @@ import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
 
-/** The figures of drawings over time, run by run, and what happened, for whoever reads tables. */
+/** Presents the data and events of the time charts as tables. */
 final class TimeTables {
   private static final List<SeriesColumn> COLUMNS =
       List.of(SeriesColumn.OK_PER_SEC, SeriesColumn.P50_MS, SeriesColumn.P99_MS);
 
   private TimeTables() {}
 
-  /** The least, the median and the greatest second of each run, by the names of the rows. */
+  /** Each run's minimum, median and maximum per-second values, grouped by row name. */
   static Table runs(Map<String, Timeline> rows) {
     List<Head> heads = new ArrayList<>();
     heads.add(Head.text("run"));
@@ -58,7 +58,7 @@ final class TimeTables {
             timeline.parts().stream().flatMapToDouble(part -> shown(part, column)).toArray());
   }
 
-  /** The least, the median and the greatest; NaN where there is none. */
+  /** The minimum, median and maximum; NaN without data. */
   private static DoubleStream shown(Timeline.Part part, SeriesColumn column) {
     double[] ascending = seconds(part, column);
     int last = ascending.length - 1;
@@ -67,7 +67,7 @@ final class TimeTables {
         : DoubleStream.of(ascending[0], ascending[ascending.length / 2], ascending[last]);
   }
 
-  /** The seconds of one run in a column, ascending. */
+  /** One run's per-second values of a column, sorted ascending. */
   private static double[] seconds(Timeline.Part part, SeriesColumn column) {
     return TimeLines.exact(part, SeriesPoint.LOAD, column).stream()
         .mapToDouble(Point::y)
@@ -76,7 +76,7 @@ final class TimeTables {
         .toArray();
   }
 
-  /** What is marked in the drawings, by the names of the rows; empty where nothing is. */
+  /** The marked events, grouped by row name; empty if there are none. */
   static Optional<Table> events(Map<String, TimeEvents.Found> rows) {
     List<Table.Body> bodies = new ArrayList<>();
     List<String> left = new ArrayList<>();
@@ -108,7 +108,7 @@ final class TimeTables {
         marked.event().text());
   }
 
-  /** How many events are not drawn, by their kind; empty if all are. */
+  /** Counts the omitted events by kind; empty if none was omitted. */
   static Optional<String> left(TimeEvents.Found found) {
     return found.left().isEmpty()
         ? Optional.empty()

@@ -17,16 +17,13 @@ import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.report.chart.TimeChart;
 
-/**
- * The measured seconds of a scenario's runs, one run behind the other: the time between them, in
- * which other scenarios ran, is left out.
- */
+/** Places a scenario's runs on one time axis, omitting the time between them. */
 final class Timeline {
 
-  /** Shorter ones are what is left at the end of a window. */
+  /** A shorter slice is only the remainder at the end of a measurement window. */
   private static final Duration LEAST_SLICE = Duration.ofMillis(500);
 
-  /** Room between two runs, in seconds. */
+  /** The gap between two runs on the axis, in seconds. */
   private static final double GAP = 1;
 
   private final List<Part> parts;
@@ -36,35 +33,34 @@ final class Timeline {
   }
 
   /**
-   * What was observed in one run.
+   * The observations of one run.
    *
-   * @param run its number
-   * @param from when what is first seen had begun
-   * @param fromSec where that is in the drawing
-   * @param lengthSec how long was observed
-   * @param points of all sources, in the order of time
+   * @param from the start of the first observed second
+   * @param fromSec the position of {@code from} on the axis
+   * @param lengthSec the observed duration
+   * @param points the points of all sources, in chronological order
    */
   record Part(int run, Instant from, double fromSec, double lengthSec, List<SeriesPoint> points) {
     List<SeriesPoint> of(String source) {
       return points.stream().filter(point -> point.source().equals(source)).toList();
     }
 
-    /** Where a moment is in the drawing. */
+    /** The position of an instant on the axis. */
     double at(Instant moment) {
       return fromSec + Duration.between(from, moment).toNanos() / NS_PER_S;
     }
 
-    /** The same for what may lie outside of what was observed. */
+    /** The position of an instant on the axis; empty if it is outside the observed period. */
     OptionalDouble within(Instant moment) {
       double at = at(moment);
-      // members are asked a moment after the load was looked at
+      // members are sampled slightly later than the load
       return at < fromSec || at > fromSec + lengthSec + GAP
           ? OptionalDouble.empty()
           : OptionalDouble.of(Math.min(at, fromSec + lengthSec));
     }
   }
 
-  /** Those of a scenario; without parts if its load was not observed. */
+  /** Builds a scenario's timeline, which is empty if the load was not observed. */
   static Timeline of(List<SeriesEntry> entries) {
     Map<Integer, List<SeriesPoint>> runs =
         entries.stream()
@@ -96,7 +92,7 @@ final class Timeline {
     if (load.isEmpty()) {
       return Optional.empty();
     }
-    // a point tells of the second before it
+    // each point covers the preceding second
     Instant from = load.get(0).minusSeconds(1);
     Instant to = load.get(load.size() - 1);
     double lengthSec = Duration.between(from, to).toNanos() / NS_PER_S;
@@ -104,8 +100,8 @@ final class Timeline {
   }
 
   /**
-   * Without what is left of a window behind its last whole second: a rate over such a moment, or a
-   * p99 of its few requests, is none.
+   * Drops the remainder after a window's last full second, which is too short for a meaningful rate
+   * or p99.
    */
   private static List<SeriesPoint> withoutScraps(List<SeriesPoint> sorted) {
     List<SeriesPoint> whole = new ArrayList<>();
@@ -127,7 +123,7 @@ final class Timeline {
     return parts.isEmpty();
   }
 
-  /** Where each run begins; nothing to tell of a single one. */
+  /** The start of each run; empty for a single run. */
   List<TimeChart.Section> sections() {
     return parts.size() < 2
         ? List.of()

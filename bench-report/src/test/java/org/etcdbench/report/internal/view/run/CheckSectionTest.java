@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is told of what was observed besides figures: members' logs, and the generator. */
+/** Tests the notes on member logs and on the load generator. */
 class CheckSectionTest {
   private static final long NS_PER_MS = 1_000_000;
   private static final Scenario THREE = ResultSamples.put(3);

@@ -122,7 +122,7 @@ class SweepTest {
     assertThat(svg(samples)).contains("(same)").doesNotContain("-hatch", "unclear");
   }
 
-  /** All maps of throughputs. */
+  /** The SVG of all throughput heat maps. */
   private static String svg(ResultSamples samples) {
     return SweepSection.of(context(samples)).orElseThrow().blocks().stream()
         .flatMap(block -> ((Block.Plots) block).figures().stream())

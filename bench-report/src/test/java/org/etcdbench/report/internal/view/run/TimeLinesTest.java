@@ -77,7 +77,7 @@ class TimeLinesTest {
     assertThat(throughput(lines).ranges()).isEmpty();
   }
 
-  /** What happens within a twentieth of a second makes no rate, neither of load nor of members. */
+  /** A 50 ms slice is too short for a meaningful load or member rate. */
   @ParameterizedTest
   @ValueSource(strings = {SeriesPoint.LOAD, "member:m1"})
   void whatIsLeftBehindTheLastWholeSecondIsNotDrawn(String source) {
