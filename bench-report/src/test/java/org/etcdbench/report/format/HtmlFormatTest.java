@@ -96,7 +96,7 @@ class HtmlFormatTest {
   }
 
   @Test
-  void asksForNothingElse() throws Exception {
+  void loadsNoExternalResources() throws Exception {
     String html = html(troubled(), series());
 
     for (String attribute : List.of(" src=", "url(", "@import", "<link", "<img")) {
@@ -143,7 +143,7 @@ class HtmlFormatTest {
   }
 
   @Test
-  void writesWhatIsNotItsOwnAsText() throws Exception {
+  void escapesUntrustedText() throws Exception {
     Scenario put = ResultSamples.put(3);
     String evil = "<script>alert(1)</script>\"'&";
     BenchResult result =
@@ -232,7 +232,7 @@ class HtmlFormatTest {
   }
 
   @Test
-  void saysWhyAResultIsNotWholeAndWhichRowsMustNotBeUsed() throws Exception {
+  void explainsAPartialResultAndItsInvalidRows() throws Exception {
     String text = text(parse(html(troubled(), List.of())));
 
     assertThat(text).contains("PARTIAL", "Stopped by the user");
@@ -293,7 +293,7 @@ class HtmlFormatTest {
   }
 
   @Test
-  void namesTheFilesOfAResultWithoutALinkWhereNobodyKnowsThem() throws Exception {
+  void listsFilesWithoutLinksIfTheDirectoryIsUnknown() throws Exception {
     Document page = parse(html(ResultSamples.twoSizes(), List.of()));
 
     assertThat(links(page)).isEmpty();
@@ -395,7 +395,7 @@ class HtmlFormatTest {
   }
 
   @Test
-  void tellsItsStatusFromTheResult() throws Exception {
+  void showsThatTheBenchmarkFailed() throws Exception {
     BenchResult failed =
         new ResultSamples().status(Status.FAILED).row(ResultSamples.put(3), 1, 1.6).build();
 

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 class MarkdownFormatTest {
 
   @Test
-  void tellsWhatHeldSizesBackWithTheEvidence() throws IOException {
+  void showsBottlenecksWithTheirEvidence() throws IOException {
     Resources.assertIsGolden(write(BottleneckSectionTest.twoSizes()), "causes-report.md");
   }
 
   @Test
-  void showsTextOfOthersAsItIs() throws IOException {
+  void escapesUntrustedText() throws IOException {
     Finding hostile = new Finding(Finding.Code.ERRORS, "</details><img src=x> | `a` *b*\n# c");
 
     assertThat(write(new ResultSamples().row(ResultSamples.put(3), 1, 1.6, hostile).build()))

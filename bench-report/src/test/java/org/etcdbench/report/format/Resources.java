@@ -16,16 +16,16 @@ public final class Resources {
   private Resources() {}
 
   /** Asserts that the text equals the golden file. */
-  public static void assertIsGolden(String ours, String name) {
+  public static void assertIsGolden(String actual, String name) {
     if (System.getProperty("golden.write") != null) {
       try {
-        Files.writeString(SOURCES.resolve(name), ours);
+        Files.writeString(SOURCES.resolve(name), actual);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
       return;
     }
-    assertThat(ours).isEqualTo(read(name));
+    assertThat(actual).isEqualTo(read(name));
   }
 
   public static String read(String name) {

@@ -53,7 +53,7 @@ final class BottleneckSection {
             .flatMap(row -> TimeParts.of(row.result()).milliseconds().keySet().stream())
             .distinct()
             .toList();
-    List<Figure> drawings = new ArrayList<>();
+    List<Figure> figures = new ArrayList<>();
     for (ReportContext.Group group : context.groups()) {
       List<SplitBar.Row> rows = new ArrayList<>();
       for (Row row : group.rows()) {
@@ -68,10 +68,10 @@ final class BottleneckSection {
       }
       if (!rows.isEmpty()) {
         SplitBar chart = new SplitBar(group.name() + ", mean latency", Unit.MS, rows, null);
-        drawings.add(new Figure(chart, "split-" + drawings.size()));
+        figures.add(new Figure(chart, "split-" + figures.size()));
       }
     }
-    return drawings.isEmpty() ? List.of() : List.of(new Block.Plots(drawings));
+    return figures.isEmpty() ? List.of() : List.of(new Block.Plots(figures));
   }
 
   /** Each explanation once, after the rows that it applies to. */

@@ -16,7 +16,7 @@ import org.etcdbench.report.compare.RowLabels;
 /** Reports diverging database sizes, lagging members and large amounts of reclaimable space. */
 final class ClusterNotes {
   /** Free space is reported when it exceeds this percentage of the database. */
-  private static final long MUCH_FREE_PCT = 50;
+  private static final long MAX_FREE_PCT = 50;
 
   /** Free space is not reported for databases up to this size. */
   private static final long SMALL_BYTES = 100L << 20;
@@ -52,7 +52,7 @@ final class ClusterNotes {
               if (change.sizesDiverge()) {
                 remarks.add(divergence(run, change));
               }
-              if (staysBehind(run)) {
+              if (lags(run)) {
                 change.members().forEach(member -> lag(member, remarks));
               }
             });
@@ -83,7 +83,7 @@ final class ClusterNotes {
    * Whether a member failed to catch up in time. The indexes alone can mislead: members are polled
    * at slightly different moments, while other clients may be writing.
    */
-  private static boolean staysBehind(RunResult run) {
+  private static boolean lags(RunResult run) {
     return run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.MEMBER_LAGS);
   }
 
@@ -95,7 +95,7 @@ final class ClusterNotes {
 
   private static void free(MemberStatus member, List<String> remarks) {
     long bytes = member.dbSizeBytes();
-    if (bytes > SMALL_BYTES && PERCENT * member.freeBytes() > MUCH_FREE_PCT * bytes) {
+    if (bytes > SMALL_BYTES && PERCENT * member.freeBytes() > MAX_FREE_PCT * bytes) {
       remarks.add(
           "defragmenting "
               + member.name()

@@ -36,13 +36,13 @@ final class ClusterTable {
         .texts(
             Head.figures("new revisions", "revisions created in one run"),
             row ->
-                most(
+                max(
                     changes(row)
                         .flatMap(change -> Optional.ofNullable(change.revisions()).stream())))
         .texts(
             Head.figures("apply lag", "entries that a member had not applied when the run ended"),
             row ->
-                most(
+                max(
                     changes(row)
                         .flatMap(change -> change.members().stream())
                         .map(MemberChange::lag)))
@@ -54,8 +54,8 @@ final class ClusterTable {
     return row.result().runs().stream().flatMap(run -> run.clusterChange().stream());
   }
 
-  private static String most(Stream<Long> numbers) {
-    return numbers.max(Long::compare).map(most -> Long.toString(most)).orElse("");
+  private static String max(Stream<Long> numbers) {
+    return numbers.max(Long::compare).map(max -> Long.toString(max)).orElse("");
   }
 
   /** The largest size; empty unless a member responded both before and after a run. */
@@ -68,7 +68,7 @@ final class ClusterTable {
             .mapToLong(of)
             .boxed()
             .max(Long::compare)
-            .map(most -> Units.bytes(most))
+            .map(max -> Units.bytes(max))
             .orElse("");
   }
 

@@ -158,13 +158,13 @@ final class ComparisonSection {
         add(charts, "Change in p99 latency" + step, group, pair, Pair::tail);
       }
     }
-    List<Figure> drawings = new ArrayList<>();
+    List<Figure> figures = new ArrayList<>();
     charts.forEach(
         (title, rows) ->
-            drawings.add(
+            figures.add(
                 new Figure(
-                    new IntervalChart(title, TOLERANCE_PCT, rows), "changes-" + drawings.size())));
-    return drawings.isEmpty() ? List.of() : List.of(new Block.Plots(drawings));
+                    new IntervalChart(title, TOLERANCE_PCT, rows), "changes-" + figures.size())));
+    return figures.isEmpty() ? List.of() : List.of(new Block.Plots(figures));
   }
 
   private static void add(

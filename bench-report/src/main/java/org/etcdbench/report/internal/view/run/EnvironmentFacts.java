@@ -33,7 +33,7 @@ public final class EnvironmentFacts {
     addDrivers(environment);
     add("Cluster", environment.cluster());
     add("What if", Objects.requireNonNullElse(environment.whatIf(), ""));
-    add("Between members", apart(environment.peerDelay()));
+    add("Between members", peerDelay(environment.peerDelay()));
     add(environment.hosts() == null ? "Host" : "Generator host", host(environment));
     add("Member hosts", environment.hostSetup().map(HostSetup::overview).orElse(""));
     add("Member CPUs", environment.sharesOfMembers().map(MemberCpus::sentence).orElse(""));
@@ -89,7 +89,7 @@ public final class EnvironmentFacts {
   }
 
   /** Describes the simulated delay between members and the relay's CPU cost. */
-  private static String apart(@Nullable PeerDelayResult delay) {
+  private static String peerDelay(@Nullable PeerDelayResult delay) {
     if (delay == null) {
       return "";
     }

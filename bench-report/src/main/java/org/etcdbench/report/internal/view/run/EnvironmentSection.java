@@ -51,10 +51,10 @@ final class EnvironmentSection {
   }
 
   private static Block command(BenchResult result) {
-    ReproduceCommand again = ReproduceCommand.of(result);
+    ReproduceCommand reproduce = ReproduceCommand.of(result);
     List<Block> blocks = new ArrayList<>();
-    blocks.add(new Block.Verbatim("Command", again.command()));
-    again.remarks().forEach(remark -> blocks.add(new Block.Prose(remark)));
+    blocks.add(new Block.Verbatim("Command", reproduce.command()));
+    reproduce.remarks().forEach(remark -> blocks.add(new Block.Prose(remark)));
     return new Block.Group(result.imported() ? "Import it again" : "Run it again", blocks);
   }
 

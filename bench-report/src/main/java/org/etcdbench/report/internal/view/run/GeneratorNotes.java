@@ -47,22 +47,22 @@ final class GeneratorNotes {
             .flatMap(run -> run.observations().stream())
             .flatMap(observed -> observed.generatorPauses().stream())
             .toList();
-    most(all, GeneratorPauses::hiccupPct)
+    max(all, GeneratorPauses::hiccupPct)
         .ifPresent(
             pct ->
                 sentences.add(
                     "The load generator was paused for up to "
                         + Units.fixed(pct, 2)
                         + "% of a run (garbage collection: "
-                        + Units.fixed(most(all, GeneratorPauses::gcPct).orElse(0), 2)
+                        + Units.fixed(max(all, GeneratorPauses::gcPct).orElse(0), 2)
                         + "%). The longest pause was "
-                        + ms(most(all, GeneratorPauses::longestNs).orElse(0))
+                        + ms(max(all, GeneratorPauses::longestNs).orElse(0))
                         + ", and the p99.9 pause was "
-                        + ms(most(all, pauses -> pauses.hiccups().p999Ns()).orElse(0))
+                        + ms(max(all, pauses -> pauses.hiccups().p999Ns()).orElse(0))
                         + "."));
   }
 
-  private static OptionalDouble most(
+  private static OptionalDouble max(
       List<GeneratorPauses> all, ToDoubleFunction<GeneratorPauses> of) {
     return all.stream().mapToDouble(of).filter(value -> !Double.isNaN(value)).max();
   }
@@ -78,8 +78,9 @@ final class GeneratorNotes {
       for (RunResult run : row.measuredRuns()) {
         Optional<ServerCount> count = run.observations().flatMap(Observations::countedByServer);
         double offPct = count.map(GeneratorNotes::offPct).orElse(Double.NaN);
-        if (offPct > AGREEMENT_PCT && beyondEdges(row, run, count.orElseThrow())) {
-          sentences.add(labels.of(row) + ", run " + run.run() + ": " + apart(count.orElseThrow()));
+        if (offPct > AGREEMENT_PCT && exceedsInFlight(row, run, count.orElseThrow())) {
+          sentences.add(
+              labels.of(row) + ", run " + run.run() + ": " + mismatch(count.orElseThrow()));
         } else if (!Double.isNaN(offPct)) {
           agreeing.add(offPct);
         }
@@ -94,12 +95,12 @@ final class GeneratorNotes {
   }
 
   /** Requests in flight at the end of an iteration may be counted by only one side. */
-  private static boolean beyondEdges(ScenarioResult row, RunResult run, ServerCount count) {
-    long underWay = (long) row.clients().orElse(0) * run.measured().size();
-    return Math.abs(count.server() - count.client()) > underWay;
+  private static boolean exceedsInFlight(ScenarioResult row, RunResult run, ServerCount count) {
+    long inFlight = (long) row.clients().orElse(0) * run.measured().size();
+    return Math.abs(count.server() - count.client()) > inFlight;
   }
 
-  private static String apart(ServerCount count) {
+  private static String mismatch(ServerCount count) {
     return "members counted "
         + count.server()
         + " requests but the generator counted "

@@ -31,7 +31,7 @@ final class PercentileSection {
 
   /** Empty if no row has a latency histogram. */
   static Optional<Section> of(ReportContext context) {
-    List<Figure> drawings = new ArrayList<>();
+    List<Figure> figures = new ArrayList<>();
     List<Table.Body> bodies = new ArrayList<>();
     for (ReportContext.Group group : context.groups()) {
       List<Curve> curves = new ArrayList<>();
@@ -55,22 +55,22 @@ final class PercentileSection {
                 .flatMap(slo -> target(slo).stream())
                 .toList();
         PercentileChart chart = new PercentileChart(group.name(), curves, targets);
-        drawings.add(new Figure(chart, "percentiles-" + drawings.size()));
+        figures.add(new Figure(chart, "percentiles-" + figures.size()));
       }
     }
-    return drawings.isEmpty()
+    return figures.isEmpty()
         ? Optional.empty()
-        : Optional.of(section(drawings, table(context, bodies)));
+        : Optional.of(section(figures, table(context, bodies)));
   }
 
-  private static Section section(List<Figure> drawings, Table table) {
+  private static Section section(List<Figure> figures, Table table) {
     return new Section(
         "latency",
         "Latency by percentile",
         "Response time of all successful requests, on a logarithmic axis. Each line ends where fewer than "
             + Metrics.LEAST_BEYOND_QUANTILE
             + " requests were slower.",
-        List.of(new Block.Plots(drawings), new Block.Folded("As a table", List.of(table))));
+        List.of(new Block.Plots(figures), new Block.Folded("As a table", List.of(table))));
   }
 
   /** Empty unless the target limits a percentile. */

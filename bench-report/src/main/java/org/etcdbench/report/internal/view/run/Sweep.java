@@ -38,7 +38,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
           ScenarioKey.MEMBERS);
 
   /** Keys whose values are clear without the key's name. */
-  private static final Set<ScenarioKey> SPEAKING =
+  private static final Set<ScenarioKey> SELF_DESCRIBING =
       Set.of(
           ScenarioKey.OPERATION,
           ScenarioKey.TARGET,
@@ -49,7 +49,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
           ScenarioKey.MIX);
 
   /** The number of values that one axis needs if the compared key is an axis. */
-  private static final int LEAST_STEPS = 3;
+  private static final int MIN_STEPS = 3;
 
   Sweep {
     maps = List.copyOf(maps);
@@ -149,7 +149,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
       }
       return spots.entrySet().stream()
           .map(entry -> new Area(entry.getKey(), entry.getValue()))
-          .filter(area -> isCrossed(area, compared ? LEAST_STEPS : 2))
+          .filter(area -> isCrossed(area, compared ? MIN_STEPS : 2))
           .toList();
     }
 
@@ -232,6 +232,6 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
   }
 
   private static String words(ScenarioKey key, String value) {
-    return SPEAKING.contains(key) ? value : key.label().replace('_', ' ') + " " + value;
+    return SELF_DESCRIBING.contains(key) ? value : key.label().replace('_', ' ') + " " + value;
   }
 }

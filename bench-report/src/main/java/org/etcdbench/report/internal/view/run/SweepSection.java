@@ -27,18 +27,18 @@ final class SweepSection {
   }
 
   private Section section() {
-    List<Figure> drawings = new ArrayList<>();
+    List<Figure> figures = new ArrayList<>();
     for (Sweep.Area area : sweep.maps()) {
       if (!area.open()) {
-        drawings.add(plot("Throughput", area, Pair::throughput, true, drawings.size()));
+        figures.add(plot("Throughput", area, Pair::throughput, true, figures.size()));
       }
       boolean throttled = area.spots().stream().anyMatch(spot -> spot.row().result().throttled());
       String latency = throttled ? "p99 latency (throttled)" : "p99 latency";
-      drawings.add(plot(latency, area, Pair::tail, false, drawings.size()));
+      figures.add(plot(latency, area, Pair::tail, false, figures.size()));
     }
     String intro =
         "How performance changes with " + name(sweep.across()) + " and " + name(sweep.down()) + ".";
-    return new Section("sweep", "Parameter sweep", intro, List.of(new Block.Plots(drawings)));
+    return new Section("sweep", "Parameter sweep", intro, List.of(new Block.Plots(figures)));
   }
 
   private static String name(ScenarioKey key) {

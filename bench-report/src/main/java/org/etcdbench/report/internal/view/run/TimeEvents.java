@@ -26,20 +26,20 @@ import org.etcdbench.report.chart.TimeChart;
 /** Finds the events to mark on a scenario's time chart, such as elections and pauses. */
 final class TimeEvents {
   /** Events closer than this share a marker, because every member logs the same election. */
-  private static final double APART_SEC = 1;
+  private static final double MIN_SPACING_SEC = 1;
 
   /** Shorter generator pauses occur in every run, and the Checks section covers them. */
   private static final double PAUSE_MS = 40;
 
   private final ScenarioResult row;
   private final Timeline timeline;
-  private final int mostOfAKind;
+  private final int maxPerKind;
   private final Map<String, Kind> kinds = new LinkedHashMap<>();
 
-  private TimeEvents(ScenarioResult row, Timeline timeline, int mostOfAKind) {
+  private TimeEvents(ScenarioResult row, Timeline timeline, int maxPerKind) {
     this.row = row;
     this.timeline = timeline;
-    this.mostOfAKind = mostOfAKind;
+    this.maxPerKind = maxPerKind;
   }
 
   /**
@@ -65,7 +65,7 @@ final class TimeEvents {
   /** An event and its severity, which decides whether it is marked. */
   private record Candidate(Marked marked, double weight) {
     private boolean near(Candidate other) {
-      return Math.abs(marked.event().atSec() - other.marked.event().atSec()) < APART_SEC;
+      return Math.abs(marked.event().atSec() - other.marked.event().atSec()) < MIN_SPACING_SEC;
     }
   }
 
@@ -75,14 +75,14 @@ final class TimeEvents {
     private long counted;
 
     /** Selects the most severe events, skipping any that is close to a selected one. */
-    private List<Candidate> chosen(int most) {
+    private List<Candidate> chosen(int max) {
       List<Candidate> worstFirst =
           candidates.stream()
               .sorted(Comparator.comparingDouble(Candidate::weight).reversed())
               .toList();
       List<Candidate> chosen = new ArrayList<>();
       for (Candidate one : worstFirst) {
-        if (chosen.size() < most && chosen.stream().noneMatch(one::near)) {
+        if (chosen.size() < max && chosen.stream().noneMatch(one::near)) {
           chosen.add(one);
         }
       }
@@ -93,15 +93,15 @@ final class TimeEvents {
   /**
    * Finds a scenario's events.
    *
-   * @param mostOfAKind the marker limit for each kind, so that the curves stay visible
+   * @param maxPerKind the marker limit for each kind, so that the curves stay visible
    */
-  static Found of(ScenarioResult row, Timeline timeline, int mostOfAKind) {
-    return of(row, timeline, mostOfAKind, List.of());
+  static Found of(ScenarioResult row, Timeline timeline, int maxPerKind) {
+    return of(row, timeline, maxPerKind, List.of());
   }
 
   /** Finds a scenario's events, including the steps of a disturbance. */
-  static Found of(ScenarioResult row, Timeline timeline, int mostOfAKind, List<DisturbStep> steps) {
-    return new TimeEvents(row, timeline, mostOfAKind).found(steps);
+  static Found of(ScenarioResult row, Timeline timeline, int maxPerKind, List<DisturbStep> steps) {
+    return new TimeEvents(row, timeline, maxPerKind).found(steps);
   }
 
   private Found found(List<DisturbStep> steps) {
@@ -116,7 +116,7 @@ final class TimeEvents {
     Map<String, Long> left = new LinkedHashMap<>();
     kinds.forEach(
         (name, kind) -> {
-          List<Candidate> chosen = kind.chosen(mostOfAKind);
+          List<Candidate> chosen = kind.chosen(maxPerKind);
           chosen.forEach(candidate -> drawn.add(candidate.marked()));
           if (kind.counted > chosen.size()) {
             left.put(name, kind.counted - chosen.size());

@@ -14,16 +14,16 @@ import org.etcdbench.report.chart.TimeChart.Summary;
 
 /** Builds chart lines from a time series, downsampled to a limited number of points. */
 final class TimeLines {
-  private static final int LEAST_POINTS_OF_A_RUN = 5;
+  private static final int MIN_POINTS_PER_RUN = 5;
 
   private final Timeline timeline;
   private final int pointSec;
 
   /** Limits each line to about {@code maxPoints} points. */
-  TimeLines(Timeline timeline, int mostPoints) {
+  TimeLines(Timeline timeline, int maxPoints) {
     this.timeline = timeline;
     int runs = Math.max(1, timeline.parts().size());
-    int mostOfARun = Math.max(LEAST_POINTS_OF_A_RUN, mostPoints / runs);
+    int mostOfARun = Math.max(MIN_POINTS_PER_RUN, maxPoints / runs);
     double longestSec =
         timeline.parts().stream().mapToDouble(Timeline.Part::lengthSec).max().orElse(0);
     this.pointSec = (int) Math.max(1, Math.ceil(longestSec / mostOfARun));

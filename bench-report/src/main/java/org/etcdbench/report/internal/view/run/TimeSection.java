@@ -32,20 +32,20 @@ import org.etcdbench.report.table.Row;
 /** Plots load, generator and member metrics over time, with one chart per row. */
 final class TimeSection {
   /** More points per line would be indistinguishable and would enlarge the page. */
-  private static final int MOST_POINTS = 150;
+  private static final int MAX_POINTS = 150;
 
   /** The number of events of each kind that a chart marks, the most severe first. */
-  private static final int MOST_EVENTS = 4;
+  private static final int MAX_EVENTS = 4;
 
   /** The chart limit. A result with more rows also gets fewer points, panels and events. */
-  private static final int MOST = 20;
+  private static final int MAX_CHARTS = 20;
 
   private final ReportContext context;
   private final boolean detailed;
 
   private TimeSection(ReportContext context) {
     this.context = context;
-    this.detailed = context.rows().count() <= MOST;
+    this.detailed = context.rows().count() <= MAX_CHARTS;
   }
 
   /** The section starts expanded if the cluster was disturbed, because it shows the effects. */
@@ -60,7 +60,7 @@ final class TimeSection {
   private Section section(Map<String, List<SeriesEntry>> series, List<DisturbStep> steps) {
     Map<String, Timeline> timelines = new LinkedHashMap<>();
     Map<String, TimeEvents.Found> events = new LinkedHashMap<>();
-    List<Figure> drawings = new ArrayList<>();
+    List<Figure> figures = new ArrayList<>();
     int left = 0;
     for (ReportContext.Group group : context.groups()) {
       List<TimeChart> charts = new ArrayList<>();
@@ -69,7 +69,7 @@ final class TimeSection {
         if (timeline.isEmpty()) {
           continue;
         }
-        if (timelines.size() == MOST) {
+        if (timelines.size() == MAX_CHARTS) {
           left++;
           continue;
         }
@@ -78,7 +78,7 @@ final class TimeSection {
             TimeEvents.of(
                 row.result(),
                 timeline,
-                detailed ? MOST_EVENTS : MOST_EVENTS / 2,
+                detailed ? MAX_EVENTS : MAX_EVENTS / 2,
                 steps.stream()
                     .filter(step -> Objects.equals(step.database(), row.scenario().database()))
                     .toList());
@@ -87,23 +87,23 @@ final class TimeSection {
         charts.add(chart(name, row, timeline, found));
       }
       for (TimeChart chart : TimeChart.alike(charts)) {
-        drawings.add(new Figure(chart, "time-" + drawings.size()));
+        figures.add(new Figure(chart, "time-" + figures.size()));
       }
     }
-    return section(drawings, timelines, events, left);
+    return section(figures, timelines, events, left);
   }
 
   private Section section(
-      List<Figure> drawings,
+      List<Figure> figures,
       Map<String, Timeline> timelines,
       Map<String, TimeEvents.Found> events,
       int left) {
-    if (drawings.isEmpty()) {
+    if (figures.isEmpty()) {
       String none = "This result has no time series (timeseries.csv).";
       return new Section("time", "Over time", "", List.of(new Block.Prose(none)));
     }
     List<Block> blocks = new ArrayList<>();
-    blocks.add(new Block.Plots(drawings));
+    blocks.add(new Block.Plots(figures));
     if (left > 0) {
       String more = Units.count(left, "more test");
       blocks.add(new Block.Prose("See timeseries.csv for the per-second data of " + more + "."));
@@ -119,7 +119,7 @@ final class TimeSection {
   }
 
   private TimeChart chart(String name, Row row, Timeline timeline, TimeEvents.Found found) {
-    TimeLines lines = new TimeLines(timeline, detailed ? MOST_POINTS : MOST_POINTS / 3);
+    TimeLines lines = new TimeLines(timeline, detailed ? MAX_POINTS : MAX_POINTS / 3);
     List<Panel> panels = new ArrayList<>();
     panels.add(
         new Panel(

@@ -21,7 +21,7 @@ import org.etcdbench.report.chart.TimeChart;
 final class Timeline {
 
   /** A shorter slice is only the remainder at the end of a measurement window. */
-  private static final Duration LEAST_SLICE = Duration.ofMillis(500);
+  private static final Duration MIN_SLICE = Duration.ofMillis(500);
 
   /** The gap between two runs on the axis, in seconds. */
   private static final double GAP = 1;
@@ -83,7 +83,7 @@ final class Timeline {
 
   private static Optional<Part> part(int run, List<SeriesPoint> points, double fromSec) {
     List<SeriesPoint> sorted =
-        withoutScraps(points.stream().sorted(Comparator.comparing(SeriesPoint::at)).toList());
+        withoutRemainders(points.stream().sorted(Comparator.comparing(SeriesPoint::at)).toList());
     List<Instant> load =
         sorted.stream()
             .filter(p -> p.source().equals(SeriesPoint.LOAD))
@@ -103,12 +103,12 @@ final class Timeline {
    * Drops the remainder after a window's last full second, which is too short for a meaningful rate
    * or p99.
    */
-  private static List<SeriesPoint> withoutScraps(List<SeriesPoint> sorted) {
+  private static List<SeriesPoint> withoutRemainders(List<SeriesPoint> sorted) {
     List<SeriesPoint> whole = new ArrayList<>();
     Map<String, Instant> last = new HashMap<>();
     for (SeriesPoint point : sorted) {
       Instant before = last.put(point.source(), point.at());
-      if (before == null || !point.at().isBefore(before.plus(LEAST_SLICE))) {
+      if (before == null || !point.at().isBefore(before.plus(MIN_SLICE))) {
         whole.add(point);
       }
     }

@@ -31,14 +31,14 @@ public class BottleneckSectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "de", "ar-EG-u-nu-arab"})
-  void setsWhatHeldSizesBackSideBySide(String locale) throws IOException {
+  void showsTheBottleneckOfEachSize(String locale) throws IOException {
     Locale.setDefault(Locale.forLanguageTag(locale));
 
     Resources.assertIsGolden(write(twoSizes()), "causes.txt");
   }
 
   @Test
-  void writesNothingWhereNoCauseWasLookedFor() throws IOException {
+  void isAbsentWithoutABottleneckAnalysis() throws IOException {
     assertThat(write(ResultSamples.twoSizes())).isEmpty();
   }
 

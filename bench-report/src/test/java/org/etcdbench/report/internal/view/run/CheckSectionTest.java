@@ -41,7 +41,7 @@ class CheckSectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "de", "ar-EG-u-nu-arab"})
-  void tellsWhatMembersLoggedAndHowTheGeneratorDid(String locale) throws IOException {
+  void reportsLogEventsAndGeneratorChecks(String locale) throws IOException {
     Locale.setDefault(Locale.forLanguageTag(locale));
     Resources.assertIsGolden(text(troubled()), "observed.txt");
   }
@@ -52,7 +52,7 @@ class CheckSectionTest {
   }
 
   @Test
-  void saysNothingOfLogsInWhichNothingStands() throws IOException {
+  void omitsLogsWithoutEvents() throws IOException {
     ResultSamples samples = new ResultSamples();
     MemberEvents quiet = new MemberEvents("m1", 12, null, List.of());
     samples.row(

@@ -71,7 +71,7 @@ class ClusterNotesTest {
   }
 
   @Test
-  void doesNotWhereTheDataDiffersToo() {
+  void reportsDifferentSizesInUse() {
     assertThat(text(member("m1", 100, 50, 30), member("m2", 100, 90, 70)))
         .contains("the sizes in use also differ");
   }
@@ -82,7 +82,7 @@ class ClusterNotesTest {
   }
 
   @Test
-  void namesMembersThatStayBehindAndSpaceThatCouldBeHadBack() {
+  void reportsLaggingMembersAndReclaimableSpace() {
     Finding lags = new Finding(Finding.Code.MEMBER_LAGS, "member m1 has applied entry 97 only");
 
     assertThat(text(List.of(lags), member("m1", 97, 200, 90), member("m2", 100, 200, 110)))

@@ -36,7 +36,7 @@ class ComparisonSectionTest {
   private static final Finding ERRORS = new Finding(Finding.Code.ERRORS, "All failed.");
 
   @Test
-  void setsEverySizeAgainstTheFirst() throws IOException {
+  void comparesEverySizeWithTheSmallest() throws IOException {
     BenchResult result =
         new ResultSamples()
             .row(ResultSamples.put(7), 3, 4)
@@ -158,7 +158,7 @@ class ComparisonSectionTest {
   }
 
   @Test
-  void setsTheCostOfDriversAgainstEachOther() throws IOException {
+  void comparesTheCpuCostOfDrivers() throws IOException {
     ResultSamples samples = new ResultSamples();
     for (DriverKind driver : List.of(DriverKind.LEAN, DriverKind.JETCD)) {
       Scenario open = OpenSamples.put(driver, 1000, Arrival.CONSTANT);

@@ -26,15 +26,15 @@ class ReproduceCommandTest {
 
   @Test
   void repeatsTheRecordedCommandWithTheVersionPinned() {
-    ReproduceCommand again =
+    ReproduceCommand reproduce =
         ReproduceCommand.of(
             local(profile("mine"))
                 .withInvocation(run("tests/mine.yaml", "--auth", "--work-dir /mnt/ssd")));
 
-    assertThat(again.command())
+    assertThat(reproduce.command())
         .isEqualTo(
             "./etcd-bench run tests/mine.yaml --auth --work-dir /mnt/ssd --etcd-version 3.6.4");
-    assertThat(again.remarks()).isEmpty();
+    assertThat(reproduce.remarks()).isEmpty();
   }
 
   @Test
@@ -59,12 +59,12 @@ class ReproduceCommandTest {
 
   @Test
   void pinsVersionAndDriverOfAResultWithoutCommandLine() {
-    ReproduceCommand again = ReproduceCommand.of(local(profile("mine", "members=3", "runs=3")));
+    ReproduceCommand reproduce = ReproduceCommand.of(local(profile("mine", "members=3", "runs=3")));
 
-    assertThat(again.command())
+    assertThat(reproduce.command())
         .isEqualTo(
             "./etcd-bench run mine.yaml -p members=3 -p runs=3 --etcd-version 3.6.4 --driver lean");
-    assertThat(again.remarks())
+    assertThat(reproduce.remarks())
         .containsExactly(
             "Save the profile below as mine.yaml first.",
             "This result does not record its command line. Add --etcd, --image and --work-dir if the original command had them.");
@@ -87,11 +87,12 @@ class ReproduceCommandTest {
 
   @Test
   void leavesTheSizeOfExistingMembersToThem() {
-    ReproduceCommand again = ReproduceCommand.of(existing(profile("quick", "members=1", "runs=3")));
+    ReproduceCommand reproduce =
+        ReproduceCommand.of(existing(profile("quick", "members=1", "runs=3")));
 
-    assertThat(again.command())
+    assertThat(reproduce.command())
         .isEqualTo("./etcd-bench run quick --endpoints http://a:2379 -p runs=3 --driver lean");
-    assertThat(again.remarks()).singleElement().asString().contains("TLS, user");
+    assertThat(reproduce.remarks()).singleElement().asString().contains("TLS, user");
   }
 
   @Test
@@ -120,11 +121,11 @@ class ReproduceCommandTest {
             new ProfileSource("tables/by hand.md, put.txt", "| qps |", List.of("members=3")),
             of.environment(),
             List.of(ScenarioResult.of(ResultSamples.put(3), row, new Verdict(List.of()))));
-    ReproduceCommand again = ReproduceCommand.of(result);
+    ReproduceCommand reproduce = ReproduceCommand.of(result);
 
-    assertThat(again.command())
+    assertThat(reproduce.command())
         .isEqualTo("./etcd-bench import 'tables/by hand.md' put.txt -p members=3");
-    assertThat(again.remarks()).noneMatch(remark -> remark.contains("profile"));
+    assertThat(reproduce.remarks()).noneMatch(remark -> remark.contains("profile"));
     assertThat(Summary.of(result).standing().command()).isEmpty();
   }
 

@@ -91,7 +91,7 @@ class SweepTest {
   }
 
   @Test
-  void whatMustNotBeUsedHasACrossAndNoColour() {
+  void anInvalidCellHasACrossAndNoColor() {
     ResultSamples samples = new ResultSamples();
     Finding bad = new Finding(Finding.Code.LEADER_CHANGED, "m2 became leader.");
     for (int clients : List.of(1, 10)) {

@@ -40,7 +40,7 @@ class TimeEventsTest {
   }
 
   @Test
-  void saysHowManyAreNotDrawnOfThoseThatWereLoggedToo() {
+  void countsOmittedLogEvents() {
     Found found =
         found(
             member(
@@ -65,7 +65,7 @@ class TimeEventsTest {
   }
 
   @Test
-  void saysNothingOfWhatIsNotDrawnWhereAllIs() {
+  void reportsNoOmissionsIfAllEventsAreMarked() {
     Found found = found(member("m1", events(Kind.LEADER_LOST, 1, null, 3)));
 
     assertThat(TimeTables.left(found)).isEmpty();

@@ -80,7 +80,7 @@ class TimeLinesTest {
   /** A 50 ms slice is too short for a meaningful load or member rate. */
   @ParameterizedTest
   @ValueSource(strings = {SeriesPoint.LOAD, "member:m1"})
-  void whatIsLeftBehindTheLastWholeSecondIsNotDrawn(String source) {
+  void dropsTheRemainderAfterTheLastFullSecond(String source) {
     List<SeriesEntry> entries = new ArrayList<>();
     for (long atMs : List.of(1000, 2000, 3000, 3050, 4060, 5060, 5560)) {
       Map<SeriesColumn, Double> values = Map.of(SeriesColumn.CPU_PCT, (double) atMs);
